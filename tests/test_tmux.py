@@ -339,6 +339,38 @@ async def test_writers_do_not_mix(terminal: Terminal, tmp_path: Path) -> None:
     assert sorted(terminal.facts("sent")) == list(map(plain, messages))
 
 
+async def test_nothing_is_pasted_behind_a_paste_that_is_not_shown_yet(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    await terminal.order(deaf=True)
+    around("load-buffer", after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, message())
+    for id in ("msg_1", "msg_2"):
+        with pytest.raises(Busy, match="does not show"):
+            await adapter.deliver(agent, message(id=id))
+
+
+async def test_a_writer_does_not_take_the_next_paste_for_its_own(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent, first, second = await terminal.attach(), message(LONG), message(LONG, id="msg_2")
+    await free(adapter, agent)
+    around("send-keys", after="until tmux capture-pane -p | grep -q 'text #2'; do sleep 0.02; done")
+    delivering = asyncio.create_task(adapter.deliver(agent, first))
+    await until(lambda: terminal.facts("sent"))
+    await free(adapter, agent)
+    around("load-buffer", after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, second)
+    await delivering
+    assert terminal.facts("sent") == [plain(first)]
+    await adapter.deliver(agent, second)
+    assert terminal.facts("sent") == [plain(first), plain(second)]
+
+
 async def test_a_server_that_hangs_holds_nobody_up(
     terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -40,6 +40,25 @@ _GONE = re.compile("no server running|error connecting|server exited|lost server
 _INTERPRETER = re.compile(r"node|bun|deno|python[\d.]*")
 
 
+class Write(NamedTuple):
+    """The last write to a pane, as the pane's note has it."""
+
+    digest: str = ""
+    step: str = ""
+    """How far it came: pasted, sent (Enter was pressed), or taken."""
+    at: str = ""
+    process: str = ""
+    """The id of the process that it was meant for."""
+
+    def is_unfinished(self, message: Due) -> bool:
+        """Say whether it is an attempt to deliver this message that has not come to its end."""
+        return self.digest == _digest(message) and self.step != "taken"
+
+    def may_appear(self, process: str) -> bool:
+        """Say whether this process may have yet to show the paste, so that its prompt only seems to be empty."""
+        return (self.step, self.process) == ("pasted", process) and abs(time.time() - int(self.at)) < SHOWN_S
+
+
 class Pane(NamedTuple):
     """A pane as tmux describes it."""
 
@@ -57,13 +76,17 @@ class Pane(NamedTuple):
     """Empty before tmux 3.7."""
     pane_tty: str
     note: str
-    """The last write: a digest of the message's id, how far it came, when, and the id of the agent's process."""
     pane_current_command: str
 
     @classmethod
     def parse(cls, socket: str, line: str) -> Self:
         """Read what tmux answers to FORMAT. All is empty if there is no such pane."""
         return cls(socket, *line.rstrip("\n").split("\t", len(cls._fields) - 2))
+
+    @property
+    def last_write(self) -> Write:
+        """Return what its note says."""
+        return Write(*self.note.split())
 
     @property
     def place(self) -> dict[str, str]:
@@ -128,18 +151,16 @@ class Tmux:
         If its program ended just after Enter was pressed, nobody knows.
         """
         pane, captured = await self._capture(agent)
-        digest, step, at, process = pane.note.split(" ") if pane.note else 4 * [""]
-        if digest != _digest(message):
-            return False
-        program, now_there = await self._front(pane)
-        if step == "taken":
-            return True
-        if program is None or process != now_there:
-            return False if step == "pasted" else None
+        write = pane.last_write
+        if not write.is_unfinished(message):
+            return write.digest == _digest(message)
+        program, process = await self._front(pane)
+        if program is None or process != write.process:
+            return False if write.step == "pasted" else None
         screen = program.read(captured)
         if program.holds(screen, plain(message)):
             return False
-        if step == "pasted" and (screen.draft != "" or time.time() < int(at) + SHOWN_S):
+        if write.may_appear(process) or (write.step == "pasted" and screen.draft != ""):
             raise Busy("does not show yet what was pasted")
         return True
 
@@ -150,7 +171,7 @@ class Tmux:
         if program is None:
             raise Busy(f"is not in front: {pane.pane_current_command} is", working=False)
         screen = program.read(captured)
-        unsent = message and _is_unsent(pane, message) and program.holds(screen, plain(message))
+        unsent = message and pane.last_write.is_unfinished(message) and program.holds(screen, plain(message))
         if screen.question and not unsent:
             raise Busy(f"asks: {screen.question}")
         if screen.working and not unsent:
@@ -161,6 +182,7 @@ class Tmux:
             "is in a window that passes its input on to all panes": pane.pane_synchronized == "1",
             "is not ready yet": screen.draft is None or pane.bracket_paste_flag == "0",
             "has something in its prompt that is not sent": screen.draft and not unsent,
+            "does not show yet what was pasted": pane.last_write.may_appear(process) and not unsent,
         }.items():
             if applies:
                 raise NoInput(reason, working=False)
@@ -176,7 +198,8 @@ class Tmux:
             if pane.pane_current_command != look.pane.pane_current_command:
                 raise RuntimeError(f"it was pasted, and then {pane.pane_current_command} came to the front")
             look = look._replace(pane=pane, screen=look.program.read(captured))
-            if look.program.holds(look.screen, text):
+            is_ours = pane.last_write.is_unfinished(message)  # the placeholder of the next paste looks the same
+            if is_ours and look.program.holds(look.screen, text):
                 gone = 0
                 press_at = press_at or now() + min(ENTER_S + ENTER_LINE_S * text.count("\n"), ENTER_MOST_S)
                 if now() >= press_at and presses < ENTERS:
@@ -188,7 +211,8 @@ class Tmux:
                 if gone == 2:  # once may be a screen that is only half drawn
                     if (await self._front(pane))[1] != look.process:
                         raise RuntimeError("it was pasted, and then its program ended")
-                    await self._tmux(pane.socket, *_if_unchanged(look, message, "taken"))
+                    if is_ours:
+                        await self._tmux(pane.socket, *_if_unchanged(look, message, "taken"))
                     return
             await asyncio.sleep(0.03)
         raise RuntimeError("it was pasted, and not sent")
@@ -277,11 +301,6 @@ async def _run(*command: str, stdin: str = "") -> str:
     if said:
         raise RuntimeError(f"{command[0]} says: {said.strip()[:200]}")
     return output.decode("utf-8", "replace")
-
-
-def _is_unsent(pane: Pane, message: Due) -> bool:
-    """Say whether the last write to a pane was an attempt to deliver this message that did not come to its end."""
-    return pane.note.startswith(_digest(message)) and "taken" not in pane.note
 
 
 def _digest(message: Due) -> str:
