@@ -3,6 +3,8 @@
 PYTHON ?= python3
 ARGS ?=
 BIN := .venv/bin
+# Containers often set this. Then each of the many processes would compile Postroom again, which an installed one does not.
+unexport PYTHONDONTWRITEBYTECODE
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' Makefile
@@ -10,7 +12,7 @@ help: ## List the targets
 demo: .venv/ready tmux ## Watch how a todo survives a killed agent and a killed daemon
 	@$(BIN)/postroom demo $(ARGS)
 
-test: .venv/ready tmux tests/payloads/node_modules ## Run all tests, on SQLite and on a PostgreSQL that they start
+test: .venv/ready tmux postgresql tests/payloads/node_modules ## Run all tests, on SQLite and on a PostgreSQL that they start
 	$(BIN)/pytest -n 2 $(ARGS)
 
 test-agents: .venv/ready tmux ## Install the real agent programs (2 GB) and run the tests with them, without network
@@ -28,7 +30,7 @@ lint: .venv/ready ## Check format, style, types and imports
 house: .venv/ready ## Print how large the code is, and whether it keeps its own rules
 	@$(BIN)/python bench/house.py
 
-bench: .venv/ready .cache/bench/ready ## Measure how fast everything is, beside other work queues (10 minutes)
+bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everything is, beside other work queues (10 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
@@ -37,13 +39,13 @@ bench: .venv/ready .cache/bench/ready ## Measure how fast everything is, beside 
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
-scaling: .venv/ready ## Measure daemons on one PostgreSQL with up to 10,000,000 todos (8 minutes)
+scaling: .venv/ready postgresql ## Measure daemons on one PostgreSQL with up to 10,000,000 todos (8 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
-storm: .venv/ready tmux ## Kill, freeze and cut off everything at random, and prove that nothing is lost
+storm: .venv/ready tmux postgresql ## Kill, freeze and cut off everything at random, and prove that nothing is lost
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore -m storm $(ARGS)
 
-soak: .venv/ready tmux ## Do the work of six hours in twenty minutes, and measure whether anything grows
+soak: .venv/ready tmux postgresql ## Do the work of six hours in twenty minutes, and measure whether anything grows
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore bench/soak.py $(ARGS)
 
 strangers: .venv/ready ## Let strangers write nonsense, drop connections and dawdle, and measure what an ordinary agent notices
@@ -83,4 +85,8 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 tmux:
 	@command -v tmux >/dev/null || { echo "tmux is missing. On Debian and Ubuntu: apt-get install tmux" >&2; exit 1; }
 
-.PHONY: help demo test test-agents check lint house bench scaling storm soak strangers conformance screenshots reference requirements tmux
+postgresql:
+	@command -v initdb >/dev/null || test -n "$(wildcard /usr/lib/postgresql/*/bin/initdb)" || \
+	  { echo "PostgreSQL is missing. On Debian and Ubuntu: apt-get install postgresql" >&2; exit 1; }
+
+.PHONY: help demo test test-agents check lint house bench scaling storm soak strangers conformance screenshots reference requirements tmux postgresql

@@ -8,6 +8,8 @@ from pathlib import Path
 
 import apsw
 
+import postgres
+
 DOCS = Path(__file__).parent.parent / "docs"
 
 
@@ -17,7 +19,8 @@ def describe_machine() -> str:
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
     return (
         f"{os.cpu_count()} cores ({model[1] if model else platform.machine()}), {memory:.0f} GiB, "
-        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}"
+        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}, "
+        f"PostgreSQL {postgres.run('postgres', '--version').split()[2]}"
     )
 
 

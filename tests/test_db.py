@@ -210,11 +210,12 @@ async def test_a_postgresql_that_is_away_may_come_later(postgres: str, kind: str
 async def test_a_postgresql_that_will_not_do_is_refused_with_what_helps(postgres: str) -> None:
     with psycopg.connect(postgres, autocommit=True) as connection:
         connection.execute("create role poor login")
+        connection.execute("revoke create on schema public from public")  # as it is from version 15 on
     latin = create_database(postgres, "encoding 'LATIN1' locale 'C' template template0")
     for url, message, hint in [
         (latin, "encoding is LATIN1", "createdb -E UTF8"),
         (postgres.replace("/postgres?", "/missing?"), "does not exist", "createdb"),
-        (create_database(postgres).replace("postgres:@", "poor:@"), "poor may not create tables", "grant create"),
+        (postgres.replace("postgres@", "poor@"), "poor may not create tables", "grant create"),
         ("postgresql://anna:pass word@localhost", "URL of the database", "postgresql://USER"),
     ]:
         with pytest.raises(Unavailable, match=message) as refused:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from typing import Any
 
+from postgres import USER
 from storm.runs import find_processes
 from storm.world import LATEST_S, World
 
@@ -63,7 +64,7 @@ async def fill_disk(world: World) -> None:
         for limit in ("65536:", "unlimited:"):
             for process in processes:  # as their own user, since even root may not be allowed to do this to others
                 command = ["prlimit", f"--pid={process}", f"--fsize={limit}"]
-                user = world.postgres.user if world.postgres else None
+                user = USER if world.postgres else None
                 subprocess.run(command, user=user, timeout=10, stderr=subprocess.DEVNULL)  # it may have ended
             await asyncio.sleep(1)
 
