@@ -1,7 +1,5 @@
 """`postroom send`, `inbox`, `ack` and `message`: mail between agents."""
 
-import base64
-import http.client
 import json
 import math
 import os
@@ -198,6 +196,9 @@ def pigeon(words: tuple[str, ...], direct: bool, **more: Any) -> None:
 
 def prompt(session: str, text: str) -> None:
     """Prompt a session of the opencode server on this machine."""
+    import base64
+    import http.client
+
     server = os.environ.get("OPENCODE_URL", "http://127.0.0.1:4096").removeprefix("http://").strip("/")
     headers = {"content-type": "application/json"}
     if password := os.environ.get("OPENCODE_SERVER_PASSWORD"):

@@ -1,12 +1,12 @@
 """`postroom status`, `top`, `tail` and `trace`: the state of everything, and what happens."""
 
-import http.client
 import json
 import os
 import shutil
 import sys
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import datetime
 from typing import Any
 from urllib.parse import urlencode
@@ -129,20 +129,21 @@ def tail(**wanted: tuple[str, ...]) -> None:
 
 def _watch(wanted: dict[str, tuple[str, ...]]) -> Iterator[dict[str, Any]]:
     """Give each change as it happens, also after the daemon was away."""
+    from http.client import HTTPException
+
     while True:
         daemon = find_daemon()
-        try:
+        with suppress(OSError, HTTPException):
             connection = connect(daemon)
             headers = {**caller.headers(), **daemon.headers}
             connection.request("GET", f"/v1/stream?{urlencode(wanted, doseq=True)}", headers=headers)
             answer = connection.getresponse()
-            if answer.status >= 400:
+            if 400 <= answer.status < 500:
                 raise read_error(json.loads(answer.read())["error"])
             for line in answer:
                 if line.startswith(b"data:"):
                     yield json.loads(line.removeprefix(b"data:"))
-        except (OSError, http.client.HTTPException):
-            time.sleep(RETRY_S)
+        time.sleep(RETRY_S)
 
 
 def _print_change(change: dict[str, Any]) -> None:
