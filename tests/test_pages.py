@@ -187,6 +187,9 @@ async def test_todos_can_be_filtered(anna: Client, bob: Client, browser: httpx2.
         "q=no+NETWORK": "Dead Retried",
         "q=%25": "50%",
         f"q={done['id'][-6:]}": "Done",
+        f"q=td_{done['id'][-6:]}": "Done",
+        f"q={done['id']}": "Done",
+        "q=0": "50%",
         "q=nothing": "",
     }.items():
         page = await read(browser, f"/todos?{query}")

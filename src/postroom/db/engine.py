@@ -22,7 +22,7 @@ LIMIT_S = 5.0
 PACKAGE = Path(__file__).parent.parent
 STATEMENT = re.compile(r"^-- name: (\w+)(?: \[(\w+)\])?\n(?:--[^\n]*\n)*(.*?);$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"{rows: ([^}]*)}")
-ANY_CASE = re.compile(r"{any case (\w+)}")
+ILIKE = re.compile(r"{(\w+) ilike (\w+)}")
 IN_LIST = re.compile(r"{in (\w+)}")
 
 
@@ -33,8 +33,8 @@ class Marks(NamedTuple):
     """`{serial}`: the type of a primary key that the database counts up."""
     now: str
     """`{now}`: the time in milliseconds since 1970."""
-    any_case: str
-    """`{any case name} like :text`: A to Z in any case, if the text has small letters. The name is \\1 here."""
+    ilike: str
+    """`{name ilike text}`: \\1 is like the pattern :\\2, whose small letters from a to z also match capital ones."""
     for_update: str
     """`{for update}`: keeps others from changing the selected rows until the transaction ends."""
     in_list: str
@@ -115,7 +115,7 @@ def load_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
 
     def fill(sql: str) -> str:
         sql = sql.replace("{now}", marks.now).replace("{for update}", marks.for_update)
-        sql = ANY_CASE.sub(marks.any_case, sql)
+        sql = ILIKE.sub(marks.ilike, sql)
         sql = IN_LIST.sub(marks.in_list, sql)
         return TABLE.sub(lambda table: marks.rows([column.split() for column in table[1].split(",")]), sql)
 

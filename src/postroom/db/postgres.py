@@ -38,6 +38,9 @@ SESSION = """
     set default_transaction_isolation = 'read committed';
     set statement_timeout = '30s';
     set idle_in_transaction_session_timeout = '30s';
+    -- All statements are short: to compile one, or to start processes for it, takes longer than to run it.
+    set jit = off;
+    set max_parallel_workers_per_gather = 0;
 """
 NAME = f"postroom {os.getpid()} on {os.uname().nodename}"
 """How the server lists the connections of this daemon."""
@@ -271,7 +274,7 @@ def _table(columns: list[list[str]]) -> str:
 MARKS = Marks(
     serial="bigint generated always as identity primary key",
     now="(cast(extract(epoch from statement_timestamp()) * 1000 as bigint) + :clock_offset_ms)",
-    any_case=r'lower(\1 collate "C")',  # other alphabets take much longer
+    ilike=r'lower(\1 collate "C") like :\2',  # its own `ilike` takes much longer, and so does `escape`
     for_update="for update",
     in_list=r"= any (array(select json_array_elements_text(:\1)))",
     rows=_table,

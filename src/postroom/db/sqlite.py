@@ -60,7 +60,9 @@ class SQLite:
         self.writer_thread = ThreadPoolExecutor(1, "sqlite-writer")
         self.readers: SimpleQueue[apsw.Connection] = SimpleQueue()
         for _ in range(READERS):
-            self.readers.put(_open(path))
+            reader = _open(path)
+            reader.pragma("mmap_size", 2**31)  # each commit empties its cache; with this, long reads take half the time
+            self.readers.put(reader)
         self.reader_threads = ThreadPoolExecutor(READERS, "sqlite-reader")
         self.turn = asyncio.Lock()
         """Held by the transaction or the shared commit that is under way."""
@@ -212,7 +214,7 @@ def _table(columns: list[list[str]]) -> str:
 MARKS = Marks(
     serial="integer primary key",
     now="(cast(unixepoch('subsec') * 1000 as integer) + :clock_offset_ms)",
-    any_case=r"\1",  # `like` does so itself
+    ilike=r"\1 like :\2 escape '\\'",
     for_update="",  # a transaction has the whole database for itself
     in_list=r"in (select value from json_each(:\1))",
     rows=_table,

@@ -1,5 +1,6 @@
 """The pages of todos: the list, and the story of one."""
 
+import asyncio
 from collections import Counter
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -40,8 +41,7 @@ WORDS = {
 @router.get("/todos")
 async def list_todos(view: Visit, wanted: Annotated[Search, Query()]) -> Response:
     """Show todos that can be filtered."""
-    status = await view.status()
-    found = await view.services.todos.search(view.caller, wanted)
+    status, found = await asyncio.gather(view.status(), view.services.todos.search(view.caller, wanted))
     counts = found.counts if wanted.queue or wanted.agent or wanted.q else {**_count(status), **found.counts}
     notes = Counter(todo.note for todo in found.todos if wanted.state == "dead" and todo.note)
     return await view.show(
