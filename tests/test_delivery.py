@@ -250,6 +250,21 @@ async def test_what_nobody_acknowledges_is_written_again(
     assert (failed["state"], failed["reason"], failed["attempts"]) == ("failed", "ack_timeout", 2)
 
 
+async def test_nobody_has_to_acknowledge_while_the_computer_sleeps(
+    post: Post, anna: Client, bob: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("postroom.todos.service.LONGEST_GAP_MS", 15_000)
+    fake.session("a")
+    await attach(bob, "ses_a", ack_within_s=30, max_attempts=1)
+    id = await send(anna, "bob")
+    await delivery(anna, id, "delivered")
+    await post.let_pass(3600)
+    assert (await delivery(anna, id))["state"] == "awaiting_ack"
+    for _ in range(5):
+        await post.let_pass(7)
+    assert (await delivery(anna, id))["state"] == "failed"
+
+
 async def test_webhooks_are_signed_and_repeated_until_they_are_taken(
     post: Post, anna: Client, receiver: Receiver
 ) -> None:

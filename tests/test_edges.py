@@ -335,6 +335,11 @@ async def test_what_a_proxy_answers_in_the_daemons_place_is_no_refusal(
             await asyncio.to_thread(connect.call, "GET", "/v1/todos")
 
 
+async def test_a_token_that_is_refused_is_not_made(anna: Client) -> None:
+    assert (await anna.http.post("/v1/tokens", json={"name": "admin"})).status_code == 409
+    assert not await anna.request("GET", "/v1/tokens")
+
+
 async def test_a_lease_is_shown_to_its_holder_alone(anna: Client, bob: Client) -> None:
     new = {"queue": "builds", "title": "x", "idempotency_key": "a"}
     id = (await anna.request("POST", "/v1/todos", new))["todo"]["id"]

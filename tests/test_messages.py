@@ -7,10 +7,12 @@ import pytest
 
 from conftest import Post
 from postroom.auth.model import Caller
+from postroom.cli.output import short
 from postroom.client import Client
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, RateLimited
 from postroom.messages import service
 from postroom.messages.model import Inbox
+from processes import until
 from test_programs import run
 
 
@@ -92,14 +94,14 @@ async def test_a_wrong_message_is_refused_by_name(anna: Client, wrong: dict[str,
 
 
 @pytest.mark.usefixtures("only_signals")
-async def test_who_waits_is_woken(anna: Client, bob: Client) -> None:
+async def test_who_waits_is_woken(post: Post, anna: Client, bob: Client) -> None:
     waiting = asyncio.create_task(inbox(bob, "wait_s=20"))
-    await asyncio.sleep(0.2)
+    await until(lambda: post.awaits("agent:bob"))
     id = (await send(anna, "bob"))["message"]["id"]
     assert await asyncio.wait_for(waiting, 20) == ["Hello"]
     waits = {
-        until: asyncio.create_task(anna.request("GET", f"/v1/messages/{id}?until={until}&wait_s=20"))
-        for until in ("delivered", "acknowledged", "answered")
+        state: asyncio.create_task(anna.request("GET", f"/v1/messages/{id}?until={state}&wait_s=20"))
+        for state in ("delivered", "acknowledged", "answered")
     }
     await asyncio.wait_for(waits["delivered"], 20)
     await asyncio.sleep(0.2)
@@ -133,7 +135,7 @@ async def test_who_leaves_before_the_answer_takes_no_mail(post: Post, anna: Clie
         reading.cancel()
     answers = await asyncio.gather(*reads, return_exceptions=True)
     kept = [message.body for answer in answers if isinstance(answer, Inbox) for message in answer.messages]
-    await asyncio.sleep(0.5)
+    await until(lambda: not post.app.state.database.signals.undoing)
     assert sorted(kept + await inbox(bob), key=int) == [str(number) for number in range(30)]
 
 
@@ -185,13 +187,30 @@ async def test_mail_is_private(post: Post, anna: Client, bob: Client) -> None:
         assert [receipt["message"]["sender"] for receipt in listed] == ["carl"]
 
 
+async def test_only_who_may_read_a_message_answers_it_and_answers_are_private(
+    post: Post, anna: Client, bob: Client
+) -> None:
+    token = (await anna.request("POST", "/v1/tokens", {"name": "carl"}))["token"]
+    async with post.agent("") as carl:
+        carl.http.headers["authorization"] = f"Bearer {token}"
+        await send(anna, "bob", "May I deploy?", id="msg_012")
+        with pytest.raises(NotFound):
+            await send(carl, "anna", "Yes", reply_to="msg_012")
+        assert (await send(carl, "anna", reply_to="msg_01"))["message"]["reply_to"] == "msg_01"
+        await send(anna, "carl", "May I deploy?", id="m2")
+        await send(bob, "anna", "Do not ask carl", reply_to="m2")
+        await send(carl, "anna", "Yes", reply_to="m2")
+        for agent, bodies in [(anna, ["Do not ask carl", "Yes"]), (carl, ["Yes"])]:
+            assert [each["body"] for each in (await agent.request("GET", "/v1/messages/m2"))["answers"]] == bodies
+
+
 async def test_mail_at_the_command_line(post: Post, bob: Client) -> None:
     assert (await run(post, "inbox", "carl"))[0] == 0
     code, answer, _ = await run(post, "send", "carl", "Are you there?", "--urgent")
     assert (code, "queued: nobody has used the name carl yet" in answer) == (0, True)
     asking = asyncio.create_task(run(post, "send", "bob", "Ready?", "--wait", "20"))
     [question] = (await bob.request("GET", "/v1/inbox?wait_s=20"))["messages"]
-    await send(bob, "anna", "Yes\x1b[2J", reply_to=question["id"])
+    await run(post, "send", "anna", "Yes\x1b[2J", "--reply-to", short(question["id"]), agent="bob")
     assert "    Yes\ufffd[2J\n" in (await asyncio.wait_for(asking, 20))[1]
     code, messages, _ = await run(post, "inbox", "--wait", "5", "--json")
     assert (code, [message["body"] for message in messages]) == (0, ["Yes\x1b[2J"])

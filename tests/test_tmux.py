@@ -138,14 +138,14 @@ async def test_an_agent_that_cannot_take_a_message_is_left_alone(
     assert not terminal.facts("answered")
 
 
-async def test_a_message_waits_while_somebody_types(terminal: Terminal, adapter: Tmux) -> None:
+async def test_a_message_waits_while_somebody_types(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
     agent = await terminal.attach()
     await free(adapter, agent)
-    checking = asyncio.create_task(adapter.check(agent, message()))
-    await asyncio.sleep(0.15)
-    terminal.type("x")
+    around("capture-pane", after="tmux send-keys x; until tmux capture-pane -p | grep -q ' x'; do :; done")
     with pytest.raises(Busy, match="types"):
-        await checking
+        await adapter.check(agent, message())
 
 
 async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:

@@ -168,6 +168,17 @@ async def test_everybody_hears_what_concerns_them(post: Post, anna: Client) -> N
                 assert (change["topic"], change["id"], change["state"]) == ("queue:open", todo["id"], "pending")
 
 
+async def test_a_stream_ends_with_its_token(post: Post, anna: Client) -> None:
+    token = (await anna.request("POST", "/v1/tokens", {"name": "carl"}))["token"]
+    async with post.agent("carl") as carl:
+        carl.http.headers["authorization"] = f"Bearer {token}"
+        async with carl.http.stream("GET", "/v1/stream") as answer, asyncio.timeout(20):
+            await until(lambda: post.app.state.database.signals.watching)
+            await anna.request("DELETE", "/v1/tokens/carl")
+            await anna.create("builds", "x")
+            assert await answer.aread() == b""
+
+
 async def test_the_commands_show_the_same(post: Post, anna: Client) -> None:
     async def start(*words: str) -> Process:
         environment = {**os.environ, "POSTROOM_DATA": str(post.settings.data)}

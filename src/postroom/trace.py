@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import AsyncIterator, Collection
+from contextlib import suppress
 from dataclasses import dataclass, field
 from importlib.metadata import version
 from typing import Annotated, Any, Literal
@@ -13,10 +14,11 @@ from pydantic import Field
 
 from postroom.agents.routes import Caller
 from postroom.auth import model
+from postroom.auth.routes import identify
 from postroom.db import Change, Database
 from postroom.delivery.tmux import find_commands
 from postroom.edges.http import StrictRoute
-from postroom.errors import NotFound, Unavailable
+from postroom.errors import NotFound, Unauthenticated, Unavailable
 from postroom.fields import Id, Time
 from postroom.messages.model import Delivery
 from postroom.messages.service import Messages
@@ -340,11 +342,13 @@ async def status(tracer: Service, caller: Caller) -> Status:
 
 @router.get("/v1/stream", response_class=EventSourceResponse)
 async def stream(
-    tracer: Service, caller: Caller, queue: Names = (), agent: Names = (), kind: Names = ()
+    request: Request, tracer: Service, caller: Caller, queue: Names = (), agent: Names = (), kind: Names = ()
 ) -> AsyncIterator[ServerSentEvent]:
     """Send each change as it happens. What you miss, you do not get later: read it again."""
-    async for change in tracer.watch(caller, queue, agent, kind):
-        yield ServerSentEvent(event=kind_of(change), data=change._asdict())
+    with suppress(Unauthenticated, Unavailable):
+        async for change in tracer.watch(caller, queue, agent, kind):
+            await identify(request)  # the token may have been revoked since
+            yield ServerSentEvent(event=kind_of(change), data=change._asdict())
 
 
 @router.get("/metrics", response_class=Response)

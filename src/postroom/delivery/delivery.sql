@@ -93,13 +93,13 @@ set held_by = null, held_until = null, waiting_for = :waiting_for, status = coal
 where name = :name and held_by = :dispatcher;
 
 -- name: unacknowledged
--- What was not acknowledged in time is written again, under the same id.
+-- What was not acknowledged in time is written again, under the same id, unless the clock was set since the last tick.
 update deliveries
 set state = case when attempts < max_attempts then 'pending' else 'failed' end,
     due_at = case when attempts < max_attempts then due_at end,
     reason = case when attempts >= max_attempts then 'ack_timeout' end,
     last_error = 'it was not acknowledged in time', updated_at = {now}
-where state = 'awaiting_ack' and due_at <= {now}
+where state = 'awaiting_ack' and due_at <= {now} and {now} < (select ticked_at + 10000 from clock)
 returning message_id, state, agent;
 
 -- name: session

@@ -45,6 +45,8 @@ class Messages:
             raise RateLimited(f"you have sent {MOST_A_MINUTE} messages in a minute")
         if new.sender:
             await self.agents.resolve(caller, new.sender)
+        if new.reply_to:
+            new = new.model_copy(update={"reply_to": await self._find_question(caller, new.reply_to)})
         sender = new.sender or caller.name
         if caller.role == "admin" and sender == caller.token and new.recipient:  # a person
             await self.resume(new.recipient)
@@ -72,11 +74,11 @@ class Messages:
         message = (await self._find(caller, id)).message
 
         async def look() -> list[Receipt]:
-            receipt = await self._read(message)
+            receipt = await self._read(caller, message)
             return [receipt] if _has_come(receipt, until) else []
 
         found = await self.db.signals.wait(look, [f"message:{message.id}"], wait_s, _keep)
-        return found[0] if found else await self._read(message)
+        return found[0] if found else await self._read(caller, message)
 
     async def read_inbox(
         self, caller: Caller, agent: str | None = None, since: str | None = None, limit: int = 50, wait_s: float = 0
@@ -122,19 +124,21 @@ class Messages:
             raise NotFound(f"there is no message {id} for {name}")
         if await self.db.transaction(lambda tx: MessageStore(tx).ack(id, name)):
             self.db.signals.publish(changes(id, "acknowledged", [name]))
-        return await self._read(receipt.message)
+        return await self._read(caller, receipt.message)
 
     async def retry(self, caller: Caller, id: str, agent: str | None = None) -> Receipt:
         """Deliver a message again that has failed, with all its attempts. For its sender and admins."""
         message = await self._check_sender(caller, id)
         changed = await self.db.transaction(lambda tx: MessageStore(tx).retry(message.id, agent))
-        return await self._answer(message, changed, "be retried: it has not failed, or is too old")
+        return await self._answer(caller, message, changed, "be retried: it has not failed, or is too old")
 
     async def cancel(self, caller: Caller, id: str, agent: str | None = None) -> Receipt:
         """End a message that has not arrived. For its sender and admins."""
         message = await self._check_sender(caller, id)
         changed = await self.store.cancel(message.id, agent)
-        return await self._answer(message, changed, "be cancelled: it has arrived, has failed, or is being written")
+        return await self._answer(
+            caller, message, changed, "be cancelled: it has arrived, has failed, or is being written"
+        )
 
     async def history(self, caller: Caller, wanted: MessageFilter) -> History:
         """Return messages, newest first. Who is no admin sees its own."""
@@ -167,26 +171,38 @@ class Messages:
             Sent(**vars(receipt), deduplicated=known) for receipt, (_, known) in zip(receipts, answers, strict=True)
         ]
 
-    async def _read(self, message: Message) -> Receipt:
+    async def _read(self, caller: Caller, message: Message) -> Receipt:
         [receipt] = await self.store.receipts([message])
-        receipt.answers = await self.store.answers(message.id)
-        return receipt
+        answers = await self._readable(caller, await self.store.answers(message.id))
+        return replace(receipt, answers=[answer.message for answer in answers])
 
-    async def _find(self, caller: Caller, id: str) -> Receipt:
-        """Return the one message with this id or part of an id that the caller may see."""
-        found = [
+    async def _readable(self, caller: Caller, messages: Sequence[Message]) -> list[Receipt]:
+        """Return those of some messages that the caller may see."""
+        return [
             receipt
-            for receipt in await self.store.receipts(await self.store.get(id))
+            for receipt in await self.store.receipts(messages)
             if caller.role == "admin"
             or caller.name in (receipt.message.sender, receipt.message.created_by)
             or caller.name in {delivery.agent for delivery in receipt.deliveries}
         ]
+
+    async def _find(self, caller: Caller, id: str) -> Receipt:
+        """Return the one message with this id or part of an id that the caller may see."""
+        found = await self._readable(caller, await self.store.get(id))
         if not found:
             raise NotFound(f"there is no message {id}")
         if len(found) > 1:
             ids = " or ".join(receipt.message.id for receipt in found)
             raise Conflict(f"{id} may be {ids}", hint="use the whole id")
         return found[0]
+
+    async def _find_question(self, caller: Caller, id: str) -> str:
+        """Return the whole id of a message that is answered; raise NotFound if the caller may not see it.
+
+        Screens show the last six characters. Any other id that is unknown comes from elsewhere, and stays as it is.
+        """
+        is_known = any(id == each.id or id.rpartition("_")[2] == each.id[-6:] for each in await self.store.get(id))
+        return (await self._find(caller, id)).message.id if is_known else id
 
     async def _inbox(self, caller: Caller, agent: str | None, reads_only: bool) -> str:
         """Return the name of an inbox; raise Conflict if its messages go to somebody else's place."""
@@ -203,12 +219,12 @@ class Messages:
             raise Forbidden(f"only {message.sender} and admins may do this to message {message.id}")
         return message
 
-    async def _answer(self, message: Message, changed: list[Change], cannot: str) -> Receipt:
+    async def _answer(self, caller: Caller, message: Message, changed: list[Change], cannot: str) -> Receipt:
         """Return the message after a change; raise Conflict if there was none."""
         if not changed:
             raise Conflict(f"message {message.id} cannot {cannot}")
         self.db.signals.publish(changed)
-        return await self._read(message)
+        return await self._read(caller, message)
 
     async def _warning(self, receipt: Receipt) -> str | None:
         """Say why a message may not be read soon."""
