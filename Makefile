@@ -13,7 +13,7 @@ demo: .venv/ready tmux ## Watch how a todo survives a killed agent and a killed 
 	@$(BIN)/postroom demo $(ARGS)
 
 test: .venv/ready tmux postgresql tests/payloads/node_modules ## Run all tests, on SQLite and on a PostgreSQL that they start
-	$(BIN)/pytest -n 2 $(ARGS)
+	$(BIN)/pytest -n 3 $(ARGS)
 
 test-agents: .venv/ready tmux ## Install the real agent programs (2 GB) and run the tests with them, without network
 	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests/test_real_agents.py $(ARGS)

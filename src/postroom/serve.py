@@ -1,6 +1,5 @@
 """Run the daemon on two loopback ports and a Unix socket."""
 
-import gc
 import json
 import logging
 import os
@@ -95,7 +94,6 @@ def run(settings: Settings) -> None:
         app = create_app(settings)
     except ValueError as error:
         raise Invalid(str(error)) from None
-    gc.freeze()  # else each full collection looks through all modules, and everybody waits for a tenth of a second
     say = logger.info if settings.log == "json" else partial(print, flush=True)
     uvloop.run(_serve(app, [pages, hooks, unix], say))
 

@@ -5,6 +5,7 @@ import hashlib
 import hmac
 import time
 from collections.abc import Sequence
+from functools import cached_property
 
 import httpx2
 from pydantic import TypeAdapter
@@ -29,7 +30,11 @@ class Webhook:
         self.receivers = {receiver.name: receiver for receiver in receivers}
         self.agents = agents
         self.unattached = list(receivers)
-        self.http = httpx2.AsyncClient(timeout=15)
+
+    @cached_property
+    def http(self) -> httpx2.AsyncClient:
+        """Return the client. Most daemons never need one, and it takes long to read all certificates."""
+        return httpx2.AsyncClient(timeout=15)
 
     async def tick(self) -> None:
         """Attach the receivers as soon as the database answers."""
