@@ -63,7 +63,7 @@ def find_growth(samples: list[Sample]) -> list[str]:
 async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
     """Let everybody work for this time, and return samples from equal parts of it."""
     samples = []
-    async with World(folder, engine, 1, STORM_KEEP_MS="60000") as world:
+    async with World(folder, engine, 1, STORM_KEEP_MS="60000").run() as world:
         for part in range(1, PARTS + 1):
             await asyncio.sleep(seconds / PARTS)
             samples.append(measure(world, part * seconds / PARTS / 60))
@@ -85,7 +85,7 @@ def main(engine: str, seconds: int, write: bool) -> None:
     text = "\n".join([head, "| --: " * len(Sample._fields) + "|", *rows, "", f"What has grown: {grown or 'nothing'}."])
     print(text)
     if write:
-        report.write("reliability", f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine}'", text)
+        report.write("reliability", f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)
     sys.exit(bool(grown))
 
 

@@ -14,4 +14,5 @@ def test_a_storm_breaks_nothing(engine: str) -> None:
 
 
 def test_a_storm_finds_what_is_broken() -> None:
-    assert any(blow(seed, "sqlite", seconds=8, plant="answer before commit")[1] for seed in (1, 2, 3))
+    stories = (blow(seed, "sqlite", seconds=3, plant="no unique index")[1] for seed in (1, 2, 3))
+    assert next(filter(None, stories))[0].startswith("two live todos have the key")

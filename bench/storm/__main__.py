@@ -27,7 +27,7 @@ def blow(seed: int, engine: str, seconds: float, plant: str = "") -> tuple[Count
     """Let a storm happen. Return what happened how often, and the shortest story of what went wrong."""
 
     async def run() -> Path:
-        async with World(folder, engine, seed, STORM_PLANT=plant) as world:
+        async with World(folder, engine, seed, STORM_PLANT=plant).run() as world:
             await rage(world, seconds)
             await world.settle()
             return world.save()
@@ -71,8 +71,8 @@ def plant_all(seconds: int) -> str:
     rows = ["| planted fault | database | seed | the story begins with |", "| --- | --- | --- | --- |"]
     for plant, engine in product(PLANTS, ENGINES):
         found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in (1, 2, 3))
-        seed, story = next((each for each in found if each[1]), (0, [""]))
-        rows.append(f"| {plant} | {ENGINES[engine]} | {seed or 'NOT FOUND'} | {story[0].rstrip(':')} |")
+        seed, story = next((each for each in found if each[1]), None) or sys.exit(f"Not found: {plant}, on {engine}")
+        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {story[0].rstrip(':')} |")
         print(rows[-1], flush=True)
     return "\n".join(rows)
 

@@ -59,7 +59,7 @@ class Agent:
 
 
 async def create(agent: Agent) -> None:
-    """Create todos: with an id, with a key that others use too, or many at once."""
+    """Create todos: with an id, twice with a key that others use too, or many at once."""
     for number in agent.numbers:
         new: Facts = {"queue": random.choice(QUEUES), "title": f"{agent.name} {number}", "max_attempts": 100}
         match random.randrange(4):
@@ -68,7 +68,8 @@ async def create(agent: Agent) -> None:
             case 1:
                 await agent.ask("POST", "/v1/todos", new | {"delay_s": random.random()})
             case 2:
-                await agent.ask("POST", "/v1/todos", new | {"idempotency_key": f"key-{random.randrange(9)}"})
+                new |= {"idempotency_key": f"key-{random.randrange(9)}", "delay_s": random.random()}
+                await asyncio.gather(*(agent.ask("POST", "/v1/todos", new) for _ in range(2)))
             case 3:
                 await agent.ask("POST", "/v1/todos/batch", {"todos": [new] * random.randint(2, 5)})
         await asyncio.sleep(random.random() / 5)
@@ -79,12 +80,8 @@ async def post(agent: Agent) -> None:
     for number in agent.numbers:
         body = {"type": "order.paid", "id": f"{agent.name}-{os.getpid()}-{number}"}
         signature = Webhook(SECRET).sign(body["id"], now := datetime.now(UTC), json.dumps(body))
-        proof = {
-            "webhook_id": body["id"],
-            "webhook_timestamp": str(int(now.timestamp())),
-            "webhook_signature": signature,
-        }
-        await agent.ask("POST", "/hooks/shop", body, **proof)
+        proof = {"webhook_timestamp": str(int(now.timestamp())), "webhook_signature": signature}
+        await agent.ask("POST", "/hooks/shop", body, webhook_id=body["id"], **proof)
         await asyncio.sleep(random.random() / 5)
 
 
@@ -125,7 +122,7 @@ async def send(agent: Agent) -> None:
         known = random.choice([{"id": f"msg_{name}"}, {"client_id": agent.name, "idempotency_key": name}])
         new = {"recipient": recipient, "body": name, "priority": random.choice(["urgent", "normal", "normal"])}
         await agent.ask("POST", "/v1/messages", new | known)
-        if random.random() < 0.1:
+        if random.random() < 0.04:
             await agent.ask("POST", "/v1/todos", {"queue": "repairs", "title": name, "max_attempts": 100})
         await asyncio.sleep(random.expovariate(1))
 

@@ -1,11 +1,14 @@
 """`postroom serve` for a storm: all daemons share a clock that may jump, and may have one planted fault."""
 
+import fcntl
 import logging
 import mmap
 import os
 import random
+import subprocess
 from collections.abc import Callable
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 from postroom.cli.main import main
@@ -15,6 +18,7 @@ from postroom.db.sqlite import SQLite
 from postroom.delivery.opencode import Opencode
 from postroom.delivery.tmux import Tmux
 from postroom.messages import service as messages
+from postroom.runners import service as runners
 from postroom.todos import service as todos
 from postroom.webhooks import service as webhooks
 
@@ -75,11 +79,22 @@ def write_blindly() -> None:
     Opencode.find = Tmux.find = find  # type: ignore[assignment, method-assign]
 
 
+def start_blindly() -> None:
+    """Start the program of a run that has not ended, without a look whether it is at work."""
+
+    def start(words: list[str], **options: Any) -> None:
+        subprocess.Popen([word for word in words if word != "lost"], **options)
+
+    fcntl.flock = lambda *_: None
+    vars(runners)["subprocess"] = SimpleNamespace(Popen=start)
+
+
 PLANTS = {
     "no lease check": forget_the_lease,
     "no unique index": drop_the_index,
     "answer before commit": answer_early,
     "no look before a rewrite": write_blindly,
+    "no lock for a run": start_blindly,
 }
 
 if __name__ == "__main__":

@@ -45,7 +45,6 @@ def read(folder: Path) -> list[Facts]:
 class Call:
     """A request, and what became of it."""
 
-    who: str
     at: float
     ended_at: float
     """When the answer came. Without one this is the end of time."""
@@ -62,21 +61,20 @@ def find_calls(events: list[Facts]) -> Iterator[Call]:
     for event in events:
         if event["what"] == "request":
             end = answers.get(event["call"], {"at": float("inf")})
-            yield Call(event["who"], event["at"], end["at"], event["request"], event["body"], end.get("answer"))
+            yield Call(event["at"], end["at"], event["request"], event["body"], end.get("answer"))
 
 
 class Recorder(Client):
     """A client that writes down all that it asks and learns.
 
-    In a storm one request in 30 is sent twice, loses its answer, or is cut off while it is under way.
+    One request in 30 is sent twice, loses its answer, or is cut off while it is under way.
     """
 
     log: Log
-    storm = True
     numbers = itertools.count()
 
     async def request(self, method: str, path: str, body: Facts | None = None) -> Facts:
-        fault = random.choice(["twice", "lost", "cut"]) if self.storm and random.random() < 1 / 30 else ""
+        fault = random.choice(["twice", "lost", "cut"]) if random.random() < 1 / 30 else ""
         if fault == "twice":
             twin = asyncio.create_task(self._record(method, path, body))
             twin.add_done_callback(lambda task: task.cancelled() or task.exception())

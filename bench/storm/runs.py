@@ -10,7 +10,7 @@ exec 9>>$storm/$todo.lock  # held until the last process of this run has ended
 flock -n 9 || echo '{"at": '$(cut -d" " -f1 /proc/uptime)', "together": "'$todo'"}' >> $storm/history/runs.jsonl
 setsid sleep 1000 &
 echo "$POSTROOM_RUN" >> work
-sleep 0.5
+sleep 1.5  # longer than its daemon takes to look at it again
 """
 
 
@@ -37,7 +37,7 @@ def find_processes(folder: Path) -> dict[int, str]:
     found = {}
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
-            command = (process / "cmdline").read_text().replace("\0", " ")
+            command = (process / "cmdline").read_text(errors="replace").replace("\0", " ")
             environment = (process / "environ").read_bytes()
             is_of_run = b"POSTROOM_RUN=" in environment or "postroom.runners.supervisor" in command
             if is_of_run and f"POSTROOM_DATA={folder}/".encode() in environment:

@@ -7,6 +7,8 @@ import random
 import signal
 import subprocess
 import sys
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import Self
 
@@ -78,9 +80,23 @@ class World:
         if self.postgres:
             self.shared["POSTROOM_DATABASE"] = self.postgres.url
         self.opencode = Opencode(folder)
+        (folder / "tmux").mkdir()
+        self.terminal = Terminal(folder / "tmux")
 
-    async def __aenter__(self) -> Self:
-        await self.opencode.__aenter__()
+    @asynccontextmanager
+    async def run(self) -> AsyncIterator[Self]:
+        """Keep all programs running. None is left at the end, also after Ctrl-C or SIGTERM."""
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, sys.exit, "terminated")
+        watching = asyncio.create_task(self._watch())
+        async with self.opencode:
+            try:
+                await asyncio.wait_for(self._start(), 120)
+                yield self
+            finally:
+                watching.cancel()
+                self._stop()
+
+    async def _start(self) -> None:
         settings = SETTINGS.format(secret=SECRET, url=self.opencode.url) + make_runner(self.folder)
         for number in range(self.dice.randint(1, 3) if self.postgres else 1):
             (self.folder / f"daemon-{number}").mkdir()
@@ -98,21 +114,16 @@ class World:
             file = self.folder / f"history/{program.name}.jsonl"
             while not (file.exists() and file.stat().st_size):
                 await asyncio.sleep(0.1)
-        (self.folder / "tmux").mkdir()
-        self.terminal = Terminal(self.folder / "tmux")
         self.programs += [Pane(self.terminal, self.folder, f"pane-{number}") for number in range(2)]
-        self.watching = asyncio.create_task(self._watch())
-        return self
 
-    async def __aexit__(self, *_: object) -> None:
-        self.watching.cancel()
+    def _stop(self) -> None:
         for program in self.programs:
             program.process.kill()
             program.process.wait()
         self.terminal.tmux("kill-server")
         for process in find_processes(self.folder):
-            os.kill(process, signal.SIGKILL)
-        await self.opencode.__aexit__()
+            with suppress(ProcessLookupError):
+                os.kill(process, signal.SIGKILL)
         if self.postgres:
             self.postgres.stop()
 
@@ -162,8 +173,7 @@ class World:
 
     def save(self) -> Path:
         """Write all that Postroom knows at the end into a SQLite file."""
-        daemon = self.daemons[0]
         end = self.folder / "end.db"
         command = [sys.executable, "-m", "postroom", "backup", str(end)]
-        subprocess.run(command, env=daemon.environment, check=True, timeout=60, stdout=subprocess.DEVNULL)
+        subprocess.run(command, env=self.daemons[0].environment, check=True, timeout=60, stdout=subprocess.DEVNULL)
         return end
