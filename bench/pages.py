@@ -10,12 +10,16 @@ from postroom.daemon import SOCKET
 from postroom.db import Transaction, connect
 from processes import client, serve
 
-TIMES = 40
+TIMES = 100
 NEWEST = "td_01a29e23-8654-73a9-89ef-100001000000"
 PAGES = ["/", "/todos", *(f"/todos?state={state}" for state in ("waiting", "running", "failed", "dead", "done"))]
-PAGES += ["/todos?queue=q7", "/todos?agent=agent3", "/todos?q=rare", f"/todos/{NEWEST}"]
-SLOWEST = "the slowest page, with 1,000,000 finished and 100,000 live todos (95 %)"
-GOALS_MS = {SLOWEST: 80}
+PAGES += ["/todos?queue=q7", "/todos?agent=agent3", f"/todos/{NEWEST}"]
+MEASURED = {
+    "the slowest page without a search, with 1,000,000 finished and 100,000 live todos (95 %)": PAGES,
+    "a search there for a word that one todo has (95 %)": ["/todos?q=rare"],
+    "a search there for a word that all have (95 %)": ["/todos?q=todo"],
+}
+GOALS_MS = dict.fromkeys(MEASURED, 80)
 FILL = """
     with recursive numbers(i) as (select {first} + 1 union all select i + 1 from numbers where i < {first} + 100000)
     insert into todos (queue, id, title, kind, payload, priority, max_attempts, lease_id, created_by, created_at,
@@ -47,13 +51,18 @@ async def fill(url: str) -> None:
     await database.transaction(work, limit_s=3600)
     await database.close()
     if database.dialect == "postgresql":
-        with psycopg.connect(url, autocommit=True) as connection:
-            connection.execute("vacuum analyze todos")  # as PostgreSQL does by itself a minute later
-            connection.execute("checkpoint")
+        tidy(url)
+
+
+def tidy(url: str) -> None:
+    """Let PostgreSQL do now what it does by itself within minutes."""
+    with psycopg.connect(url, autocommit=True) as connection:
+        connection.execute("vacuum analyze todos")
+        connection.execute("checkpoint")
 
 
 async def measure(data: Path, url: str) -> dict[str, float]:
-    """Return how many milliseconds 95 of 100 requests for the slowest page do not exceed."""
+    """Return how many milliseconds 95 of 100 requests for a page do not exceed."""
     await fill(url)
     with serve(data, POSTROOM_DATABASE=url):
         async with client(data, "bench") as admin:
@@ -62,7 +71,7 @@ async def measure(data: Path, url: str) -> dict[str, float]:
         site = f"http://{httpx2.URL(link).netloc.decode()}"
         async with httpx2.AsyncClient(transport=transport, base_url=site, follow_redirects=True, timeout=60) as browser:
             (await browser.get(link)).raise_for_status()
-            return {SLOWEST: max([await time_page(browser, page) for page in PAGES])}
+            return {name: max([await time_page(browser, page) for page in pages]) for name, pages in MEASURED.items()}
 
 
 async def time_page(browser: httpx2.AsyncClient, page: str) -> float:

@@ -17,6 +17,7 @@ import uvloop
 
 import report
 from latency import measure_rate
+from pages import tidy
 from postgres import serve_postgres
 from postroom.daemon import ADMIN_TOKEN, SOCKET
 from postroom.db import connect
@@ -99,8 +100,7 @@ def fill(url: str, first: int, last: int) -> str:
     """Add finished todos, and return the size of their table with its indexes."""
     with psycopg.connect(url, autocommit=True) as connection:
         connection.execute(FILL, {"first": first, "last": last, "now": int(time.time() * 1000), "day": DAY_MS})
-        connection.execute("vacuum analyze todos")
-        connection.execute("checkpoint")
+        tidy(url)
         [(size,)] = connection.execute("select pg_size_pretty(pg_total_relation_size('todos'))").fetchall()
     return str(size)
 

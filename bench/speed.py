@@ -80,6 +80,7 @@ class Rates:
                 else:
                     self.measure_graphile(name)
             for work, url in ((LONG, self.database("postgresql")), (FULL, full)):
+                pages.tidy(full)  # else each round would also pay for the ones before it
                 async with peers.postroom(url) as system:
                     await self.drain(work, "Postroom", system, CONNECTIONS, 5 * self.jobs)
 
