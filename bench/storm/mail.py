@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from postroom.caller import read_process
 from standins.opencode import FakeOpencode, Session
 from standins.server import Cut, Request
 from standins.terminal import Terminal
@@ -54,8 +55,8 @@ class Pane:
         self.pid = self.terminal.tmux("display-message", "-p", "-t", pane, "#{pane_pid}")
 
     def poll(self) -> int | None:
-        """Say whether the pane was closed."""
-        return None if Path("/proc", self.pid).exists() else -signal.SIGKILL
+        """Say whether the pane was closed. Its shell may stay a zombie for long."""
+        return None if read_process(int(self.pid)) else -signal.SIGKILL
 
     def kill(self) -> None:
         """Kill the program, or all that runs in the pane."""
