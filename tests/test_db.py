@@ -212,7 +212,10 @@ async def test_a_postgresql_that_will_not_do_is_refused_with_what_helps(postgres
         connection.execute("create role poor login")
         connection.execute("revoke create on schema public from public")  # as it is from version 15 on
     latin = create_database(postgres, "encoding 'LATIN1' locale 'C' template template0")
+    with psycopg.connect(used := create_database(postgres)) as connection:
+        connection.execute("create table events (day date)")
     for url, message, hint in [
+        (used, '"events" already exists', "empty database"),
         (latin, "encoding is LATIN1", "createdb -E UTF8"),
         (postgres.replace("/postgres?", "/missing?"), "does not exist", "createdb"),
         (postgres.replace("postgres@", "poor@"), "poor may not create tables", "grant create"),

@@ -125,6 +125,9 @@ class PostgreSQL:
                 role = connection.info.user
                 hint = f'let its owner run: psql {connection.info.dbname} -c "grant create on schema public to {role}"'
                 raise Unavailable(f"{role} may not create tables: {error.diag.message_primary}", hint=hint) from None
+            except psycopg.ProgrammingError as error:  # another program has a table of the same name, say
+                hint = "use an empty database of PostgreSQL 14 or newer: createdb -E UTF8 postroom"
+                raise Unavailable(f"the tables cannot be created: {error.diag.message_primary}", hint=hint) from None
         await self.pool.open()
         self.signals.start(listens=not self.pooler)
 
