@@ -43,10 +43,9 @@ class Messages:
         """
         if caller.role != "admin" and self.sent[caller.token] >= MOST_A_MINUTE:
             raise RateLimited(f"you have sent {MOST_A_MINUTE} messages in a minute")
-        if new.sender:
-            await self.agents.resolve(caller, new.sender)
+        author = replace(caller, name=await self.agents.resolve(caller, new.sender)) if new.sender else caller
         if new.reply_to:
-            new = new.model_copy(update={"reply_to": await self._find_question(caller, new.reply_to)})
+            new = new.model_copy(update={"reply_to": await self._find_question(author, new.reply_to)})
         sender = new.sender or caller.name
         if caller.role == "admin" and sender == caller.token and new.recipient:  # a person
             await self.resume(new.recipient)
