@@ -19,6 +19,7 @@ from postroom.client import Client
 from postroom.delivery import tmux
 from postroom.delivery.adapter import Busy, Due, Gone
 from postroom.delivery.programs import load_programs
+from postroom.delivery.session import Sessions
 from postroom.delivery.text import plain
 from postroom.delivery.tmux import Tmux, locate
 from postroom.errors import Invalid
@@ -400,3 +401,19 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
     async with asyncio.timeout(20):
         while (await anna.get(todo["id"]))["state"] == "claimed":
             await post.let_pass(0)
+
+
+async def test_of_two_writes_that_were_cut_short_the_one_in_the_prompt_goes_first(
+    post: Post, anna: Client, terminal: Terminal, around: Callable[..., None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Sessions, "delays", [40])
+    place = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}:{terminal.pane}"
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": place})
+    for moment in ("before", "after"):
+        around("load-buffer", **{moment: "echo killed >&2; exit"})
+        await anna.request("POST", "/v1/messages", {"id": moment, "recipient": "bob", "body": moment})
+        while not (await anna.request("GET", f"/v1/messages/{moment}"))["deliveries"][0]["last_error"]:
+            await asyncio.sleep(0.05)
+    around()
+    await post.let_pass(41)
+    await until(lambda: [text.partition("\n")[2] for text in terminal.facts("sent")] == ["after", "before"])
