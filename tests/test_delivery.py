@@ -15,7 +15,7 @@ from postroom.client import Client
 from postroom.delivery import dispatcher, opencode
 from postroom.settings import OpencodeServer, Settings, WebhookReceiver
 from processes import client, serve, until
-from standins.opencode import FakeOpencode
+from standins.opencode import BUILD, FakeOpencode
 from standins.server import Request, Server
 
 SECRETS = ["whsec_" + base64.b64encode(bytes([number]) * 32).decode() for number in (1, 2)]
@@ -120,6 +120,21 @@ async def test_what_may_have_arrived_is_looked_for(post: Post, anna: Client, fak
     fake.answers.set()
     arrived = await delivery(anna, id, "delivered")
     assert (arrived["state"], arrived["attempts"], len(session.prompts)) == ("delivered", 1, 1)
+
+
+@pytest.mark.parametrize(("cut", "error"), [(1, "may have arrived"), (0, "not stored")])
+async def test_a_prompt_that_is_stored_late_is_not_written_again(
+    post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch, cut: int, error: str
+) -> None:
+    monkeypatch.setattr(opencode, "STORED_S", 0.1)
+    monkeypatch.setattr(opencode, "LOOK_AFTER_S", [0])
+    monkeypatch.setattr(opencode.Opencode, "delays", [60])
+    session, fake.silent, fake.cut = fake.session("a"), {"ses_a"}, cut
+    await fails(anna, await send(anna, "ses_a", id="m1"), error)
+    fake.silent.clear()
+    session.add("user", 'msg_id="m1"', **BUILD)
+    await post.let_pass(61)
+    assert ((await delivery(anna, "m1", "delivered"))["state"], len(session.prompts)) == ("delivered", 1)
 
 
 async def test_a_prompt_that_is_accepted_and_not_stored_is_a_failed_attempt(

@@ -76,7 +76,7 @@ def write_blindly() -> None:
     async def find(*_: object) -> bool:
         return False
 
-    Opencode.find = Tmux.find = find  # type: ignore[assignment, method-assign]
+    Opencode.find = Opencode._has = Tmux.find = find  # type: ignore[assignment, method-assign]
 
 
 def start_blindly() -> None:

@@ -24,6 +24,8 @@ STORED_S = 5.0
 """How long an accepted prompt may take until the session shows it. A prompt for an unknown model never does."""
 ANSWERED_S = 1.0
 """How long a stored prompt may take until its turn begins. Until then the session is still called idle."""
+LOOK_AFTER_S = (0, 1, 10)
+"""The pauses before each look for a prompt whose request had no answer: the server may still be at work on it."""
 
 
 class Place(NamedTuple):
@@ -62,7 +64,13 @@ class Opencode:
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Prompt the session, and return when its turn has begun. Agent and model stay those that its user chose."""
         session = _session(agent)
-        prompt = await self._choices(session) | {"parts": [{"type": "text", "text": envelope(message)}]}
+        has_failed = message.delivery.last_error and not message.delivery.delivered_at
+        try:
+            if has_failed and await self._has(session, message):  # it has arrived after all
+                return
+            prompt = await self._choices(session) | {"parts": [{"type": "text", "text": envelope(message)}]}
+        except httpx2.TransportError as error:
+            raise Failed(f"cannot be asked: {error!r}") from error
         await self._call(session, "POST", f"{quote(session, safe='')}/prompt_async", prompt)
         prompted_at = time.monotonic()
         while True:
@@ -75,9 +83,16 @@ class Opencode:
                 raise Failed("opencode has accepted the prompt, but not stored it")
             await asyncio.sleep(0.02)
 
-    async def find(self, agent: Agent, message: Due) -> bool:
-        """Look for the message in what was said last."""
-        return _contains(await self._messages(_session(agent), 1000), message)
+    async def find(self, agent: Agent, message: Due) -> bool | None:
+        """Look for the message in what was said last. If it is not there, nobody knows whether it will come."""
+        for pause_s in LOOK_AFTER_S:
+            await asyncio.sleep(pause_s)
+            if await self._has(_session(agent), message):
+                return True
+        return None
+
+    async def _has(self, session: str, message: Due) -> bool:
+        return _contains(await self._messages(session, 1000), message)
 
     async def _choices(self, session: str) -> dict[str, Any]:
         """Return agent and model of the newest message from a user. Without them, opencode would take its defaults."""
