@@ -137,6 +137,20 @@ async def test_a_prompt_that_is_stored_late_is_not_written_again(
     assert ((await delivery(anna, "m1", "delivered"))["state"], len(session.prompts)) == ("delivered", 1)
 
 
+async def test_doubt_outlasts_a_later_failure(
+    post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(opencode, "STORED_S", 0.1)
+    monkeypatch.setattr(opencode, "LOOK_AFTER_S", [0])
+    fake.silent, fake.cut = {fake.session("a").id}, 1
+    await fails(anna, id := await send(anna, "ses_a"), "may have arrived")
+    await post.let_pass(61)
+    await fails(anna, id, "not stored")
+    fake.silent.clear()
+    await post.let_pass(5)
+    assert (await delivery(anna, id, "delivered"))["last_error"] == "it may have arrived already"
+
+
 async def test_a_prompt_that_is_accepted_and_not_stored_is_a_failed_attempt(
     post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -19,7 +19,6 @@ from postroom.client import Client
 from postroom.delivery import tmux
 from postroom.delivery.adapter import Busy, Due, Gone
 from postroom.delivery.programs import load_programs
-from postroom.delivery.session import Sessions
 from postroom.delivery.text import plain
 from postroom.delivery.tmux import Tmux, locate
 from postroom.errors import Invalid
@@ -230,13 +229,13 @@ async def test_a_write_that_was_interrupted_is_completed(
     with pytest.raises(RuntimeError, match="killed"):
         await adapter.deliver(agent, due)
     around()
-    if (command, moment) != ("load-buffer", "before"):
-        await until(lambda: terminal.facts("sent") or terminal.shows("[Pasted" if body == LONG else "hello"))
+    if was_pasted := (command, moment) != ("load-buffer", "before"):
+        await until(lambda: terminal.shows("[Pasted" if body == LONG else "hello") and terminal.shows("Try") == arrived)
         if not arrived:
             with pytest.raises(Busy, match="not sent"):
                 await adapter.check(agent, message(id="msg_2"))
-    assert await adapter.find(agent, due) == arrived
-    if not arrived:
+    assert await adapter.find(agent, due) == was_pasted
+    if not was_pasted:
         await free(adapter, agent, due)
         await adapter.deliver(agent, due)
     assert terminal.facts("sent") == [plain(due)]
@@ -294,11 +293,29 @@ async def test_what_happens_between_paste_and_enter(
             await terminal.order(dialog=False, deaf=False)
             await until(lambda: terminal.shows("[postroom"))
         monkeypatch.undo()
-        assert not await adapter.find(agent, message())
-        await free(adapter, agent, message())
-        await adapter.deliver(agent, message())
+        assert await adapter.find(agent, message()) == (case != "the agent ends")
+        if case == "the agent ends":
+            await adapter.deliver(agent, message())
     assert terminal.facts("sent") == [plain(message())]
     assert not terminal.facts("answered")
+
+
+async def test_a_message_whose_enter_is_read_late_never_counts_as_failed(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    hang = f"""echo '{{"deaf": true}}' > {terminal.fifo}; until grep -q obeyed {terminal.log}; do :; done"""
+    around("send-keys", before=hang, after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, message())
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    with pytest.raises(Busy, match="Enter does not send"):
+        await adapter.find(agent, message())
+    await terminal.order(deaf=False)
+    await free(adapter, agent)
+    assert await adapter.find(agent, message())
+    assert terminal.facts("sent") == [plain(message())]
 
 
 async def test_enter_waits_for_the_end_of_copy_mode(
@@ -401,19 +418,3 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
     async with asyncio.timeout(20):
         while (await anna.get(todo["id"]))["state"] == "claimed":
             await post.let_pass(0)
-
-
-async def test_of_two_writes_that_were_cut_short_the_one_in_the_prompt_goes_first(
-    post: Post, anna: Client, terminal: Terminal, around: Callable[..., None], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(Sessions, "delays", [40])
-    place = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}:{terminal.pane}"
-    await anna.request("POST", "/v1/agents", {"name": "bob", "place": place})
-    for moment in ("before", "after"):
-        around("load-buffer", **{moment: "echo killed >&2; exit"})
-        await anna.request("POST", "/v1/messages", {"id": moment, "recipient": "bob", "body": moment})
-        while not (await anna.request("GET", f"/v1/messages/{moment}"))["deliveries"][0]["last_error"]:
-            await asyncio.sleep(0.05)
-    around()
-    await post.let_pass(41)
-    await until(lambda: [text.partition("\n")[2] for text in terminal.facts("sent")] == ["after", "before"])

@@ -161,7 +161,7 @@ class Check:
 
     def find_lost_messages(self) -> Iterator[Wrong]:
         """What counts as delivered has arrived once, or more often if that is in doubt, and the rest has not."""
-        doubt = "coalesce(last_error, '') = 'it may have arrived already'"
+        doubt = "last_error like '%it may have arrived already'"
         deliveries = self.end.execute(f"select message_id, agent, state, {doubt} from deliveries").fetchall()
         for id in self.sent.keys() - {id for id, *_ in deliveries}:
             yield Wrong("an accepted message is lost", (id,))

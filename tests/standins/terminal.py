@@ -44,7 +44,8 @@ class Terminal:
 
     def facts(self, kind: str) -> list[str]:
         """Return what the stand-in has noted: what was sent to it, or what else happened."""
-        return [fact[kind] for fact in map(json.loads, self.log.read_text().splitlines()) if kind in fact]
+        *lines, _ = self.log.read_text().split("\n")  # the last one may be half written
+        return [fact[kind] for fact in map(json.loads, lines) if kind in fact]
 
     async def order(self, **attributes: Any) -> None:
         """Let the stand-in ask, work, or whatever else it can."""

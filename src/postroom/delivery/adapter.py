@@ -64,4 +64,7 @@ class Adapter(Protocol):
         """Write the message, and return when it has arrived."""
 
     async def find(self, agent: Agent, message: Due) -> bool | None:
-        """Say whether an earlier `deliver` has written the message. None: nobody can ever know."""
+        """Say whether an earlier `deliver` has written the message. None: nobody can ever know.
+
+        False is only for what can no longer arrive. Finish a write that is half done, or raise Busy to be asked again.
+        """

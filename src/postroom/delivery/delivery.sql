@@ -26,9 +26,9 @@ update agents set held_until = {now} + :hold_ms
 where name = :name and held_by = :dispatcher and held_until < {now} + :hold_ms * 3 / 4;
 
 -- name: next
--- The agent as it is now, and what is due: first a write whose end nobody saw, then the last one that was cut short, since
--- its text may still be in the prompt, then others that have failed, then the most urgent message, then the oldest, also
--- if the clock was set back since. An agent without a place gets none.
+-- The agent as it is now, and what is due: first a write whose end nobody saw, then one that has failed, since its text
+-- may still be in the prompt, then the most urgent message, then the oldest, also if the clock was set back since. An
+-- agent without a place gets none.
 select agents.*, messages.*, deliveries.*
 from agents
 left join deliveries on agent = name and due_at is not null and (
@@ -39,8 +39,7 @@ left join deliveries on agent = name and due_at is not null and (
 )
 left join messages on messages.id = message_id
 where name = :name and held_by = :dispatcher
-order by state = 'pending', case last_error when 'the write was cut short' then deliveries.updated_at else 0 end desc,
-         attempts = 0, deliveries.priority, deliveries.seq
+order by state = 'pending', attempts = 0, deliveries.priority, deliveries.seq
 limit 1;
 
 -- name: start
@@ -55,7 +54,7 @@ returning attempts;
 update deliveries
 set state = case when ack_within_ms is null then 'delivered' else 'awaiting_ack' end, due_at = {now} + ack_within_ms,
     inbox_seq = coalesce(inbox_seq, :place), delivered_at = coalesce(delivered_at, {now}),
-    last_error = case when last_error = 'it may have arrived already' then last_error end,
+    last_error = case when last_error like '%it may have arrived already' then 'it may have arrived already' end,
     updated_at = {now}
 where message_id = :message_id and agent = :agent and state = 'sending'
 returning state;

@@ -18,6 +18,8 @@ PAUSE_S = 1.0
 """When a busy agent is asked again, and how often the dispatcher looks for changes whose signal was lost."""
 UNCONFIRMED_S = 60.0
 """How long a message waits at least if nobody can know whether it has arrived."""
+DOUBT = "it may have arrived already"
+"""What the delivery says from then on, however later attempts end."""
 END_S = 5.0
 """How long calls that are under way may take when the daemon ends."""
 
@@ -156,7 +158,7 @@ class Dispatcher:
         if arrived:
             self.db.signals.publish(await self.store.delivered(message))
         elif arrived is None:
-            await self._retry(adapter, message, attempts, "it may have arrived already", "unconfirmed")
+            await self._retry(adapter, message, attempts, DOUBT, "unconfirmed")
         else:
             await self._retry(adapter, message, attempts, "the write was cut short", "exhausted")
 
@@ -166,5 +168,7 @@ class Dispatcher:
         delay_s = delays[min(attempts, len(delays)) - 1]
         if reason == "unconfirmed":
             delay_s = max(delay_s, UNCONFIRMED_S)
+        elif DOUBT in (message.delivery.last_error or ""):
+            error = f"{error}; {DOUBT}"
         last = attempts >= message.delivery.max_attempts
         await self.store.fail(message, attempts, error, reason if last else None, delay_s)

@@ -46,9 +46,14 @@ class Write(NamedTuple):
     digest: str = ""
     step: str = ""
     """How far it came: pasted, sent (Enter was pressed), or taken."""
-    at: str = ""
+    pasted_at: str = ""
     process: str = ""
     """The id of the process that it was meant for."""
+
+    @property
+    def is_recent(self) -> bool:
+        """Whether it began within the last minute."""
+        return abs(time.time() - int(self.pasted_at)) < SHOWN_S
 
     def is_unfinished(self, message: Due) -> bool:
         """Say whether it is an attempt to deliver this message that has not come to its end."""
@@ -56,7 +61,7 @@ class Write(NamedTuple):
 
     def may_appear(self, process: str) -> bool:
         """Say whether this process may have yet to show the paste, so that its prompt only seems to be empty."""
-        return (self.step, self.process) == ("pasted", process) and abs(time.time() - int(self.at)) < SHOWN_S
+        return (self.step, self.process) == ("pasted", process) and self.is_recent
 
 
 class Pane(NamedTuple):
@@ -148,6 +153,7 @@ class Tmux:
     async def find(self, agent: Agent, message: Due) -> bool | None:
         """Say whether an earlier attempt has arrived, by the note that the pane keeps of it.
 
+        What is still in the prompt is sent now: it must not count as failed, since any Enter would still send it.
         If its program ended just after Enter was pressed, nobody knows.
         """
         pane, captured = await self._capture(agent)
@@ -159,7 +165,11 @@ class Tmux:
             return False if write.step == "pasted" else None
         screen = program.read(captured)
         if program.holds(screen, plain(message)):
-            return False
+            if write.step == "sent" and not write.is_recent:
+                raise Busy("has a message in its prompt that Enter does not send")
+            await self.check(agent, message)
+            await self._submit(agent, message, Look(pane, program, process, screen), plain(message))
+            return True
         if write.may_appear(process) or (write.step == "pasted" and screen.draft != ""):
             raise Busy("does not show yet what was pasted")
         return True
@@ -281,7 +291,8 @@ def _if_unchanged(look: Look, message: Due, step: str, command: str = "") -> tup
     """
     pane = look.pane._replace(pane_dead="0", pane_in_mode="0", pane_input_off="0", pane_synchronized="0")
     same = re.sub(r"[^A-Za-z0-9_. -]", "?", "\t".join(pane[1:]))  # a pattern that nothing can break out of
-    note = f"set-option -p -t '{pane.pane_id}' {NOTE} '{_digest(message)} {step} {int(time.time())} {look.process}'"
+    pasted_at = int(time.time()) if step == "pasted" else pane.last_write.pasted_at
+    note = f"set-option -p -t '{pane.pane_id}' {NOTE} '{_digest(message)} {step} {pasted_at} {look.process}'"
     commands = " ; ".join(filter(None, (command, note, "display-message -p done")))
     return "if-shell", "-F", "-t", pane.pane_id, f"#{{m:{same},{FORMAT}}}", commands
 
