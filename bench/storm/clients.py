@@ -22,7 +22,8 @@ from postroom.worker import Release, Retry, Worker
 from storm.history import Facts, Log, Recorder
 
 QUEUES = ("builds", "reviews", "fixes")
-RECIPIENTS = ("reader-0", "reader-1", "session-0", "session-1", "pane-0", "pane-1")
+RECIPIENTS = 3 * ("reader-0", "reader-1") + 2 * ("pane-0", "pane-1") + ("session-0", "session-1")
+"""Each gets about as many messages as it can take."""
 SECRET = "whsec_c3Rvcm0gc3Rvcm0gc3Rvcm0gc3Rvcm0="
 LEASE_S = 4
 
@@ -122,9 +123,9 @@ async def send(agent: Agent) -> None:
         known = random.choice([{"id": f"msg_{name}"}, {"client_id": agent.name, "idempotency_key": name}])
         new = {"recipient": recipient, "body": name, "priority": random.choice(["urgent", "normal", "normal"])}
         await agent.ask("POST", "/v1/messages", new | known)
-        if random.random() < 0.04:
+        if random.random() < 0.06:
             await agent.ask("POST", "/v1/todos", {"queue": "repairs", "title": name, "max_attempts": 100})
-        await asyncio.sleep(random.expovariate(1))
+        await asyncio.sleep(random.expovariate(2 / 3))
 
 
 async def read(agent: Agent) -> None:

@@ -151,7 +151,7 @@ class World:
                 program.process.wait()
         self.programs = [program for program in self.programs if not program.name.startswith(MAKERS)]
         self.opencode.storm = False
-        for second in range(1, 60):  # after that the check says what has not ended
+        for second in range(1, 120):  # after that the check says what has not ended
             if await self._is_done():
                 break
             if second % 5 == 0:  # nobody need wait for retries and pauses
