@@ -7,12 +7,13 @@ returning id;
 
 -- name: finish
 -- What the agent has said itself by `complete`, `fail` or `release` counts more than how its program ended.
+-- A daemon on another machine may have given the run up meanwhile.
 update runs
 set ended_at = {now}, branch = :branch, session = :session,
     outcome = case when exists (select 1 from todos where id = todo_id and lease_id = runs.lease_id and state = 'done') then 'done'
               else coalesce((select outcome from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :outcome) end,
     note = coalesce((select note from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :note)
-where id = :id and ended_at is null;
+where id = :id and (ended_at is null or outcome = 'expired');
 
 -- name: pause
 -- Why an agent starts nothing now, and its run that has not ended. After three failures in a row there is one try in 15 minutes.
@@ -34,9 +35,10 @@ end, (select id from runs where agent = :agent and ended_at is null);
 
 -- name: forget
 -- A run without a job file, say after a restored backup, lasts as long as its claim: it may be on another machine.
+-- Only the tick decides that a claim is over, since it knows whether the clock was set.
 update runs set ended_at = {now}, outcome = 'expired'
 where id = :id and ended_at is null and not exists (
-  select 1 from todos where id = todo_id and lease_id = runs.lease_id and lease_expires_at > {now}
+  select 1 from todos where id = todo_id and lease_id = runs.lease_id and state = 'claimed'
 );
 
 -- name: get

@@ -164,6 +164,7 @@ class Runners:
         if await self.db.run("runners.start", id=id, **values):
             await asyncio.to_thread(self._supervise, id)
         else:
+            (folder / f"{id}.json").unlink()
             outcome = Outcome(id=todo.id, lease_id=lease_id, outcome="released", delay_s=2)
             await self.todos.finish(Caller(agent, "agent"), [outcome])
 

@@ -42,7 +42,7 @@ where not paused and (next_at is null or next_at <= {now})
     where todos.queue = queues.name and state = 'pending' and available_at is null and assignee is null
   )
   and (max_running is null or max_running > (
-    select count(*) from todos where todos.queue = queues.name and state = 'claimed' and lease_expires_at > {now}
+    select count(*) from todos where todos.queue = queues.name and state = 'claimed'
   ));
 
 -- name: record
