@@ -404,6 +404,22 @@ async def test_a_server_that_hangs_holds_nobody_up(
     await free(adapter, agent)
 
 
+async def test_a_new_pane_cannot_say_what_has_arrived_in_the_old_one(
+    anna: Client, terminal: Terminal, around: Callable[..., None]
+) -> None:
+    server = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}"
+    around("taken", before="tmux wait-for moved; echo killed >&2")
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": f"{server}:%0"})
+    await anna.request("POST", "/v1/messages", {"id": "m1", "recipient": "bob", "body": "Hello"})
+    await until(lambda: terminal.facts("sent"))
+    moved = {"name": "bob", "place": f"{server}:{terminal.open('cat')}", "replace": True}
+    await anna.request("POST", "/v1/agents", moved)
+    terminal.tmux("wait-for", "-S", "moved")
+    while not (error := (await anna.request("GET", "/v1/messages/m1"))["deliveries"][0]["last_error"]):
+        await asyncio.sleep(0.05)
+    assert error == "it may have arrived already"
+
+
 async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna: Client, terminal: Terminal) -> None:
     pid = terminal.tmux("display-message", "-p", "#{pid}")
     async with post.agent("bob") as bob:

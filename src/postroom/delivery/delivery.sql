@@ -44,7 +44,7 @@ limit 1;
 
 -- name: start
 -- Nothing is written if the message was fetched or cancelled meanwhile, or the agent attached elsewhere.
-update deliveries set state = 'sending', attempts = attempts + 1, updated_at = {now}
+update deliveries set state = 'sending', attempts = attempts + 1, written_to = :address, updated_at = {now}
 where message_id = :message_id and agent = :agent and state = 'pending'
   and exists (select 1 from agents where name = :agent and held_by = :dispatcher and endpoint_id = :endpoint_id)
 returning attempts;

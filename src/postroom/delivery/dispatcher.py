@@ -145,9 +145,10 @@ class Dispatcher:
 
     async def _find(self, adapter: Adapter | None, agent: Agent, message: Due) -> None:
         """Settle a write whose end nobody saw, in this daemon or in one that was killed."""
+        has_moved = agent.address != message.delivery.written_to
         try:
             async with asyncio.timeout(CALL_S):
-                arrived = await adapter.find(agent, message) if adapter else None
+                arrived = await adapter.find(agent, message) if adapter and not has_moved else None
         except (Gone, Rejected):
             arrived = None
         except Busy:

@@ -49,7 +49,7 @@ class DeliveryStore:
     async def start(self, agent: Agent, message: Due) -> bool:
         """Count an attempt. False: the message is no longer pending, or the agent is elsewhere."""
         values = {"message_id": message.id, "agent": agent.name, "endpoint_id": agent.endpoint_id}
-        return bool(await self.db.run("delivery.start", dispatcher=self.dispatcher, **values))
+        return bool(await self.db.run("delivery.start", dispatcher=self.dispatcher, address=agent.address, **values))
 
     async def delivered(self, message: Due) -> list[Change]:
         """Record that a message has arrived."""

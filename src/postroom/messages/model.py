@@ -72,6 +72,8 @@ class Delivery:
     delivered_at: Time | None
     acknowledged_at: Time | None
     updated_at: Time
+    written_to: Annotated[str | None, Field(exclude=True)]
+    """The address of its agent at the last attempt."""
 
     @property
     def shown(self) -> str:
