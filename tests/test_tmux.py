@@ -318,6 +318,23 @@ async def test_a_message_whose_enter_is_read_late_never_counts_as_failed(
     assert terminal.facts("sent") == [plain(message())]
 
 
+@pytest.mark.parametrize("step", ["pasted", "sent"])
+async def test_a_message_that_was_deleted_from_the_prompt_is_not_delivered(
+    terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch, step: str
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(adapter.programs["claude"], "submit", "Space")  # a key that sends nothing
+    monkeypatch.setattr(tmux, "ENTERS", int(step == "sent"))
+    delivering = asyncio.create_task(adapter.deliver(agent, message()))
+    await until(lambda: terminal.shows("hello") and step in terminal.tmux("show-options", "-p", tmux.NOTE))
+    delivering.cancel()
+    await terminal.order(draft="")
+    await until(lambda: not terminal.shows("hello"))
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    assert await adapter.find(agent, message()) is None
+
+
 async def test_enter_waits_for_the_end_of_copy_mode(
     terminal: Terminal, adapter: Tmux, around: Callable[..., None]
 ) -> None:

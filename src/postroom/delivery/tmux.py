@@ -154,7 +154,7 @@ class Tmux:
         """Say whether an earlier attempt has arrived, by the note that the pane keeps of it.
 
         What is still in the prompt is sent now: it must not count as failed, since any Enter would still send it.
-        If its program ended just after Enter was pressed, nobody knows.
+        Nobody knows if its program ended just after Enter, or if the text has vanished: its user may have deleted it.
         """
         pane, captured = await self._capture(agent)
         write = pane.last_write
@@ -172,7 +172,8 @@ class Tmux:
             return True
         if write.may_appear(process) or (write.step == "pasted" and screen.draft != ""):
             raise Busy("does not show yet what was pasted")
-        return True
+        was_just_sent = write.step == "sent" and write.is_recent
+        return True if was_just_sent or f"message {message.id}:" in screen.text else None
 
     async def _look_if_free(self, agent: Agent, message: Due | None) -> Look:
         """Look at the pane; raise Busy unless its prompt is empty, or holds this message since an earlier attempt."""
