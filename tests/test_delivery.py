@@ -151,6 +151,21 @@ async def test_doubt_outlasts_a_later_failure(
     assert (await delivery(anna, id, "delivered"))["last_error"] == "it may have arrived already"
 
 
+async def test_doubt_outlasts_a_rejection(
+    post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(opencode, "KEEP_S", 0)
+    monkeypatch.setattr(opencode, "LOOK_AFTER_S", [0])
+    fake.silent, fake.cut = {fake.session("a").id}, 1
+    await fails(anna, id := await send(anna, "ses_a"), "may have arrived")
+    while (await post.app.state.agents.get("ses_a")).held_by:
+        await asyncio.sleep(0.02)
+    fake.sessions.clear()
+    await post.let_pass(61)
+    failed = await delivery(anna, id, "delivered")
+    assert (failed["reason"], "may have arrived" in failed["last_error"]) == ("rejected", True)
+
+
 async def test_a_prompt_that_is_accepted_and_not_stored_is_a_failed_attempt(
     post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -19,7 +19,7 @@ PAUSE_S = 1.0
 UNCONFIRMED_S = 60.0
 """How long a message waits at least if nobody can know whether it has arrived."""
 DOUBT = "it may have arrived already"
-"""What the delivery says from then on, however later attempts end."""
+"""The error of such a message. It is added to the errors of later attempts."""
 END_S = 5.0
 """How long calls that are under way may take when the daemon ends."""
 
@@ -119,7 +119,7 @@ class Dispatcher:
             await self.store.give_back(message)
             raise
         except Rejected as error:
-            await self.store.fail(message, attempts, str(error), "rejected", 0)
+            await self._retry(adapter, message, attempts, str(error), "rejected")
         except Failed as error:
             await self._retry(adapter, message, attempts, str(error), "exhausted")
             raise
@@ -171,5 +171,5 @@ class Dispatcher:
             delay_s = max(delay_s, UNCONFIRMED_S)
         elif DOUBT in (message.delivery.last_error or ""):
             error = f"{error}; {DOUBT}"
-        last = attempts >= message.delivery.max_attempts
+        last = reason == "rejected" or attempts >= message.delivery.max_attempts
         await self.store.fail(message, attempts, error, reason if last else None, delay_s)
