@@ -34,7 +34,7 @@ class Marks(NamedTuple):
     now: str
     """`{now}`: the time in milliseconds since 1970."""
     ilike: str
-    """`{name ilike text}`: \\1 is like the pattern :\\2, whose small letters from a to z also match capital ones."""
+    """`{name ilike text}`: the column (\\1) matches a pattern in small letters (\\2), with A to Z in any case."""
     for_update: str
     """`{for update}`: keeps others from changing the selected rows until the transaction ends."""
     in_list: str

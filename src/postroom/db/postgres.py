@@ -277,7 +277,7 @@ def _table(columns: list[list[str]]) -> str:
 MARKS = Marks(
     serial="bigint generated always as identity primary key",
     now="(cast(extract(epoch from statement_timestamp()) * 1000 as bigint) + :clock_offset_ms)",
-    ilike=r'lower(\1 collate "C") like :\2',  # its own `ilike` takes much longer, and so does `escape`
+    ilike=r'lower(\1 collate "C") like :\2',  # other alphabets take much longer
     for_update="for update",
     in_list=r"= any (array(select json_array_elements_text(:\1)))",
     rows=_table,

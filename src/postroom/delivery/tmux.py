@@ -154,7 +154,7 @@ class Tmux:
         """Say whether an earlier attempt has arrived, by the note that the pane keeps of it.
 
         What is still in the prompt is sent now: it must not count as failed, since any Enter would still send it.
-        Nobody knows if its program ended just after Enter, or if the text has vanished: its user may have deleted it.
+        Return None if its program ended just after Enter, or if the text has vanished: its user may have deleted it.
         """
         pane, captured = await self._capture(agent)
         write = pane.last_write
