@@ -42,6 +42,7 @@ def test_a_todo_survives_two_kills(short_path: Path) -> None:
         ("done", "carol"),
     ]
     assert max(map(len, said.splitlines())) <= 80
+    assert said.endswith(" postroom serve\n")
     assert (processes(short_path), list(short_path.iterdir())) == ([], [])
 
 

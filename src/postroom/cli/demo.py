@@ -50,7 +50,8 @@ Its file is called claude and its screen looks alike, so that Postroom treats it
 """
 
 POSTROOM = [sys.executable, "-m", "postroom"]
-NAME = "postroom" if shutil.which("postroom") else sys.argv[0]
+STARTED_AS = "python -m postroom" if sys.argv[0].endswith("__main__.py") else sys.argv[0]
+NAME = "postroom" if shutil.which("postroom") else STARTED_AS
 """What to type: `make demo` runs it before it is installed."""
 COLOURS = {"KILL": "red", "postroom": "cyan", "github": "magenta"}
 
