@@ -59,6 +59,18 @@ async def fail(client: Client, retry: bool = False, note: str = "no network") ->
     return failed
 
 
+async def add_dead(post: Post, queue: str, count: int) -> None:
+    """Write many dead letters with the title "Deploy", which are newer than all other todos."""
+    sql = f"""
+        with recursive numbers(i) as (select 1 union all select i + 1 from numbers where i < {count})
+        insert into todos (id, queue, title, kind, priority, state, reason, note, max_attempts, created_by, created_at,
+                           updated_at)
+        select 'td_' || i, '{queue}', 'Deploy', '', 0, 'failed', 'refused', 'no disk', 1, 'anna', at, at
+        from numbers, (select max(updated_at) + 1 as at from todos) as newest
+    """
+    await post.app.state.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
+
+
 async def test_a_link_signs_in_one_browser(post: Post, anna: Client, stranger: httpx2.AsyncClient) -> None:
     refused = await stranger.get("/todos")
     assert (refused.status_code, "run “postroom open”" in refused.text) == (401, True)
@@ -122,6 +134,22 @@ async def test_buttons_do_what_they_say(post: Post, anna: Client, browser: httpx
     assert (await anna.get(todo["id"]))["state"] == "pending"
     refused = await browser.post(path, data={"release": todo["id"]}, headers=OWN)
     assert (refused.status_code, "cannot be released" in refused.text) == (409, True)
+
+
+async def test_many_dead_letters_hide_none_of_another_queue(
+    post: Post, anna: Client, browser: httpx2.AsyncClient
+) -> None:
+    for queue in ("docs", "builds"):
+        await anna.create(queue, "x")
+        await fail(anna)
+    await add_dead(post, "builds", 1100)
+    problems = (await anna.request("GET", "/v1/status"))["problems"]
+    assert {each["what"]: each["why"] for each in problems} == {
+        "1101 todos dead in builds": "no disk",
+        "1 todo dead in docs": "no network",
+    }
+    await press(browser, "/", retry="builds")
+    assert [queue["dead"] for queue in (await anna.request("GET", "/v1/status"))["queues"]] == [0, 1]
 
 
 async def test_dead_letters_are_retried_together(anna: Client, browser: httpx2.AsyncClient) -> None:
@@ -196,6 +224,29 @@ async def test_todos_can_be_filtered(anna: Client, bob: Client, browser: httpx2.
         assert re.findall('class="title" href="[^"]*">([^<]*)<', page) == titles.split(), query
     assert "Waiting <span>0</span>" in await read(browser, "/todos?agent=bob")
     assert (await browser.get("/todos?state=odd")).status_code == 400
+
+
+async def test_many_todos_in_one_state_hide_none_in_another(
+    post: Post, anna: Client, browser: httpx2.AsyncClient
+) -> None:
+    await anna.create("a", "Deploy the site")
+    await add_dead(post, "a", 12_000)
+    for query in ("q=deploy", "queue=a"):
+        page = await read(browser, f"/todos?state=waiting&{query}")
+        assert "Deploy the site" in page
+        assert "Waiting <span>1</span>" in page
+        assert "Dead <span>1,000+</span>" in page
+
+
+async def test_a_todo_is_found_once_by_title_note_and_id(anna: Client, browser: httpx2.AsyncClient) -> None:
+    await anna.create("a", "Deploy the site")
+    [todo] = await anna.claim_next()
+    ending = {"lease_id": todo["lease_id"], "note": f"deploy {todo['id']} tomorrow"}
+    await anna.request("POST", f"/v1/todos/{todo['id']}/release", ending)
+    for query in ("q=site", "q=tomorrow", "q=deploy", f"q={todo['id']}", "queue=a"):
+        page = await read(browser, f"/todos?{query}")
+        assert page.count("Deploy the site") == 1, query
+        assert "Waiting <span>1</span>" in page, query
 
 
 @pytest.mark.parametrize("query", ["", "state=waiting", "queue=a"])

@@ -1,9 +1,8 @@
 """What happens: the story of one todo, event or message, the state of everything, and a stream of changes."""
 
-from collections import defaultdict
 from collections.abc import AsyncIterator, Collection
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from importlib.metadata import version
 from typing import Annotated, Any, Literal
 
@@ -97,8 +96,8 @@ class Problem:
     """A command that helps."""
     agent: str | None = None
     """Who could take the work, if nobody listens to its queue."""
-    todos: Annotated[list[str], Field(exclude=True)] = field(default_factory=list)
-    """The dead letters."""
+    count: Annotated[int, Field(exclude=True)] = 0
+    """How many dead letters there are."""
 
 
 @dataclass
@@ -164,6 +163,10 @@ class Tracer:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
         return Status(version("postroom"), now, self.db.fault, list(queues.values()), mail, problems)
+
+    async def find_dead(self, queue: str) -> list[str]:
+        """Return the ids of the dead letters that `status` names as a queue's problem, newest first."""
+        return [id for (id,) in await self.db.run("trace.dead_in", queue=queue)]
 
     async def watch(
         self, caller: model.Caller, queues: Collection[str], agents: Collection[str], kinds: Collection[str]
@@ -280,14 +283,11 @@ class Tracer:
                     if name in runner.queues:
                         why, fix = f"{runner.name} {runner.state}", "postroom runner list"
                 problems.append(Problem("work", name, what, why, queue.oldest_at, fix, unheard.get(name)))
-        dead: defaultdict[str, list[tuple[int, str, str]]] = defaultdict(list)
-        for name, at, note, id in await self.db.run("trace.dead"):
-            dead[name].append((at, note, id))
-        for name in sorted(dead.keys() & queues.keys()):
-            what, (_, newest, _), (since, *_) = _count(len(dead[name]), "todo"), dead[name][0], dead[name][-1]
-            what, why = f"{what} dead in {name}", newest.partition("\n")[0]
-            fix = f"postroom todo list --queue {name} --state dead"
-            problems.append(Problem("dead", name, what, why, since, fix, todos=[id for *_, id in dead[name]]))
+        for name, count, since, note in await self.db.run("trace.dead"):
+            if name in queues:
+                what, why = f"{_count(count, 'todo')} dead in {name}", note.partition("\n")[0]
+                fix = f"postroom todo list --queue {name} --state dead"
+                problems.append(Problem("dead", name, what, why, since, fix, count=count))
         return problems
 
 

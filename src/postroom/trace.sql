@@ -51,11 +51,22 @@ where reason is not null and reason <> 'cancelled' and id > ''
 group by queue;
 
 -- name: dead
--- The dead letters of the last day, newest first.
-select queue, updated_at, note, id from todos
-where reason is not null and reason <> 'cancelled' and updated_at > {now} - 86400000
-order by updated_at desc
-limit 1000;
+-- For each queue its dead letters of the last day: how many, since when, and the note of the newest.
+select queue, number, oldest_at, (
+  select note from todos
+  where reason is not null and reason <> 'cancelled' and updated_at = newest_at and queue = dead.queue
+  limit 1
+) from (
+  select queue, count(*) as number, min(updated_at) as oldest_at, max(updated_at) as newest_at from todos
+  where reason is not null and reason <> 'cancelled' and updated_at > {now} - 86400000
+  group by queue
+) as dead
+order by queue;
+
+-- name: dead_in
+select id from todos
+where reason is not null and reason <> 'cancelled' and updated_at > {now} - 86400000 and queue = :queue
+order by updated_at desc;
 
 -- name: mail
 select agent, 'queued', count(*), min(deliveries.updated_at), coalesce(waiting_for, last_error) from deliveries

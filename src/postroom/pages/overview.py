@@ -53,9 +53,7 @@ async def overview(view: Visit) -> Response:
 async def act(view: Visit, form: Form) -> Response:
     """Do what a button says."""
     if "retry" in form:
-        problems = (await view.status()).problems
-        dead = [id for each in problems if each.kind == "dead" and each.name == form["retry"] for id in each.todos]
-        await view.services.todos.retry_all(view.caller, dead)
+        await view.services.todos.retry_all(view.caller, await view.services.tracer.find_dead(form["retry"]))
     if "talk" in form:
         await view.services.messages.send(view.caller, NewMessage(recipient=form["talk"], body="Go on."))
     if "listen" in form:

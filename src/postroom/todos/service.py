@@ -1,8 +1,8 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
-from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from postroom.agents.service import Agents
@@ -181,10 +181,11 @@ class Todos:
         """Let failed todos start again. Those that cannot stay as they are."""
         caller.check_admin()
 
-        async def retry(tx: Transaction) -> list[Row]:
-            return [row for id in ids for row in await tx.run("todos.retry", id=id)]
+        async def retry(some: Sequence[str], tx: Transaction) -> list[Row]:
+            return [row for id in some for row in await tx.run("todos.retry", id=id)]
 
-        self._publish(await self.db.transaction(retry))
+        for first in range(0, len(ids), PAGE):  # one transaction for thousands would hold up all others
+            self._publish(await self.db.transaction(partial(retry, ids[first : first + PAGE])))
 
     async def take_back(self, caller: Caller, id: str) -> Todo:
         """Release a todo in the place of its owner, who learns so at the next heartbeat."""
@@ -225,12 +226,9 @@ class Todos:
     async def search(self, caller: Caller, wanted: Search) -> Found:
         """Return 50 todos that a person looks for: any, or with a filter the unfinished and the last 5,000 finished."""
         caller.check_admin()
-        has_filter, counts = bool(wanted.queue or wanted.agent or wanted.q), {"done": await self.store.count_done()}
-        if has_filter:
-            rows = await self.store.search(wanted)
-            counts = Counter(shown for _, shown, _ in rows)
-            shown = [(id, place) for id, state, place in rows if wanted.state in (None, state)]
-            places = [(id, place) for id, place in shown if wanted.cursor is None or place < wanted.cursor]
+        counts = {"done": await self.store.count_done()}
+        if wanted.queue or wanted.agent or wanted.q:
+            places, counts = await self.store.search(wanted, PAGE + 1)
         elif wanted.state:
             places = [(id, id) for id in await self.store.find_shown(wanted.state, wanted.cursor, PAGE + 1)]
         else:

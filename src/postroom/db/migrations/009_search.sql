@@ -1,0 +1,2 @@
+-- The statement `search` names these rows itself: which ones it reads twice depends on what it looks for.
+drop view known_todos;
