@@ -1,5 +1,6 @@
 """How fast the web pages are with 1,000,000 finished and 100,000 live todos."""
 
+import json
 import time
 from pathlib import Path
 
@@ -20,6 +21,7 @@ MEASURED = {
     "a search there for a word that all have (95 %)": ["/todos?q=todo"],
 }
 GOALS_MS = dict.fromkeys(MEASURED, 80)
+PAYLOAD = {"text": "x" * 400}
 FILL = """
     with recursive numbers(i) as (select {first} + 1 union all select i + 1 from numbers where i < {first} + 100000)
     insert into todos (queue, id, title, kind, payload, priority, max_attempts, lease_id, created_by, created_at,
@@ -38,7 +40,7 @@ LIVE_VALUES = """
 async def fill(url: str) -> None:
     """Write two busy weeks."""
     database, now = await connect(url), int(time.time() * 1000)
-    payload, ended = f'{{"text": "{"x" * 400}"}}', f"{now} - 1200 * (1000000 - i)"
+    payload, ended = json.dumps(PAYLOAD), f"{now} - 1200 * (1000000 - i)"
     done = {"columns": "state, completed_at", "values": f"'done', {ended}", "at": f"{ended} - 60000"}
     live = {"columns": LIVE, "values": LIVE_VALUES.format(now=now), "at": f"{now} - 1100000 + i"}
 

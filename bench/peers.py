@@ -53,13 +53,13 @@ class Direct(NamedTuple):
 
 
 @asynccontextmanager
-async def postroom(url: str) -> AsyncIterator[System]:
+async def postroom(url: str, payload: Any = 1) -> AsyncIterator[System]:
     """Open Postroom without HTTP."""
     database = await connect(url)
     todos, caller = Todos(database, Agents(database)), Caller(name="bench", role="admin")
 
     async def create(count: int) -> None:
-        await todos.create(caller, [NewTodo(queue="q", title="noop", payload=1) for _ in range(count)])
+        await todos.create(caller, [NewTodo(queue="q", title="noop", payload=payload) for _ in range(count)])
 
     async def drain(slots: int, count: int) -> None:
         worker = Worker(Direct(todos, caller), ["q"], noop, concurrency=slots, lease_s=3600)  # type: ignore[arg-type]

@@ -33,15 +33,21 @@ SYSTEMS: dict[str, tuple[str, Open | None, int]] = {
     "huey": ("sqlite", peers.huey, 5),
 }
 """Where each one keeps its jobs, how it is opened, and its share of the jobs: a tenth for the slowest."""
-MANY, LONG, FULL = "create 1,000 at once", "drain a long queue", "drain a long queue beside 1,000,000 finished ones"
+MANY = "create 1,000 at once"
+LONG = {"drain a long queue": 1, "drain a long queue of large todos": pages.PAYLOAD}
+"""The payload of each. The finished todos that they are also measured beside are large."""
+FULL = " beside 1,000,000 finished ones"
 GOALS = [
     (("create, 16 at a time", "Postroom"), ("create, 16 at a time", "pgqueuer"), 4),
-    (("drain, 16 at a time", "Postroom"), ("drain, 16 at a time", "graphile-worker"), 1.3),
-    (("drain, 4 at a time", "Postroom"), ("drain, 4 at a time", "pgqueuer"), 4),
+    *(
+        ((work, "Postroom"), (work, peer), least)
+        for peer, least in (("graphile-worker", 1.3), ("pgqueuer", 4))
+        for work in ("drain, 4 at a time", "drain, 16 at a time")
+    ),
     (("drain, 4 at a time", "Postroom, SQLite"), ("drain, 4 at a time", "huey"), 8),
-    ((FULL, "Postroom"), (LONG, "Postroom"), 0.9),
+    *(((work + FULL, "Postroom"), (work, "Postroom"), 0.9) for work in LONG),
 ]
-"""How many times as fast one cell of the table should be as another one. Each peer is taken where it is at its best."""
+"""How many times as fast one cell of the table should be as another one."""
 REACHED = {True: "yes", False: "**no**"}
 
 
@@ -66,8 +72,9 @@ class Rates:
 
     async def measure(self, rounds: int) -> None:
         """Let all systems take turns."""
-        full = self.database("postgresql")
-        await pages.fill(full)
+        full = {work: self.database("postgresql") for work in LONG}
+        for url in full.values():
+            await pages.fill(url)
         for _ in range(rounds):
             for name, (engine, open_system, share) in SYSTEMS.items():
                 if open_system:
@@ -79,10 +86,11 @@ class Rates:
                             self.found[f"create, {callers} at a time"][name].append(rate)
                 else:
                     self.measure_graphile(name)
-            for work, url in ((LONG, self.database("postgresql")), (FULL, full)):
-                pages.tidy(full)  # else each round would also pay for the ones before it
-                async with peers.postroom(url) as system:
-                    await self.drain(work, "Postroom", system, CONNECTIONS, 5 * self.jobs)
+            for work, payload in LONG.items():
+                for beside, url in (("", self.database("postgresql")), (FULL, full[work])):
+                    pages.tidy(full[work])  # else each round would also pay for the ones before it
+                    async with peers.postroom(url, payload) as system:
+                        await self.drain(work + beside, "Postroom", system, CONNECTIONS, 5 * self.jobs)
 
     async def drain(self, work: str, name: str, system: System, slots: int, jobs: int) -> None:
         """Measure how fast jobs are created together, and done."""
@@ -91,7 +99,8 @@ class Rates:
             await system.create_many(min(1000, jobs - first))
         created = time.perf_counter()
         await system.drain(slots, jobs)
-        self.found[MANY][name].append(jobs / (created - started))
+        if jobs <= self.jobs:  # the peers have no long queues
+            self.found[MANY][name].append(jobs / (created - started))
         self.found[work][name].append(jobs / (time.perf_counter() - created))
 
     def measure_graphile(self, name: str) -> None:
