@@ -139,6 +139,42 @@ async def test_who_leaves_before_the_answer_takes_no_mail(post: Post, anna: Clie
     assert sorted(kept + await inbox(bob), key=int) == [str(number) for number in range(30)]
 
 
+@pytest.mark.parametrize("why", ["its reader has left", "it was not acknowledged"])
+async def test_a_message_that_comes_again_keeps_its_place(post: Post, anna: Client, bob: Client, why: str) -> None:
+    await bob.request("POST", "/v1/agents", {"ack_within_s": 5})
+    for id in ("z", "a"):
+        await send(anna, "bob", id, id=id)
+    await inbox(bob)
+    await bob.request("POST", "/v1/messages/a/ack")
+    if why == "its reader has left":
+        await post.app.state.messages.store.give_back("bob", ["z"])
+    else:
+        await post.let_pass(6)
+    assert await inbox(bob, "since=z") == ["a"]
+    assert await inbox(bob) == ["z"]
+    assert [await inbox(bob, f"since={id}") for id in ("", "z", "a")] == [["z", "a"], ["a"], []]
+
+
+async def test_a_message_that_moves_to_another_agent_is_new_there(post: Post, anna: Client, bob: Client) -> None:
+    await send(anna, "bob", "Earlier")
+    await inbox(bob)
+    async with post.agent("carl") as carl:
+        for name, agent in {"carl": carl, "bob": bob}.items():
+            attached = await agent.request("POST", "/v1/agents", {"ack_within_s": 60})
+            await send(anna, None, "Moved", id="m1", endpoint_id=attached["endpoint_id"])
+            assert await inbox(agent) == ["Moved"]
+            await agent.request("DELETE", f"/v1/agents/{name}")
+    assert await inbox(bob, "since=") == ["Earlier", "Moved"]
+
+
+async def test_all_of_a_long_inbox_is_shown(post: Post, anna: Client, bob: Client) -> None:
+    bodies = [str(number) for number in range(55)]
+    for body in bodies:
+        await send(bob, "anna", body)
+    await inbox(anna, "limit=55")
+    assert [message["body"] for message in (await run(post, "inbox", "--all", "--json"))[1]] == bodies
+
+
 async def test_old_mail_is_emptied_and_later_forgotten_unless_it_waits(post: Post, anna: Client, bob: Client) -> None:
     await send(anna, "bob", id="m1")
     await inbox(bob)

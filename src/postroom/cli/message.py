@@ -146,6 +146,8 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
         return list(call_until(ask, wait_s, bool))
 
     messages = read("" if everything else None, wait)
+    while everything and messages and (later := read(messages[-1]["id"], 0)):
+        messages += later
     while follow:
         for mail in messages:
             click.echo(output.to_json(mail, None) if output.as_json() else _format(mail))

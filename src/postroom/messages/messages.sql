@@ -1,5 +1,6 @@
 -- Each change of a delivery's state is one guarded update. If no row comes back, somebody else was first.
 -- A place in an inbox is given while the agent's row is locked, so that places become visible in their order.
+-- A message keeps its place when it comes again: else those who read on from a place would miss some, or get it twice.
 
 -- name: insert
 insert into messages (id, client_id, idempotency_key, digest, sender, recipient, channel, kind, priority, reply_to, body,
@@ -52,6 +53,7 @@ where name {in names} and adapter is not null and endpoint_id is not null;
 -- A message for an attachment that has gone moves to the one in its place. Between two that live nothing moves.
 update deliveries
 set endpoint_id = :endpoint_id, agent = place.name, updated_at = {now},
+    inbox_seq = case when agent = place.name then deliveries.inbox_seq end,
     max_attempts = coalesce(place.max_attempts, deliveries.max_attempts), ack_within_ms = place.ack_within_ms,
     state = case when state = 'failed' then state else 'pending' end, due_at = case when state <> 'failed' then {now} end
 from agents as place
@@ -113,15 +115,19 @@ limit :limit;
 -- name: fetch
 update deliveries
 set state = case when ack_within_ms is null then 'delivered' else 'awaiting_ack' end, due_at = {now} + ack_within_ms,
-    attempts = attempts + 1, inbox_seq = rows.place, delivered_at = {now}, updated_at = {now}
+    attempts = attempts + 1, inbox_seq = coalesce(inbox_seq, rows.place), delivered_at = {now}, updated_at = {now}
 from {rows: id text, place bigint}
 where message_id = rows.id and agent = :agent and state = 'pending'
 returning message_id;
 
+-- name: fetched
+select * from messages
+where id {in ids}
+order by priority, seq;
+
 -- name: give_back
--- As if it had not been fetched.
 update deliveries
-set state = 'pending', due_at = {now}, attempts = attempts - 1, inbox_seq = null, delivered_at = null, updated_at = {now}
+set state = 'pending', due_at = {now}, attempts = attempts - 1, delivered_at = null, updated_at = {now}
 where message_id {in ids} and agent = :agent and state in ('delivered', 'awaiting_ack')
 returning message_id;
 

@@ -122,12 +122,11 @@ class MessageStore:
         """Deliver what waits to the agent itself, unless somebody else has done so meanwhile."""
         first = await self.give_places(agent, len(ids))
         places = [{"id": id, "place": place} for place, id in enumerate(ids, first)]
-        await self.db.run("messages.fetch", agent=agent, rows=places)
-        rows = await self.db.run("messages.arrived", agent=agent, since=first - 1, since_id="", limit=len(ids))
-        return [Message(*row) for row in rows]
+        fetched = _first(await self.db.run("messages.fetch", agent=agent, rows=places))
+        return [Message(*row) for row in await self.db.run("messages.fetched", ids=fetched)]
 
     async def give_back(self, agent: str, ids: Collection[str]) -> None:
-        """Let fetched messages wait as if nobody had fetched them."""
+        """Let fetched messages wait again. This costs no attempt."""
         await self.db.run("messages.give_back", agent=agent, ids=ids)
         await self.wake([agent])
 
