@@ -80,12 +80,13 @@ class Check:
         return [wrong for name in dir(self) if name.startswith("find_") for wrong in getattr(self, name)()]
 
     def _read_leases(self) -> None:
-        for call in self.calls:
-            if call.request == "POST /v1/todos/claim" and call.answer:
-                for todo in call.answer["todos"]:
-                    lease = Lease(todo["lease_id"], todo["id"], call.at, call.ended_at)
-                    self.leases[lease.todo, lease.id] = lease
-                    self.by_todo[lease.todo].append(lease)
+        first_at: dict[object, float] = {}  # a repeated claim may get the lease of the first with its key
+        for call in (call for call in self.calls if call.request == "POST /v1/todos/claim"):
+            asked_at = first_at.setdefault(call.body.get("claim_key", call.at), call.at)
+            for todo in call.answer["todos"] if call.answer else ():
+                lease = Lease(todo["lease_id"], todo["id"], asked_at, call.ended_at)
+                self.leases[lease.todo, lease.id] = lease
+                self.by_todo[lease.todo].append(lease)
         for call in self.calls:
             if call.request in ("POST /v1/todos/outcomes", "POST /v1/todos/heartbeats"):
                 [(kind, asked)] = call.body.items()

@@ -90,6 +90,7 @@ async def claim(agent: Agent) -> None:
     """Claim todos and end them, sometimes so late that the lease is over."""
     while True:
         wanted = {"queues": QUEUES, "limit": random.randint(1, 5), "lease_s": LEASE_S, "wait_s": 1}
+        wanted |= random.choice([{}, {"claim_key": os.urandom(8).hex()}])
         for todo in (await agent.ask("POST", "/v1/todos/claim", wanted))["todos"]:
             await asyncio.sleep(random.expovariate(50) if random.random() < 0.99 else LEASE_S * 2 * random.random())
             lease = {"id": todo["id"], "lease_id": todo["lease_id"]}
@@ -130,8 +131,7 @@ async def send(agent: Agent) -> None:
 
 async def read(agent: Agent) -> None:
     """Read an inbox, and go on after the last message that was read, whatever was lost."""
-    file = agent.folder / f"history/{agent.name}.jsonl"
-    last = ["", *re.findall(r'"sent": "(.+?)"', file.read_text())][-1]
+    last = ["", *re.findall(r'"sent": "(.+?)"', (agent.folder / f"history/{agent.name}.jsonl").read_text())][-1]
     while True:
         for message in (await agent.ask("GET", f"/v1/inbox?since={last}"))["messages"]:
             last = message["id"]

@@ -76,7 +76,7 @@ class Todos:
         """
         for name in wanted.queues:
             _check_queue(caller, name)
-        if wanted.claim_key and (held := await self.store.claimed_with(wanted.claim_key, caller.name)):
+        if wanted.claim_key and (held := await self.store.repeat_claim(wanted.claim_key, caller.name)):
             return await self._with_attempts(held)
 
         async def claim() -> list[Todo]:
@@ -91,11 +91,7 @@ class Todos:
             return await self._with_attempts(await self.db.transaction(claim_within_limits))
 
         async def give_back(claimed: list[Todo]) -> None:
-            note = "the caller left before it had the answer"
-            leases = [(todo.id, todo.lease_id or "") for todo in claimed]
-            await self.finish(
-                caller, [Outcome(id=id, lease_id=lease_id, outcome="released", note=note) for id, lease_id in leases]
-            )
+            self._publish(await self.db.transaction(lambda tx: TodoStore(tx).undo_claim(claimed)))
 
         topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, give_back)
