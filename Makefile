@@ -30,7 +30,7 @@ lint: .venv/ready ## Check format, style, types and imports
 house: .venv/ready ## Print how large the code is, and whether it keeps its own rules
 	@$(BIN)/python bench/house.py
 
-bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everything is, beside other work queues (10 minutes)
+bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everything is, beside other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
@@ -39,7 +39,7 @@ bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everyt
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
-scaling: .venv/ready postgresql ## Measure daemons on one PostgreSQL with up to 10,000,000 todos (8 minutes)
+scaling: .venv/ready postgresql ## Measure daemons on one PostgreSQL with up to 10,000,000 todos (5 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
 storm: .venv/ready tmux postgresql ## Kill, freeze and cut off everything at random, and prove that nothing is lost

@@ -110,7 +110,7 @@ def fill(url: str, first: int, last: int) -> str:
 def main(most: int) -> None:
     """Write docs/scaling.md: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
 
-    It takes 8 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
+    It takes 5 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
     """
     work = [["finished todos", "daemons", "created a second", "claimed and completed a second", "95 % of claims"]]
     table = [["finished todos", "on disk", "a daemon starts in", "1,000 old ones are deleted in"]]

@@ -4,6 +4,7 @@ import asyncio
 import json
 import logging
 import subprocess
+import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable, Sequence
@@ -170,7 +171,7 @@ def to_markdown(rows: Sequence[Sequence[str]]) -> str:
 @click.option("--jobs", default=20_000, show_default=True, help="How many are done at once: some thousands.")
 @click.option("--queues", is_flag=True, help="Measure only the work queues.")
 def main(write: bool, rounds: int, jobs: int, queues: bool) -> None:
-    """Measure everything, in 10 minutes on a machine with two cores that does nothing else.
+    """Measure everything, in 12 minutes on a machine with two cores that does nothing else.
 
     For a first look in a minute: --queues --rounds 1 --jobs 4000
     """
@@ -183,7 +184,7 @@ def main(write: bool, rounds: int, jobs: int, queues: bool) -> None:
     for section, text in texts.items():
         print(f"\n{section}\n\n{text}")
         if write:
-            report.write("performance", section, "make bench ARGS=--write", text)
+            report.write("performance", section, f"make bench ARGS='{' '.join(sys.argv[1:])}'", text)
     if write:
         rates.draw(report.DOCS / "performance.svg")
 
