@@ -334,6 +334,15 @@ async def test_messages_are_sent_and_sent_again(anna: Client, bob: Client, brows
     assert "delivered" in await read(browser, "/messages?agent=admin,bob")
 
 
+async def test_the_talk_of_others_hides_no_message_of_an_agent(
+    anna: Client, browser: httpx2.AsyncClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("postroom.pages.messages.MOST", 2)
+    for name in ("carl", "bob", "bob"):
+        await anna.request("POST", "/v1/messages", {"recipient": name, "body": f"Hello {name}"})
+    assert "Hello carl" in await read(browser, "/messages?agent=carl")
+
+
 async def test_an_agent_that_has_gone_can_be_removed(post: Post, bob: Client, browser: httpx2.AsyncClient) -> None:
     bob.http.headers["postroom-ids"] = "ses_bob"
     await bob.claim_next()

@@ -40,8 +40,10 @@ async def show_messages(view: Visit, agent: str = "") -> Response:
     agents = await view.services.agents.list_agents(view.caller)
     by_name = {agent.name: agent for agent in agents}
     conversations = _group(history.messages)
+    if await view.services.agents.store.get(agent):  # its messages may be older than those of all others
+        history = await view.services.messages.history(view.caller, MessageFilter(agent=agent, limit=MOST))
     wanted = tuple(filter(None, agent.split(",")))
-    found = [each for each in conversations if {*wanted} <= {*each.people}]
+    found = [each for each in _group(history.messages) if {*wanted} <= {*each.people}]
     found.sort(key=lambda each: bool(wanted) and each.state != "failed")  # who follows a problem wants to see it
     return await view.show(
         "messages.html",
