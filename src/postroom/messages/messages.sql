@@ -1,6 +1,6 @@
 -- Each change of a delivery's state is one guarded update. If no row comes back, somebody else was first.
 -- A place in an inbox is given while the agent's row is locked, so that places become visible in their order.
--- A message keeps its place when it comes again: else those who read on from a place would miss some, or get it twice.
+-- A message keeps its place when it is delivered again. Else a reader with `since` would get it twice, or skip others.
 
 -- name: insert
 insert into messages (id, client_id, idempotency_key, digest, sender, recipient, channel, kind, priority, reply_to, body,

@@ -1,2 +1,2 @@
--- The statement `search` names these rows itself: which ones it reads twice depends on what it looks for.
+-- Its query has moved into the statement `todos.search`, since a view cannot take the search text.
 drop view known_todos;
