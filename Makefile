@@ -16,7 +16,7 @@ test: .venv/ready tmux postgresql tests/payloads/node_modules ## Run all tests, 
 	$(BIN)/pytest -n 3 $(ARGS)
 
 test-agents: .venv/ready tmux ## Install the real agent programs (2 GB) and run the tests with them, without network
-	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests/test_real_agents.py $(ARGS)
+	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests $(ARGS)
 
 check: lint test ## Check format, style, types and imports, then run all tests
 
@@ -24,11 +24,8 @@ lint: .venv/ready ## Check format, style, types and imports
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/mypy
-	$(BIN)/python bench/reference.py --check
-	$(BIN)/python bench/house.py
-
-house: .venv/ready ## Print how large the code is, and whether it keeps its own rules
-	@$(BIN)/python bench/house.py
+	$(BIN)/python scripts/reference.py --check
+	$(BIN)/lint-imports --no-logo
 
 bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everything is, beside other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
@@ -55,10 +52,10 @@ conformance: .venv/ready ## Run the official conformance suite for MCP servers; 
 	@PYTHONPATH=tests $(BIN)/python bench/conformance.py $(ARGS)
 
 screenshots: .venv/ready ## Take pictures of all web pages, and the one for the README
-	@PYTHONPATH=tests $(BIN)/python bench/screenshots.py
+	@PYTHONPATH=tests $(BIN)/python scripts/screenshots.py
 
 reference: .venv/ready ## Write the tables of docs/http.md again
-	$(BIN)/python bench/reference.py
+	$(BIN)/python scripts/reference.py
 
 requirements: .venv/ready ## Pin the dependencies of pyproject.toml again
 	$(PIN) pyproject.toml -o requirements/runtime.txt
@@ -89,4 +86,4 @@ postgresql:
 	@command -v initdb >/dev/null || test -n "$(wildcard /usr/lib/postgresql/*/bin/initdb)" || \
 	  { echo "PostgreSQL is missing. On Debian and Ubuntu: apt-get install postgresql" >&2; exit 1; }
 
-.PHONY: help demo test test-agents check lint house bench scaling storm soak strangers conformance screenshots reference requirements tmux postgresql
+.PHONY: help demo test test-agents check lint bench scaling storm soak strangers conformance screenshots reference requirements tmux postgresql

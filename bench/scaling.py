@@ -17,7 +17,7 @@ import uvloop
 
 import report
 from latency import measure_rate
-from pages import tidy
+from page_latency import tidy
 from postgres import serve_postgres
 from postroom.daemon import ADMIN_TOKEN, SOCKET
 from postroom.db import connect

@@ -18,7 +18,7 @@ import psycopg
 import uvloop
 
 import latency
-import pages
+import page_latency
 import peers
 import report
 from peers import CONNECTIONS, System
@@ -35,7 +35,7 @@ SYSTEMS: dict[str, tuple[str, Open | None, int]] = {
 }
 """Where each one keeps its jobs, how it is opened, and its share of the jobs: a tenth for the slowest."""
 MANY = "create 1,000 at once"
-LONG = {"drain a long queue": 1, "drain a long queue of large todos": pages.PAYLOAD}
+LONG = {"drain a long queue": 1, "drain a long queue of large todos": page_latency.PAYLOAD}
 """The payload of each. The finished todos that they are also measured beside are large."""
 FULL = " beside 1,000,000 finished ones"
 GOALS = [
@@ -75,7 +75,7 @@ class Rates:
         """Let all systems take turns."""
         full = {work: self.database("postgresql") for work in LONG}
         for url in full.values():
-            await pages.fill(url)
+            await page_latency.fill(url)
         for _ in range(rounds):
             for name, (engine, open_system, share) in SYSTEMS.items():
                 if open_system:
@@ -89,7 +89,7 @@ class Rates:
                     self.measure_graphile(name)
             for work, payload in LONG.items():
                 for beside, url in (("", self.database("postgresql")), (FULL, full[work])):
-                    pages.tidy(full[work])  # else each round would also pay for the ones before it
+                    page_latency.tidy(full[work])  # else each round would also pay for the ones before it
                     async with peers.postroom(url, payload) as system:
                         await self.drain(work + beside, "Postroom", system, CONNECTIONS, 5 * self.jobs)
 
@@ -149,10 +149,10 @@ def measure_waits(rates: Rates) -> str:
     for engine, times in found.items():
         folder = rates.folder / engine
         folder.mkdir()
-        for measure in (latency.measure, pages.measure):
+        for measure in (latency.measure, page_latency.measure):
             times |= asyncio.run(measure(folder, rates.database(engine.lower())))
     rows = [["milliseconds, if nothing else is said", *found, "at most", "reached"]]
-    for name, most in (latency.GOALS_MS | pages.GOALS_MS).items():
+    for name, most in (latency.GOALS_MS | page_latency.GOALS_MS).items():
         values = [times[name] for times in found.values()]
         goal = [str(most), REACHED[max(values) <= most]] if most else ["", ""]
         rows.append([name, *(f"{value:,.{int(value < 20)}f}" for value in values), *goal])

@@ -1,4 +1,4 @@
-"""`postroom token` and `completion`: access for people and agents, and names for the shell."""
+"""`postroom token`: create, list and revoke access tokens."""
 
 from typing import Any
 
@@ -45,19 +45,3 @@ def revoke(name: str) -> None:
     """Revoke a token. What was claimed with it goes back."""
     call("DELETE", f"/v1/tokens/{name}")
     output.answer({"revoked": name}, f"Revoked {name}.")
-
-
-@click.command()
-@click.argument("shell", type=click.Choice(["bash", "zsh", "fish"]), metavar="SHELL")
-def completion(shell: str) -> None:
-    """Print the completion script for your shell.
-
-    For bash, add to ~/.bashrc: eval "$(postroom completion bash)"
-    """
-    from click.shell_completion import get_completion_class
-
-    from postroom.cli.main import postroom
-
-    kind = get_completion_class(shell)
-    assert kind
-    click.echo(kind(postroom, {}, "postroom", "_POSTROOM_COMPLETE").source())

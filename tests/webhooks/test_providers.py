@@ -409,7 +409,7 @@ def test_presets(provider: str, kind: str, body: dict[str, Any], made: str) -> N
 def test_the_settings_in_the_documentation_work(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("JIRA_SECRET", "secret")
     file = tmp_path / "postroom.toml"
-    page = (Path(__file__).parent.parent / "docs/webhooks.md").read_text()
+    page = (Path(__file__).parents[2] / "docs/webhooks.md").read_text()
     file.write_text("".join(part.partition("```")[0] for part in page.split("```toml\n")[1:]))
     assert [len(source.rules) for source in load_sources(file).values()] == [9, 1, 0]
 
@@ -434,7 +434,7 @@ def test_the_language_of_rules() -> None:
     assert todos("generic", "", {"run": {"name": "Nightly", "state": "red"}}, facts=paths) == ["red Nightly"]
 
 
-PAYLOADS = Path(__file__).parent / "payloads"
+PAYLOADS = Path(__file__).parents[1] / "payloads"
 ISSUE_1 = "issue github:Codertocat/Hello-World#1:opened"
 REVIEW_2 = "reviewed github:Codertocat/Hello-World#2:reviewed:237895671"
 MADE = {  # the payloads that become todos, each with its number among those of its event

@@ -17,6 +17,7 @@ import psycopg
 import pytest
 
 from conftest import Post
+from edges.test_edges import mcp_over_http
 from postroom.agents.service import Agents
 from postroom.cli.output import short
 from postroom.client import Client
@@ -28,7 +29,6 @@ from postroom.webhooks.providers import PROVIDERS
 from postroom.webhooks.service import KEEP_REFUSALS, MAX_REFUSALS_PER_S, Webhooks
 from postroom.webhooks.signatures import Signed, WebhookRequest
 from processes import serve
-from test_edges import mcp_over_http
 
 SETTINGS = """
 [[source]]

@@ -16,11 +16,11 @@ import pytest
 from mcp import Client as McpClient
 
 from conftest import Post
+from edges.test_mcp import bridge, on_sqlite
 from postroom.client import Client
 from postroom.delivery.adapter import Due
 from postroom.delivery.text import envelope
 from standins.opencode import FakeOpencode
-from test_mcp import bridge, on_sqlite
 
 A, B = "ses_21970dafaffeIWgipwpNH87Y2r", "ses_21970dafaffeIWgipwpNH87Y2s"
 GOOD = {"from": A, "to": B, "payload": "hello"}

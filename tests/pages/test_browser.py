@@ -13,7 +13,7 @@ from postroom.client import Client
 from standins.company import PAGES, open_page, open_pages, run_company
 
 CHROMIUM = shutil.which("chromium")
-AXE = Path(__file__).parent / "payloads" / "node_modules" / "axe-core" / "axe.min.js"
+AXE = Path(__file__).parents[1] / "payloads" / "node_modules" / "axe-core" / "axe.min.js"
 SERIOUS = """async () => (await axe.run()).violations.filter(found => ["serious", "critical"].includes(found.impact))
     .map(found => found.id + ": " + found.nodes.map(node => node.html).join("\\n"))"""
 TOO_WIDE = "document.documentElement.scrollWidth - innerWidth"

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from cli.test_programs import run
 from conftest import Post
 from postroom.auth.model import Caller
 from postroom.cli.output import short
@@ -13,7 +14,6 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound, RateLimited
 from postroom.messages import service
 from postroom.messages.model import Inbox
 from processes import until
-from test_programs import run
 
 
 async def send(agent: Client, recipient: str | None, body: str = "Hello", **more: Any) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from conftest import Post, create_database
 from postroom.client import Client
 from processes import serve, until
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 SYSTEMD = """
 mount -t tmpfs run /run && mkdir -p /run/systemd/system && mount -t cgroup2 cgroup /sys/fs/cgroup || exit 77
 /lib/systemd/systemd --user &

@@ -1,0 +1,72 @@
+"""`postroom status` and `top`: health, queues, agents and problems."""
+
+import shutil
+import time
+from typing import Any
+
+import click
+
+from postroom.cli import output
+from postroom.cli.agent import AGENTS
+from postroom.cli.command import Command, Duration
+from postroom.cli.connect import call
+from postroom.cli.queue import QUEUES
+from postroom.cli.todo import COLUMNS
+from postroom.errors import Unavailable
+
+
+@click.command(cls=Command)
+def status() -> None:
+    """Show health, queues, agents, and what needs you."""
+    found, agents = call("GET", "/v1/status"), call("GET", "/v1/agents")
+    output.answer({**found, "agents": agents}, "\n\n".join(_describe(found, agents)))
+
+
+def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
+    """Return the blocks of the screen: health, queues, agents and problems."""
+    health = click.style("not ready", fg="red") if found["fault"] else click.style("healthy", fg="green")
+    blocks = [f"Postroom {found['version']} is {health}{': ' if found['fault'] else ''}{found['fault'] or ''}"]
+    todo = 'No queue yet. Create a todo: postroom todo create inbox "Fix the login test"'
+    blocks.append(output.draw(found["queues"], QUEUES) if found["queues"] else todo)
+    blocks.append(output.draw(agents, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude")
+    mark = click.style("!", fg="yellow", bold=True)
+    problems = [
+        f"{mark} {output.clean(each['what'])}: {output.clean(each['why'])}\n  fix: {output.clean(each['fix'])}"
+        for each in found["problems"]
+    ]
+    return [*blocks, *(["\n".join(problems)] if problems else [])]
+
+
+@click.command()
+@click.option("--every", type=Duration(), default="1s", show_default=True, help="How often to look.")
+def top(every: float) -> None:
+    """Watch queues, agents and todos live."""
+    click.echo("\x1b[?1049h\x1b[?25l", nl=False)  # a screen of its own, without a cursor
+    try:
+        while True:
+            width, height = shutil.get_terminal_size()
+            first, *more = _read_screen(height)
+            lines = [_fit(line, width) for line in [f"{first}. Ctrl-C ends this.", *more][: height - 1]]
+            click.echo("\x1b[H" + "\x1b[K\r\n".join(lines) + "\x1b[K\x1b[J", nl=False)
+            time.sleep(every)
+    except KeyboardInterrupt:
+        pass
+    finally:
+        click.echo("\x1b[?25h\x1b[?1049l", nl=False)
+
+
+def _fit(line: str, width: int) -> str:
+    """Return a line that is not too long. What is cut loses its colours."""
+    plain = click.unstyle(line)
+    return line if output.length(plain) <= width else output.cut(plain, width)
+
+
+def _read_screen(height: int) -> list[str]:
+    try:
+        found, agents = call("GET", "/v1/status"), call("GET", "/v1/agents")
+        lines = "\n\n".join(_describe(found, agents)).splitlines()
+        if (room := height - len(lines) - 4) > 0 and (todos := call("GET", "/v1/todos", limit=min(room, 200))["todos"]):
+            lines += ["", *output.draw(todos, COLUMNS).splitlines()]
+        return lines
+    except Unavailable as error:
+        return [f"Waiting, since {error}"]

@@ -1,0 +1,26 @@
+"""`postroom trace`: the history of a todo, message or event."""
+
+from datetime import datetime
+
+import click
+
+from postroom.cli import output
+from postroom.cli.command import Command, Id, remember
+from postroom.cli.connect import call
+from postroom.cli.output import Column, short
+
+
+@click.command(cls=Command)
+@click.argument("id", type=Id("any"))
+def trace(id: str) -> None:
+    """Show what happened to a todo, message or event."""
+    found = call("GET", f"/v1/trace/{id}")
+    columns = [
+        Column("TIME", lambda step: f"{datetime.fromisoformat(step['at']).astimezone():%H:%M:%S}"),
+        Column("WHAT", lambda step: step["what"]),
+        Column("WHO", lambda step: step["who"] or " "),
+        Column("DETAILS", lambda step: step["text"] or " ", text=True),
+        Column("ID", lambda step: short(step["id"]), rank=1),
+    ]
+    output.table(found["steps"], columns, "")
+    remember(found["id"])

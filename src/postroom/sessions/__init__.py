@@ -1,0 +1,1 @@
+"""Sessions of agent programs, as their lifecycle hooks report them."""

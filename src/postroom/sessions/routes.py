@@ -1,0 +1,48 @@
+"""HTTP for the lifecycle hooks of agent programs."""
+
+import asyncio
+from dataclasses import replace
+from typing import Any
+
+from fastapi import APIRouter, Request, Response
+
+import postroom.auth.routes
+from postroom.agents.model import Origin
+from postroom.caller import SESSIONS, identify
+from postroom.edges.http import StrictRoute
+from postroom.sessions.model import Client, Event, Said
+from postroom.sessions.service import Hooks
+
+router = APIRouter(prefix="/v1/hooks", route_class=StrictRoute, tags=["agents"])
+
+
+@router.post("/{client}/{event}", response_model=None)
+async def hook(
+    client: Client, event: Event, said: Said, caller: postroom.auth.routes.Caller, request: Request
+) -> dict[str, Any] | Response:
+    """Answer a hook of an agent program with what it shall print. `postroom hook` sends this."""
+    hooks: Hooks = request.app.state.hooks
+    variables = request.headers.get("postroom-environment", "").split("\t")
+    environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
+    if len(hooks.origins) > 1000:  # of sessions that have ended
+        hooks.origins.clear()
+    if event == "SessionStart" or said.session not in hooks.origins:
+        [session] = [variable for variable, prefix in SESSIONS.items() if prefix == f"{client}:"]
+        environment[session] = said.session  # so the ids are those that the session's commands and MCP server send
+        ids, directory, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, environment)
+        hooks.origins[said.session] = Origin(tuple(ids), environment.get("POSTROOM_AGENT"), client, directory)
+    origin = hooks.origins[said.session]
+    caller = replace(caller, name=await hooks.agents.identify(caller, origin))
+    inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
+    if origin.ids[0].startswith("pid:"):
+        inboxes["codex"] = " ".join(origin.ids[:2])
+    is_here = request.client is None  # else a token could have the daemon write to any socket
+    inbox = inboxes.get(client) if is_here else None
+    text = "" if said.agent_id else await hooks.answer(caller, event, said, inbox, request.is_disconnected)
+    if not text:
+        return Response()
+    if event == "Stop":
+        return {"decision": "block", "reason": text}
+    if client == "copilot":
+        return {"additionalContext": text}
+    return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
