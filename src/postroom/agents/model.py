@@ -9,6 +9,7 @@ from typing import Annotated, Any, NamedTuple
 from pydantic import Field
 
 from postroom.fields import AgentName, Channel, Input, Key, QueueName, StoredJson, Time
+from postroom.machine import machine_id
 
 Place = Annotated[str, Field(pattern=r"^(ses_[A-Za-z0-9]+|tmux:/[^,]+:\d+:%\d+|inbox)$")]
 """A session of opencode, a pane as `tmux:<socket>:<server pid>:<%pane>`, or `inbox` for who fetches its messages."""
@@ -16,6 +17,11 @@ Place = Annotated[str, Field(pattern=r"^(ses_[A-Za-z0-9]+|tmux:/[^,]+:\d+:%\d+|i
 
 HERE = f"host:{platform.node()}:{os.getuid()}"
 """The `reach` of a place that only daemons of this user on this machine can write to."""
+
+
+def local_reach() -> str:
+    """Return the `reach` of endpoints that only this user's daemons on this machine can deliver to."""
+    return f"host:{machine_id()}:{os.getuid()}"
 
 
 HIDDEN = Field(exclude=True)

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from postroom.agents.model import HERE, NOWHERE, Address, Agent, AgentView, Origin
+from postroom.agents.model import NOWHERE, Address, Agent, AgentView, Origin, local_reach
 from postroom.db import Database, Transaction
 from postroom.ids import new_id
 
@@ -92,7 +92,7 @@ class AgentStore:
 
     async def in_panes(self) -> list[tuple[str, str, str]]:
         """Return agent, endpoint and address of all attachments to panes on this machine."""
-        return [(name, id, address) for name, id, address in await self.db.run("agents.in_panes", reach=HERE)]
+        return [(name, id, address) for name, id, address in await self.db.run("agents.in_panes", reach=local_reach())]
 
     async def detach_revoked(self) -> list[str]:
         """End the attachments of agents whose token is no more, and return their names."""

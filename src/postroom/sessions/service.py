@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
-from postroom.agents.model import HERE, Origin
+from postroom.agents.model import Origin, local_reach
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import Database
@@ -67,7 +67,7 @@ class Hooks:
                 return ""
             if session != before:
                 await self.db.run("sessions.save", agent=caller.name, memory=vars(session), **vars(session))
-                place = {"reach": HERE, "endpoint_id": new_id("ep")}
+                place = {"reach": local_reach(), "endpoint_id": new_id("ep")}
                 await self.db.run("sessions.attach" if inbox else "sessions.detach", agent=caller.name, **place)
             return "\n\n".join(lines)
 
