@@ -5,7 +5,7 @@ import logging
 from collections.abc import Mapping
 from contextlib import suppress
 
-from postroom.agents.model import HERE, Agent
+from postroom.agents.model import Agent, local_reach
 from postroom.agents.service import Agents
 from postroom.db import Database
 from postroom.delivery.adapter import Adapter, Busy, Due, Failed, Gone, Rejected
@@ -77,7 +77,7 @@ class Dispatcher:
         try:
             while not self.ending and (held := await self.store.next(name)):
                 agent, message = held
-                reachable = agent.endpoint_id and agent.reach in ("any", HERE)
+                reachable = agent.endpoint_id and agent.reach in ("any", local_reach())
                 adapter = self.adapters.get(agent.adapter or "") if reachable else None
                 try:
                     if message and message.delivery.state == "sending":

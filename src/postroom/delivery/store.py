@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import fields
 
-from postroom.agents.model import HERE, Agent
+from postroom.agents.model import Agent, local_reach
 from postroom.db import Change, Database, Transaction
 from postroom.delivery.adapter import Due
 from postroom.messages.model import Delivery, Message
@@ -26,14 +26,19 @@ class DeliveryStore:
     async def take(self, adapters: Collection[str], working: Collection[str]) -> list[str]:
         """Hold the agents that are due, and return their names. It already works for some."""
         rows = await self.db.run(
-            "delivery.take", dispatcher=self.dispatcher, hold_ms=HOLD_MS, adapters=adapters, working=working, reach=HERE
+            "delivery.take",
+            dispatcher=self.dispatcher,
+            hold_ms=HOLD_MS,
+            adapters=adapters,
+            working=working,
+            reach=local_reach(),
         )
         return [name for (name,) in rows]
 
     async def inherit(self, adapters: Collection[str]) -> None:
         """Hold the agents whose dispatcher has died."""
         await self.db.run(
-            "delivery.inherit", dispatcher=self.dispatcher, hold_ms=HOLD_MS, adapters=adapters, reach=HERE
+            "delivery.inherit", dispatcher=self.dispatcher, hold_ms=HOLD_MS, adapters=adapters, reach=local_reach()
         )
 
     async def next(self, name: str) -> tuple[Agent, Due | None] | None:

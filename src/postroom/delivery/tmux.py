@@ -17,7 +17,7 @@ from hashlib import sha256
 from pathlib import PurePath
 from typing import NamedTuple, Self
 
-from postroom.agents.model import HERE, Address, Agent
+from postroom.agents.model import Address, Agent, local_reach
 from postroom.delivery.adapter import Busy, Due, Gone
 from postroom.delivery.programs import Program, Screen
 from postroom.delivery.text import plain
@@ -264,7 +264,7 @@ async def locate(socket: str, pane: str) -> Address:
     found = Pane.parse(socket, line)
     if found.pane_id != pane or found.pane_dead == "1":
         raise Invalid(f"there is no pane {pane}, or its program has ended", field="pane")
-    return Address("tmux", found.place, (f"tmux:{socket}:{found.pid}:{pane}",), HERE)
+    return Address("tmux", found.place, (f"tmux:{socket}:{found.pid}:{pane}",), local_reach())
 
 
 async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
@@ -272,7 +272,7 @@ async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
     commands: dict[str, str] = {}
     servers: defaultdict[str, dict[str, str]] = defaultdict(dict)
     for agent in agents:
-        if agent.adapter == "tmux" and agent.endpoint_id and agent.reach == HERE:
+        if agent.adapter == "tmux" and agent.endpoint_id and agent.reach == local_reach():
             place = json.loads(agent.address or "{}")
             servers[place["socket"]][place["pane_id"]] = agent.name
     for socket, names in servers.items():
