@@ -1,0 +1,97 @@
+"""The system packages that tests and benchmarks need, and their installation. Uses only the standard library."""
+
+import argparse
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterable
+from dataclasses import dataclass
+from glob import glob
+
+INSTALL_TIMEOUT_S = 900
+
+
+@dataclass(frozen=True, kw_only=True)
+class Package:
+    """A Debian package, and the program that shows whether it is installed."""
+
+    name: str
+    program: str
+    directories: str = ""
+    """A glob pattern of where Debian puts the program, if that is not on a user's PATH."""
+
+    def find(self) -> str | None:
+        """Return the program's path, or None if it is missing."""
+        fallback = os.pathsep.join(sorted(glob(self.directories), reverse=True))
+        return shutil.which(self.program) or shutil.which(self.program, path=fallback)
+
+
+PACKAGES = [
+    Package(name="chromium", program="chromium"),
+    Package(name="curl", program="curl"),
+    Package(name="git", program="git"),
+    Package(name="nodejs", program="node"),
+    Package(name="npm", program="npm"),
+    Package(name="pgbouncer", program="pgbouncer", directories="/usr/sbin"),
+    Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
+    Package(name="procps", program="ps"),
+    Package(name="tmux", program="tmux"),
+]
+
+
+def lookup(name: str) -> Package:
+    """Return a package by its own name or its program's."""
+    for package in PACKAGES:
+        if name in (package.name, package.program):
+            return package
+    raise LookupError(f"add {name} to PACKAGES in scripts/system_packages.py")
+
+
+def missing(packages: Iterable[Package]) -> list[str]:
+    return [package.name for package in packages if not package.find()]
+
+
+def install_command(names: Iterable[str]) -> str:
+    """Return the command to suggest to the user."""
+    return f"{'sudo ' if os.geteuid() else ''}apt-get install {' '.join(sorted(names))}"
+
+
+def install(names: list[str]) -> None:
+    """Install packages if apt-get exists and needs no password. The caller checks what is still missing."""
+    sudo = ["sudo", "-n"] if os.geteuid() else []
+    if not shutil.which("apt-get") or (sudo and not _succeeds([*sudo, "true"], quiet=True)):
+        return
+    print(f"Installing system packages: {' '.join(names)}", flush=True)
+    apt = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"]
+    _succeeds([*apt, "update"])
+    command = [*apt, "install", "-y", "--no-install-recommends"]
+    if not _succeeds([*command, *names]) and len(names) > 1:
+        for name in names:  # one unavailable package makes apt-get install none
+            _succeeds([*command, name])
+
+
+def _succeeds(command: list[str], *, quiet: bool = False) -> bool:
+    null = subprocess.DEVNULL
+    try:
+        subprocess.check_call(
+            command, stdin=null, stdout=null, stderr=null if quiet else None, timeout=INSTALL_TIMEOUT_S
+        )
+    except (FileNotFoundError, subprocess.SubprocessError):
+        return False
+    return True
+
+
+def main(arguments: list[str]) -> None:
+    parser = argparse.ArgumentParser(description="Install missing system packages, where no password is needed.")
+    parser.add_argument("packages", nargs="*", type=lookup, default=PACKAGES, help="default: all")
+    parser.add_argument("--optional", action="store_true", help="succeed even if packages are still missing")
+    options = parser.parse_args(arguments)
+    if names := missing(options.packages):
+        install(names)
+    if (names := missing(options.packages)) and not options.optional:
+        sys.exit(f"System packages are missing. On Debian and Ubuntu: {install_command(names)}")
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
