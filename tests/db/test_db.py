@@ -7,13 +7,14 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
+import apsw
 import psycopg
 import pytest
 
 from conftest import Post, create_database
 from postroom.agents.service import Agents
 from postroom.client import Client
-from postroom.db import Change, Transaction, connect
+from postroom.db import Change, Transaction, UniqueViolation, connect
 from postroom.db.signals import Signals
 from postroom.errors import Conflict, Unavailable
 from postroom.todos.model import NewTodo, QueueChanges, TodoFilter
@@ -86,6 +87,28 @@ async def test_a_statement_that_fails_harms_no_other(database_url: str) -> None:
         answers = await asyncio.gather(*[create(row) for row in rows], return_exceptions=True)
         assert [isinstance(answer, Exception) for answer in answers] == [False, True, False]
     assert len(await todos.store.find(["a"], TodoFilter())) == 4
+    await database.close()
+
+
+async def test_only_duplicates_raise_unique_violation(database_url):
+    database = await connect(database_url)
+
+    async def execute(sql):
+        await database.transaction(lambda tx: tx.execute(sql))
+
+    await execute("create table pairs (id integer primary key, name text not null unique)")
+    await execute("insert into pairs values (1, 'a')")
+    for duplicate in ("1, 'b'", "2, 'a'"):
+        with pytest.raises(UniqueViolation):
+            await execute(f"insert into pairs values ({duplicate})")
+    with pytest.raises((apsw.ConstraintError, psycopg.errors.NotNullViolation)):
+        await execute("insert into pairs values (2, null)")
+    await database.close()
+
+
+async def test_sqlite_flushes_the_drive_cache(tmp_path):
+    database = await connect(f"sqlite:///{tmp_path}/test.db")
+    assert await database.transaction(lambda tx: tx.execute("pragma fullfsync")) == [(1,)]
     await database.close()
 
 

@@ -3,10 +3,10 @@
 from pathlib import Path
 
 from postroom.db.batch import Batch
-from postroom.db.engine import Database, Row, Transaction
+from postroom.db.engine import Database, Row, Transaction, UniqueViolation
 from postroom.db.signals import MOST_CHANGES, Change, Signals
 
-__all__ = ["MOST_CHANGES", "Batch", "Change", "Database", "Row", "Signals", "Transaction", "connect"]
+__all__ = ["MOST_CHANGES", "Batch", "Change", "Database", "Row", "Signals", "Transaction", "UniqueViolation", "connect"]
 
 
 async def connect(url: str, pooler: bool = False) -> Database:

@@ -26,6 +26,13 @@ ILIKE = re.compile(r"{(\w+) ilike (\w+)}")
 IN_LIST = re.compile(r"{in (\w+)}")
 
 
+class UniqueViolation(Exception):
+    """A statement violated a unique index or primary key.
+
+    Catch it outside `Database.transaction`: PostgreSQL accepts no further statement in the failed transaction.
+    """
+
+
 class Marks(NamedTuple):
     """An engine's SQL for what the two write differently."""
 

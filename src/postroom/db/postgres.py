@@ -21,6 +21,7 @@ from postroom.db.engine import (
     Marks,
     Row,
     Transaction,
+    UniqueViolation,
     bind,
     do,
     load_statements,
@@ -175,6 +176,8 @@ class PostgreSQL:
                 if not self.fault or not isinstance(error, PoolTimeout):  # which does not say why
                     self.fault = str(error)
                 raise Unavailable(f"the database cannot be used now: {self.fault}") from error
+            except errors.UniqueViolation as error:
+                raise UniqueViolation(str(error)) from error
             except psycopg.DataError as error:
                 raise Invalid(f"the database cannot hold this: {error}") from error
 

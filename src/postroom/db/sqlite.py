@@ -18,6 +18,7 @@ from postroom.db.engine import (
     Marks,
     Row,
     Transaction,
+    UniqueViolation,
     bind,
     do,
     load_statements,
@@ -30,6 +31,8 @@ from postroom.errors import Conflict, Invalid, Unavailable
 T = TypeVar("T")
 
 READERS = 4
+DURABLE = "pragma synchronous = full; pragma fullfsync = on"
+"""On macOS a plain fsync leaves the data in the drive's cache. Other systems ignore `fullfsync`."""
 FAULTS = (apsw.FullError, apsw.IOError, apsw.BusyError, apsw.CantOpenError, apsw.ReadOnlyError, apsw.CorruptError)
 
 
@@ -119,6 +122,10 @@ class SQLite:
         except FAULTS as error:
             self.fault = str(error)
             raise Unavailable(f"the database cannot be used now: {error}") from error
+        except apsw.ConstraintError as error:
+            if error.extendedresult in (apsw.SQLITE_CONSTRAINT_UNIQUE, apsw.SQLITE_CONSTRAINT_PRIMARYKEY):
+                raise UniqueViolation(str(error)) from error
+            raise
         except OverflowError as error:
             raise Invalid(f"the database cannot hold this: {error}") from error
 
@@ -187,7 +194,7 @@ def _open(path: Path) -> apsw.Connection:
     connection.set_busy_timeout(10_000)
     if connection.execute("pragma journal_mode = wal").get != "wal":
         raise OSError("its file system cannot share memory, which SQLite needs")
-    connection.execute("pragma synchronous = full; pragma foreign_keys = on")
+    connection.execute(f"{DURABLE}; pragma foreign_keys = on")
     return connection
 
 
