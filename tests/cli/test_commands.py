@@ -1,13 +1,16 @@
 """Commands do what they say, whatever is typed, and each error names a command that helps."""
 
 import os
+import socket
 import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+import click
 import pytest
 
+from postroom.cli.command import QUEUE
 from processes import serve
 
 
@@ -60,3 +63,33 @@ def test_an_error_names_the_value_and_a_command_that_helps(
     assert len(first) < 1100
     helps = run(data, *second.removeprefix("  fix: postroom ").split())
     assert helps.returncode == 0, second
+
+
+@pytest.fixture(scope="module")
+def known_names(data):
+    run(data, "todo", "create", "inbox", "first")
+    run(data, "todo", "claim-next", "inbox")
+
+
+@pytest.mark.parametrize(
+    ("words", "warning"),
+    [
+        ("queue set inbxo --pause", "no queue 'inbxo'; did you mean 'inbox'?"),
+        ("todo create inbox second --for Ann", "no agent 'Ann'; did you mean 'ann'?"),
+        ("send anm hello", "no agent 'anm'; did you mean 'ann'?"),
+        ("todo create inbox third --for ann", None),
+        ("todo create unrelated first", None),
+        ("todo list -q inboxx --json", None),
+    ],
+)
+def test_a_likely_typo_warns_and_the_command_still_runs(data, known_names, words, warning):
+    ran = run(data, *words.split())
+    warnings = [line for line in ran.stderr.splitlines() if line.startswith("warning")]
+    assert (ran.returncode, warnings) == (0, [f"warning: there is {warning}"] if warning else [])
+
+
+def test_the_typo_check_gives_up_on_a_daemon_that_hangs(tmp_path, monkeypatch):
+    monkeypatch.setenv("POSTROOM_DATA", str(tmp_path))
+    command = click.Command("show", params=[click.Argument(["queue"], type=QUEUE)])
+    with socket.create_server(str(tmp_path / "postroom.sock"), family=socket.AF_UNIX):
+        assert command.make_context("show", ["inbxo"]).params == {"queue": "inbxo"}

@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import sys
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -11,12 +10,23 @@ from typing import Any
 import click
 from click.shell_completion import CompletionItem
 
+from postroom.cli import output
 from postroom.daemon import data_folder
 from postroom.errors import Invalid, NotFound, PostroomError
+from postroom.files import EncodingError, read_stdin, read_text
 from postroom.text import read_json
 
 ALIASES = {"add": "create", "ls": "list", "rm": "remove", "next": "claim-next", "edit": "update", "who": "agents"}
-SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86400}
+UNITS = {
+    0.001: "ms msec millisecond milliseconds",
+    1: "s sec secs second seconds",
+    60: "m min mins minute minutes",
+    3600: "h hr hrs hour hours",
+    86_400: "d day days",
+    604_800: "w week weeks",
+}
+SECONDS = {unit: seconds for seconds, units in UNITS.items() for unit in units.split()}
+NUMBER = r"\d+(?:\.\d+)?|\.\d+"
 KINDS = {"td": "todo", "msg": "message", "ev": "event"}
 MOST_TERMINALS = 50
 
@@ -30,6 +40,7 @@ class Command(click.Command):
             click.Option(
                 ["--json"],
                 is_flag=True,
+                is_eager=True,
                 expose_value=False,
                 help="Print JSON.",
                 callback=lambda context, _, given: context.meta.update(json=given),
@@ -58,6 +69,8 @@ class Group(click.Group):
             return super().invoke(context)
         except (UnicodeEncodeError, UnicodeDecodeError) as error:
             refusal: PostroomError = WrongUsage(f"{error.object[error.start : error.end]!r} is not text in UTF-8")
+        except EncodingError as error:
+            refusal = WrongUsage(str(error))
         except PostroomError as error:
             refusal = error
         refusal.hint = refusal.hint or f"{context.command_path} {context.invoked_subcommand} --help"
@@ -78,15 +91,20 @@ class WrongUsage(Invalid):
 
 
 class Duration(click.ParamType[float]):
-    """`90s`, `15m`, `2h` or `1d`, as seconds. The longest is a year."""
+    """A duration such as `90s`, `5min` or `1h30m`, in seconds. A bare number is seconds; the maximum is a year."""
 
     name = "duration"
 
     def convert(self, value: Any, param: Any, context: Any) -> float:
-        found = re.fullmatch(r"(\d+(?:\.\d+)?)([smhd]?)", str(value))
-        if found and (seconds := float(found[1]) * SECONDS[found[2]]) <= 365 * SECONDS["d"]:
-            return seconds
-        return self.fail(f"{value!r} is no duration; write it as 90s, 15m, 2h or 1d, up to 365d", param, context)
+        text, term = str(value).strip(), rf"({NUMBER})\s*([A-Za-z]+)\s*"
+        if re.fullmatch(NUMBER, text):
+            text += "s"
+        terms = re.findall(term, text) if re.fullmatch(f"(?:{term})+", text) else []
+        if terms and all(unit.lower() in SECONDS and unit != "M" for _, unit in terms):  # M may mean months
+            seconds = sum(float(number) * SECONDS[unit.lower()] for number, unit in terms)
+            if seconds <= 365 * SECONDS["d"]:
+                return seconds
+        return self.fail(f"{value!r} is no duration; write it as 90s, 15m, 1h30m or 1d, up to 365d", param, context)
 
 
 class Value(click.ParamType[Any]):
@@ -95,36 +113,89 @@ class Value(click.ParamType[Any]):
     name = "value"
 
     def convert(self, value: str, param: Any, context: Any) -> Any:
+        file = Path(os.path.expanduser(value[1:])) if value.startswith("@") else None
         try:
-            text = sys.stdin.read() if value == "-" else Path(value[1:]).read_text() if value[:1] == "@" else value
+            text = read_text(file) if file else read_stdin() if value == "-" else value
         except (OSError, ValueError) as error:
-            self.fail(f"{value[1:]} cannot be read: {error}", param, context)
+            self.fail(f"{file or 'stdin'} cannot be read: {error}", param, context)
         try:
-            return read_json(text)
-        except ValueError:
-            return text
+            return _parse_value(text, suffix=file.suffix.lower() if file else "")
+        except ValueError as error:
+            problem = f"{file or 'the value'} is not valid JSON: {error}"
+            self.fail(f"{problem}. To store it as text, pass it as @FILE.txt", param, context)
+
+
+def _parse_value(text: str, suffix: str) -> Any:
+    """Return the JSON value, or else the text. Raise ValueError if it is malformed but clearly meant as JSON."""
+    if suffix == ".json":
+        return read_json(text)
+    try:
+        value = read_json(text.removeprefix("\ufeff"))  # "$(cat FILE)" keeps a byte order mark
+    except ValueError as error:
+        is_json_lines = isinstance(error, json.JSONDecodeError) and error.msg == "Extra data"
+        if not suffix and not is_json_lines and re.match(r'\s*[\[{][\s\[{]*"', text):
+            raise
+        if re.fullmatch(r"\{.*\}|\[.*\]", text.strip(), re.DOTALL):
+            output.warn(f"the value is stored as text, because it is not valid JSON: {error}")
+        return text
+    is_respelled = isinstance(value, int | float) and json.dumps(value) != text.strip()
+    return text if is_respelled else value  # the commit 1234e56 and the version 3.10 are not numbers
 
 
 class Name(click.ParamType[str]):
-    """The name of something that the daemon knows. The shell can complete it."""
+    """The name of something that the daemon lists. The shell can complete it."""
 
     name = "name"
 
     def __init__(self, path: str) -> None:
         self.path = path
-        """Where the daemon lists things with such names."""
+        """The route that lists these names."""
+
+    def known_names(self, context: click.Context) -> list[str]:
+        """Return the existing names, with at most one request for each command."""
+        from postroom.cli.connect import list_names
+
+        cache: dict[str, list[str]] = context.meta.setdefault("names", {})
+        if self.path not in cache:
+            cache[self.path] = list_names(self.path)
+        return cache[self.path]
 
     def shell_complete(self, context: click.Context, param: click.Parameter, incomplete: str) -> list[CompletionItem]:
-        from postroom.cli.connect import call
-
-        with suppress(PostroomError):
-            return [
-                CompletionItem(each["name"]) for each in call("GET", self.path) if each["name"].startswith(incomplete)
-            ]
-        return []
+        return [CompletionItem(name) for name in self.known_names(context) if name.startswith(incomplete)]
 
 
-QUEUE, AGENT, SOURCE = Name("/v1/queues"), Name("/v1/agents"), Name("/v1/sources")
+class CheckedName(Name):
+    """A name that need not exist yet, so that a typo would succeed. A near miss of a known name gets a warning.
+
+    The check is skipped with `--json`, where programs expect only JSON on stderr.
+    """
+
+    def __init__(self, path: str, noun: str) -> None:
+        super().__init__(path)
+        self.noun = noun
+
+    def convert(self, value: str, param: Any, context: Any) -> str:
+        if not value or value == param.default or context.resilient_parsing or context.meta.get("json"):
+            return value
+        known = self.known_names(context)
+        if value not in known and (near := _find_near_name(value, known)):
+            output.warn(f"there is no {self.noun} {value!r}; did you mean {near!r}?")
+        return value
+
+
+def _find_near_name(typed: str, known: list[str]) -> str | None:
+    from difflib import get_close_matches
+
+    if ":" in typed:  # an address such as channel:NAME
+        return None
+    names = {name.lower(): name for name in known}
+    cutoff = 0.75 if len(typed) > 3 else 0.66  # one wrong letter in four, or in three
+    return next((names[near] for near in get_close_matches(typed.lower(), names, 1, cutoff)), None)
+
+
+QUEUE = CheckedName("/v1/queues", noun="queue")
+AGENT = CheckedName("/v1/agents", noun="agent")
+SOURCE = Name("/v1/sources")
 
 
 class Id(click.ParamType[str]):

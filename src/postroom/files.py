@@ -1,0 +1,46 @@
+"""Decode the text files that users write, whichever editor or shell saved them."""
+
+import codecs
+import sys
+from pathlib import Path
+
+
+def read_text(file: Path) -> str:
+    """Return a file's text with LF line endings. Raise OSError, or ValueError as `decode` does."""
+    return normalize_newlines(decode(file.read_bytes()))
+
+
+def read_stdin() -> str:
+    """Return standard input. Line endings are kept, since a piped patch depends on them."""
+    return decode(sys.stdin.buffer.read())
+
+
+def normalize_newlines(text: str) -> str:
+    """Convert CRLF and CR line endings to LF."""
+    return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
+class EncodingError(ValueError):
+    """The input is not Unicode text."""
+
+
+def decode(data: bytes) -> str:
+    """Decode UTF-8 or UTF-16 and drop the byte order mark.
+
+    Legacy code pages cannot be told apart, so they raise an EncodingError that names the line.
+    """
+    encoding = _detect_encoding(data)
+    try:
+        return data.decode(encoding).lstrip("\ufeff")
+    except UnicodeDecodeError as error:
+        line = data[: error.start].decode(encoding).count("\n") + 1
+        raise EncodingError(f"line {line} is not valid {encoding}; save the file as UTF-8") from None
+
+
+def _detect_encoding(data: bytes) -> str:
+    """Recognize UTF-16 by its byte order mark, or by the zero bytes of two leading ASCII characters."""
+    if data.startswith(codecs.BOM_UTF16_LE) or data[1:4:2] == b"\0\0":
+        return "UTF-16LE"
+    if data.startswith(codecs.BOM_UTF16_BE) or data[0:4:2] == b"\0\0":
+        return "UTF-16BE"
+    return "UTF-8"
