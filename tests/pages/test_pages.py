@@ -371,3 +371,36 @@ async def test_webhooks_are_tried_and_get_new_secrets(post: Post, anna: Client, 
     post.settings.config.write_text("[[source]]")
     await post.let_pass(1)
     assert "The newest settings are not used" in await read(browser, "/webhooks")
+
+
+async def test_a_todo_is_created_and_edited_in_a_form(browser, anna):
+    [id] = re.findall(r'name="id" value="(.*?)"', await read(browser, "/new-todo"))
+    form = {"title": "<b>Ship", "assignee": "", "priority": "", "format": "text", "payload": "3.10"}
+    for _ in range(2):
+        answer = await browser.post("/new-todo", data=form | {"id": id, "queue": "q"}, headers=OWN)
+        assert answer.headers["location"] == f"/todos/{id}"
+    assert (await anna.get(id))["payload"] == "3.10"
+    assert "&lt;b&gt;Ship" in await read(browser, f"/todos/{id}/edit")
+
+    refused = await browser.post(f"/todos/{id}/edit", data=form | {"format": "json", "payload": "[1, 2,]"}, headers=OWN)
+    assert refused.status_code == 400
+    assert "not valid JSON" in refused.text
+    assert "[1, 2,]</textarea>" in refused.text
+
+    changes = {"format": "json", "payload": "[1, 2]", "priority": "7"}
+    await browser.post(f"/todos/{id}/edit", data=form | changes, headers=OWN)
+    [todo] = await anna.claim_next()
+    assert (todo["payload"], todo["priority"]) == ([1, 2], 7)
+    assert "anna works on it" in (await browser.post(f"/todos/{id}/edit", data=form, headers=OWN)).text
+
+
+async def test_buttons_pause_a_queue_run_a_todo_now_and_dismiss_it(browser, anna):
+    id = (await anna.create("q", "Later", delay_s=3600))["id"]
+    await press(browser, "/", pause="q")
+    assert "Run now" in await read(browser, f"/todos/{id}")
+    await press(browser, f"/todos/{id}", run_now=id)
+    assert await anna.claim_next() == []
+    await press(browser, "/", resume="q")
+    await fail(anna)
+    await press(browser, "/todos", dismiss=id)
+    assert "dismissed by admin" in await read(browser, f"/todos/{id}")

@@ -23,7 +23,8 @@ from postroom.delivery.tmux import locate
 from postroom.errors import Unauthenticated
 from postroom.messages.model import NewMessage
 from postroom.messages.service import Messages
-from postroom.todos.model import NewTodo, Outcome, QueueChanges
+from postroom.queues.model import QueueChanges
+from postroom.todos.model import NewTodo, Outcome
 from postroom.todos.service import Todos
 from postroom.webhooks.model import Received
 from postroom.webhooks.service import Webhooks
@@ -285,7 +286,7 @@ async def run_company(data: Path) -> AsyncIterator[None]:
         company.go_to(minutes_ago)
         await company.agents.store.saw(dict.fromkeys(names, True))
     await company.agents.store.detach("ann")
-    await company.todos.update_queue(caller("admin"), "deploy", QueueChanges(paused=True))
+    await company.todos.queues.update(caller("admin"), "deploy", QueueChanges(paused=True))
     await db.close()
     try:
         yield

@@ -38,7 +38,7 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
 
 
 @click.command()
-@click.option("--every", type=Duration(), default="1s", show_default=True, help="How often to look.")
+@click.option("--every", type=Duration(), default="1s", show_default=True, help="Refresh interval.")
 def top(every: float) -> None:
     """Watch queues, agents and todos live."""
     click.echo("\x1b[?1049h\x1b[?25l", nl=False)  # a screen of its own, without a cursor

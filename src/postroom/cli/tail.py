@@ -25,9 +25,9 @@ RETRY_S = 1.0
 @click.command(cls=Command)
 @click.option("-q", "--queue", type=QUEUE, multiple=True, help="Only this queue; may be repeated.")
 @click.option("--agent", type=AGENT, multiple=True, help="Only what this agent does or gets; may be repeated.")
-@click.option("--kind", multiple=True, type=click.Choice(["todo", "event", "message", "agent"]), help="Only these.")
+@click.option("--kind", multiple=True, type=click.Choice(["todo", "event", "message", "agent"]), help="Only this kind.")
 def tail(**wanted: tuple[str, ...]) -> None:
-    """Print what happens, as it happens. A daemon that restarts is waited for."""
+    """Stream changes live. Reconnects after a restart of the daemon."""
     call("GET", "/health")
     click.echo("Watching. Ctrl-C ends it.", err=True)
     for change in _watch(wanted):

@@ -5,11 +5,14 @@ from datetime import datetime
 from typing import NamedTuple
 
 from fastapi.responses import Response
+from pydantic import TypeAdapter
 
-from postroom.activity import SPAN_MS, Running, Work
 from postroom.agents.model import AgentView
+from postroom.fields import QueueName
 from postroom.messages.model import NewMessage
+from postroom.monitoring.activity import SPAN_MS, Running, Work
 from postroom.pages.view import Form, Visit, clock, router
+from postroom.queues.model import QueueChanges
 
 HOUR_MS = 3_600_000
 QUARTER_MS = HOUR_MS // 4
@@ -53,7 +56,10 @@ async def overview(view: Visit) -> Response:
 async def act(view: Visit, form: Form) -> Response:
     """Do what a button says."""
     if "retry" in form:
-        await view.services.todos.retry_all(view.caller, await view.services.tracer.find_dead(form["retry"]))
+        await view.services.todos.retry_all(view.caller, await view.services.monitor.find_dead(form["retry"]))
+    if queue := form.get("pause") or form.get("resume"):
+        name = TypeAdapter(QueueName).validate_python(queue)
+        await view.services.queues.update(view.caller, name, QueueChanges(paused="pause" in form))
     if "talk" in form:
         await view.services.messages.send(view.caller, NewMessage(recipient=form["talk"], body="Go on."))
     if "listen" in form:

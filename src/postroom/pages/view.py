@@ -19,8 +19,8 @@ from starlette.routing import Match
 
 from postroom.edges import http
 from postroom.errors import Forbidden, Invalid
+from postroom.monitoring.model import Status
 from postroom.text import printable
-from postroom.trace import Status
 
 FOLDER = Path(__file__).parent
 HEADERS = {
@@ -105,7 +105,7 @@ class View:
         [(now,)] = await database.run("trace.now")
         if status is None or published != database.signals.published or not 0 <= now - status.now < 1000:
             published = database.signals.published
-            status = await self.services.tracer.status(self.caller)
+            status = await self.services.monitor.status(self.caller)
             self.services.last_status = published, status
         found: Status = status
         return found

@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.agents.model import HERE
+from postroom.agents.model import local_reach
 from postroom.auth.model import Caller
 from postroom.caller import SESSIONS
 from postroom.db import Change, Database
@@ -140,10 +140,10 @@ class Runners:
         elif run:
             await self.db.run("runners.forget", id=run)
         if not pause:
-            leases = [queue.lease_s for name, queue in self.todos.queues.items() if name in runner.queues]
+            leases = [queue.lease_s for name, queue in self.todos.queues.known.items() if name in runner.queues]
             lease_s = min(filter(None, leases), default=LEASE_S)
             # With the same key it gets again what it has claimed, but not started, since the daemon was killed, say.
-            key = f"{HERE}:{self.data}"[:256]
+            key = f"{local_reach()}:{self.data}"[:256]
             wanted = Claim(queues=tuple(runner.queues), wait_s=50, lease_s=lease_s, claim_key=key)
             for todo in await self.todos.claim_next(Caller(agent, "agent"), wanted):
                 await self._start(agent, runner, todo)

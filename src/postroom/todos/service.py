@@ -1,33 +1,20 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
 from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from typing import TypeVar
 
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
-from postroom.db import MOST_CHANGES, Batch, Change, Database, Row, Transaction
+from postroom.db import MOST_CHANGES, Batch, Change, Database, Row, Transaction, UniqueViolation
 from postroom.errors import Conflict, Forbidden, NotFound, PostroomError
 from postroom.ids import new_id
 from postroom.messages.model import NewMessage
 from postroom.messages.store import MessageStore
-from postroom.todos.model import (
-    Changes,
-    Claim,
-    Created,
-    Found,
-    Held,
-    Lease,
-    NewTodo,
-    Outcome,
-    Page,
-    Queue,
-    QueueChanges,
-    Search,
-    Todo,
-    TodoFilter,
-)
+from postroom.queues.service import Queues
+from postroom.todos import metrics
+from postroom.todos.model import Changes, Claim, Created, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
 from postroom.todos.store import TodoStore
 
 HeldT = TypeVar("HeldT", Lease, Outcome)
@@ -35,8 +22,8 @@ HeldT = TypeVar("HeldT", Lease, Outcome)
 DAY_MS = 86_400_000
 KEEP_DONE_MS = 14 * DAY_MS
 KEEP_DEAD_MS = 90 * DAY_MS
-PAGE = 50
-"""How many todos a person sees at once."""
+RETRY_BATCH = 50
+"""How many todos one transaction retries. A transaction for thousands would hold up all others."""
 LONGEST_GAP_MS = 15_000.0
 """After a longer time without a tick the computer has slept, or no daemon ran: no agent could renew its lease."""
 
@@ -48,8 +35,7 @@ class Todos:
         self.db = db
         self.agents = agents
         self.store = TodoStore(db)
-        self.queues: dict[str, Queue] = {}
-        """All queues, read again at each tick, since other daemons add and change them too."""
+        self.queues = Queues(db)
         self.create_one = Batch(self.store.create)
 
     async def create(
@@ -66,6 +52,7 @@ class Todos:
             created = [await self.create_one(rows[0])]
         else:
             created = await self.db.transaction(lambda tx: TodoStore(tx).create(rows))
+        metrics.created(each.todo.queue for each in created if each.created)
         self._publish([_changed(each.todo) for each in created if each.created])
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
 
@@ -80,8 +67,8 @@ class Todos:
             return await self._with_attempts(held)
 
         async def claim() -> list[Todo]:
-            names = [name for name in wanted.queues or self.queues if caller.may_use(name)]
-            if not any(map(self._has_limit, names)):
+            names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
+            if not any(map(self.queues.has_limit, names)):
                 return await self._with_attempts(await self.store.claim(names, caller.name, wanted.limit, wanted))
 
             async def claim_within_limits(tx: Transaction) -> list[Todo]:
@@ -95,6 +82,7 @@ class Todos:
 
         topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, give_back)
+        metrics.claimed(claimed)
         self._publish([_changed(todo) for todo in claimed])
         return claimed
 
@@ -106,7 +94,7 @@ class Todos:
         """Claim this todo, if it is pending and its queue gives out work. Who holds it already gets it again."""
         todo = await self.get(caller, id)
         id = todo.id
-        if todo.state == "claimed" and todo.owner == caller.name:
+        if todo.owner == caller.name and await self.store.change("confirm_claim", id, lease_id=todo.lease_id):
             return todo
 
         async def claim(tx: Transaction) -> Todo | None:
@@ -118,6 +106,7 @@ class Todos:
         claimed = await self.db.transaction(claim)
         if claimed is None:
             raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
+        metrics.claimed([claimed])
         self._publish([_changed(claimed)])
         return replace(claimed, attempts=todo.attempts)
 
@@ -134,21 +123,27 @@ class Todos:
 
     async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> list[PostroomError | None]:
         """End attempts, and answer for each one: None, or why it was refused."""
-        last = {outcome.id: outcome for outcome in outcomes}
+        first: dict[str, Outcome] = {}
+        for outcome in outcomes:
+            first.setdefault(outcome.id, outcome)
         done, failed, released = (
-            [outcome for outcome in last.values() if outcome.outcome == kind] for kind in ("done", "failed", "released")
+            [outcome for outcome in first.values() if outcome.outcome == kind]
+            for kind in ("done", "failed", "released")
         )
 
         async def end(tx: Transaction) -> list[Row]:
             return await TodoStore(tx).fail(failed) + await TodoStore(tx).release(released)
 
-        changed = await self.store.complete(done) if done else []
+        completed = await self.store.complete(done) if done else []
+        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms in completed)
+        changed = [row[:4] for row in completed]
         if failed or released:
             changed += await self.db.transaction(end)
         self._publish(changed)
+        metrics.ended((queue, first[id].outcome) for id, queue, _, _ in changed)
         ended = {row[0] for row in changed}
         return [
-            None if outcome.id in ended and outcome is last[outcome.id] else await self._refusal(caller, outcome)
+            None if outcome.id in ended and outcome is first[outcome.id] else await self._refusal(caller, outcome)
             for outcome in outcomes
         ]
 
@@ -161,10 +156,11 @@ class Todos:
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
         id = await self._check_creator(caller, id)
-        changed = await self.store.change("retry", id)
-        if not changed and (successor := await self.store.successor(id)):
+        if await self._retry([id]):
+            return await self.get(caller, id)
+        if successor := await self.store.successor(id):
             raise Conflict(f"todo {id} cannot be retried: {successor} has taken its idempotency key")
-        return await self._answer(caller, id, changed, "be retried", lambda todo: todo.state == "pending")
+        return await self._answer(caller, id, False, "be retried", lambda todo: todo.state == "pending")
 
     async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
         """End a todo for good. Its owner learns so at the next heartbeat."""
@@ -176,12 +172,22 @@ class Todos:
     async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:
         """Let failed todos start again. Those that cannot stay as they are."""
         caller.check_admin()
+        for first in range(0, len(ids), RETRY_BATCH):
+            await self._retry(ids[first : first + RETRY_BATCH])
 
-        async def retry(some: Sequence[str], tx: Transaction) -> list[Row]:
-            return [row for id in some for row in await tx.run("todos.retry", id=id)]
+    async def run_now(self, caller: Caller, id: str) -> Todo:
+        """Skip the rest of a todo's delay or retry backoff."""
+        id = await self._check_creator(caller, id)
+        changed = await self.store.change("run_now", id)
+        return await self._answer(
+            caller, id, changed, "run now", lambda todo: todo.state == "pending" and not todo.available_at
+        )
 
-        for first in range(0, len(ids), PAGE):  # one transaction for thousands would hold up all others
-            self._publish(await self.db.transaction(partial(retry, ids[first : first + PAGE])))
+    async def dismiss(self, caller: Caller, id: str) -> Todo:
+        """Take a dead letter off the list of problems. It keeps its attempts, and can still be retried."""
+        id = await self._check_creator(caller, id)
+        changed = await self.store.change("dismiss", id, note=f"dismissed by {caller.name}")
+        return await self._answer(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
 
     async def take_back(self, caller: Caller, id: str) -> Todo:
         """Release a todo in the place of its owner, who learns so at the next heartbeat."""
@@ -215,56 +221,44 @@ class Todos:
 
     async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
         """Return todos without payload and result, newest first."""
-        queues = [name for name in ([wanted.queue] if wanted.queue else self.queues) if caller.may_use(name)]
+        queues = [name for name in ([wanted.queue] if wanted.queue else self.queues.known) if caller.may_use(name)]
         todos = await self.store.find(queues, wanted)
         return Page(todos, next_cursor=todos[-1].id if len(todos) == wanted.limit else None)
 
-    async def search(self, caller: Caller, wanted: Search) -> Found:
-        """Return 50 todos that a person looks for: any, or with a filter the unfinished and the last 5,000 finished."""
-        caller.check_admin()
-        counts = {"done": await self.store.count_done()}
-        if wanted.queue or wanted.agent or wanted.q:
-            places, counts = await self.store.search(wanted, PAGE + 1)
-        elif wanted.state:
-            places = [(id, id) for id in await self.store.find_shown(wanted.state, wanted.cursor, PAGE + 1)]
-        else:
-            page = await self.find(caller, TodoFilter(cursor=wanted.cursor))
-            return Found(page.todos, counts, page.next_cursor)
-        todos = await self.store.get_all([id for id, _ in places[:PAGE]])
-        return Found(todos, counts, places[PAGE - 1][1] if len(places) > PAGE else None)
-
-    def list_queues(self, caller: Caller) -> list[Queue]:
-        """Return the settings of all queues that the caller may use."""
-        return [queue for queue in self.queues.values() if caller.may_use(queue.name)]
-
     async def add_queues(self, names: Collection[str]) -> None:
-        """Add queues that are used for the first time."""
-        if unknown := set(names) - self.queues.keys():
-            await self.store.add_queues(unknown)
-            self.queues = await self.store.queues()
+        """Make sure that these queues exist."""
+        await self.queues.add(names)
 
-    async def update_queue(self, caller: Caller, name: str, changes: QueueChanges) -> Queue:
-        """Update the settings of a queue, which need not exist yet."""
-        if caller.role != "admin":
-            raise Forbidden("only admins may update a queue")
-        await self.store.add_queues([name])
-        await self.store.update_queue(name, changes)
-        self.queues = await self.store.queues()
-        self.db.signals.publish([Change(f"queue:{name}")])
-        return self.queues[name]
+    async def has_room(self, queue: str) -> bool:
+        """Return whether a queue is neither paused nor at its concurrency limit."""
+        return bool(await self.store.queues_with_room([queue]))
 
     async def tick(self) -> None:
         """Do what time does: end delays and leases, and delete what is old. Called every second, by every daemon."""
-        self.queues = await self.store.queues()
+        await self.queues.refresh()
         while available := await self.store.make_available():
             self._publish(available)
         gone = set(self.agents.gone)
-        changed, reminders = await self.db.transaction(lambda tx: _end_leases(tx, gone))
+        released, expired, reminders = await self.db.transaction(lambda tx: _end_leases(tx, gone))
         self.agents.gone -= gone
-        self._publish(changed)
+        metrics.ended((queue, "released") for _, queue, _, _ in released)
+        metrics.ended((queue, "expired") for _, queue, _, _ in expired)
+        self._publish(released + expired)
         self.db.signals.publish(reminders)
         self._publish(await self.store.release_followers())
         await self.store.delete_old(KEEP_DONE_MS, KEEP_DEAD_MS)
+
+    async def _retry(self, ids: Sequence[str]) -> bool:
+        """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
+
+        async def retry(tx: Transaction) -> list[Row]:
+            return [row for id in ids for row in await tx.run("todos.retry", id=id)]
+
+        while True:
+            with suppress(UniqueViolation):  # a concurrent create took a key; the next round sees that todo
+                changed = await self.db.transaction(retry)
+                self._publish(changed)
+                return bool(changed)
 
     async def _with_attempts(self, todos: list[Todo]) -> list[Todo]:
         """Add what earlier attempts left behind."""
@@ -312,33 +306,30 @@ class Todos:
             raise Conflict(f"todo {id} cannot {verb}: {_standing(todo)}")
         return todo
 
-    def _has_limit(self, queue: str) -> bool:
-        return queue in self.queues and self.queues[queue].max_running is not None
-
     def _publish(self, changed: Collection[Row]) -> None:
         """Say which todos have changed: id, queue, state and owner. Of many at once only the queues are named."""
         if len(changed) > MOST_CHANGES:
             changed = {("", queue, state, None) for _, queue, state, _ in changed}
         changes = []
         for id, queue, state, owner in changed:
-            makes_room = state != "claimed" and self._has_limit(queue)
+            makes_room = state != "claimed" and self.queues.has_limit(queue)
             topic = "queue" if state == "pending" or makes_room else "todos"
             changes.append(Change(f"{topic}:{queue}", id, state, owner))
         self.db.signals.publish(changes)
 
 
-async def _end_leases(tx: Transaction, gone: Collection[str]) -> tuple[list[Row], list[Change]]:
-    """End the leases of agents that have gone or do nothing; return the todos that have changed, and the reminders."""
+async def _end_leases(tx: Transaction, gone: Collection[str]) -> tuple[list[Row], list[Row], list[Change]]:
+    """End the leases of agents that have gone or do nothing; return released todos, expired todos and reminders."""
     store, reminders = TodoStore(tx), []
     await store.move_leases(LONGEST_GAP_MS)
     await store.renew()
-    changed = await store.give_back(gone)
+    released = await store.give_back(gone)
     for id, owner in await store.remind():
         text = (
             f"You hold todo {id}. Go on with it, complete it, or release it: in ten minutes it goes back to its queue."
         )
         reminders += await MessageStore(tx).send(NewMessage(recipient=owner, kind="reminder", body=text, ttl_s=600))
-    return changed + await store.expire(), reminders
+    return released, await store.expire(), reminders
 
 
 def _changed(todo: Todo) -> Row:

@@ -1,0 +1,1 @@
+"""Read-only views of all parts: traces, status, health, the change stream and metrics."""

@@ -1,0 +1,93 @@
+"""What traces and the status consist of."""
+
+from dataclasses import dataclass
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from postroom.fields import Time
+
+
+@dataclass
+class Step:
+    """Something that happened, that is so now, or that will happen."""
+
+    at: Time
+    what: str
+    """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, waiting,
+    running, due; for messages sent, queued, delivered, acknowledged, answered, failed."""
+    id: str
+    """The event, todo or message to which it happened."""
+    who: str | None
+    """The agent, person or source that did it."""
+    text: str = ""
+
+
+@dataclass
+class Trace:
+    """The whole story of an event, todo or message, in the order of time."""
+
+    id: str
+    title: str
+    steps: list[Step]
+
+
+@dataclass
+class QueueStatus:
+    """How many todos of a queue are in each state."""
+
+    queue: str
+    paused: bool = False
+    waiting: int = 0
+    """They can be claimed now."""
+    delayed: int = 0
+    running: int = 0
+    failed: int = 0
+    """They wait for their next attempt."""
+    dead: int = 0
+    oldest_at: Time | None = None
+    """When the oldest waiting one was created."""
+
+
+@dataclass
+class MailStatus:
+    """Messages to an agent that wait, or that have failed in the last day, all for the same reason."""
+
+    agent: str
+    state: str
+    """queued or failed."""
+    count: int
+    oldest_at: Time
+    reason: str | None
+
+
+@dataclass
+class Problem:
+    """Something that does not go on by itself."""
+
+    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings"]
+    """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
+    name: str
+    """The queue, agent or source."""
+    what: str
+    why: str
+    since: Time | None
+    fix: str
+    """A command that helps."""
+    agent: str | None = None
+    """Who could take the work, if nobody listens to its queue."""
+    count: Annotated[int, Field(exclude=True)] = 0
+    """How many dead letters there are."""
+
+
+@dataclass
+class Status:
+    """The state of everything that the caller may see."""
+
+    version: str
+    now: Time
+    fault: str | None
+    """Why the daemon is not ready."""
+    queues: list[QueueStatus]
+    mail: list[MailStatus]
+    problems: list[Problem]

@@ -1,0 +1,92 @@
+"""The current state of queues and mail, and the problems that need a person."""
+
+from dataclasses import dataclass
+from importlib.metadata import version
+
+from postroom.auth import model
+from postroom.db import Database
+from postroom.delivery.tmux import find_commands
+from postroom.messages.service import Messages
+from postroom.monitoring.health import Ticker
+from postroom.monitoring.model import MailStatus, Problem, QueueStatus, Status
+from postroom.runners.service import Runners
+from postroom.todos.service import Todos
+from postroom.webhooks.service import Webhooks
+
+STUCK_AFTER_MS = 300_000
+"""How long a todo or message may wait before it counts as a problem."""
+AGENTS = "postroom agents"
+
+
+@dataclass
+class Monitor:
+    """Computes the status. A caller sees only what its token allows."""
+
+    db: Database
+    ticker: Ticker
+    todos: Todos
+    messages: Messages
+    webhooks: Webhooks
+    runners: Runners
+
+    async def status(self, caller: model.Caller) -> Status:
+        """Return the state of everything, and what does not go on by itself."""
+        [(now,)] = await self.db.run("trace.now")
+        queues = {queue.name: QueueStatus(queue.name, queue.paused) for queue in self.todos.queues.list_queues(caller)}
+        for name, state, count, oldest_at in await self.db.run("status.queues"):
+            if name in queues:
+                setattr(queues[name], state, count)
+                queues[name].oldest_at = oldest_at or queues[name].oldest_at
+        mail = [MailStatus(*row) for row in await self.db.run("status.mail")]
+        mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
+        problems = [*await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
+        if caller.role == "admin":
+            for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
+                agents = [await self.messages.agents.get(name)] if kind == "agent" else []
+                problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
+            for runner in self.runners.list_runners():
+                what, _, why = f"{runner.name} {runner.state}".partition(": ")
+                if why:
+                    problems.append(Problem("agent", runner.name, what, why, None, "postroom config"))
+            if wrong := self.webhooks.problem:
+                what = "the newest settings are not used"
+                problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
+        return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems)
+
+    async def find_dead(self, queue: str) -> list[str]:
+        """Return the ids of the dead letters that `status` names as a queue's problem, newest first."""
+        return [id for (id,) in await self.db.run("status.dead_in", queue=queue)]
+
+    async def _stuck_queues(self, queues: dict[str, QueueStatus], now: int) -> list[Problem]:
+        unheard: dict[str, str | None] = dict(await self.db.run("status.unheard"))
+        problems = []
+        for name, queue in queues.items():
+            if queue.oldest_at and queue.oldest_at < now - STUCK_AFTER_MS and not queue.running and not queue.paused:
+                why = "no agent listens to it" if name in unheard else "the agents that listen to it do not claim them"
+                what = f"{_count(queue.waiting, 'todo')} waiting in {name}"
+                fix = f"postroom run --queue {name} -- claude" if name in unheard else AGENTS
+                for runner in self.runners.list_runners():
+                    if name in runner.queues:
+                        why, fix = f"{runner.name} {runner.state}", "postroom runner list"
+                problems.append(Problem("work", name, what, why, queue.oldest_at, fix, unheard.get(name)))
+        for name, count, since, note in await self.db.run("status.dead"):
+            if name in queues:
+                what, why = f"{_count(count, 'todo')} dead in {name}", note.partition("\n")[0]
+                fix = f"postroom todo list --queue {name} --state dead"
+                problems.append(Problem("dead", name, what, why, since, fix, count=count))
+        return problems
+
+
+def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:
+    problems = []
+    for each in mail:
+        if each.state == "failed" or each.oldest_at < now - STUCK_AFTER_MS:
+            way = "not delivered to" if each.state == "failed" else "waiting for"
+            what = f"{_count(each.count, 'message')} {way} {each.agent}"
+            why = each.reason or "it has not read its inbox"
+            problems.append(Problem("mail", each.agent, what, why, each.oldest_at, AGENTS))
+    return problems
+
+
+def _count(number: int, what: str) -> str:
+    return f"{number} {what}{'s' if number != 1 else ''}"

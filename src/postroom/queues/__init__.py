@@ -1,0 +1,1 @@
+"""Queues and their settings. The todos in them belong to `todos`."""

@@ -1,0 +1,34 @@
+"""A queue's settings, and changes to them."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from pydantic import Field
+
+from postroom.fields import Input
+
+MaxAttempts = Annotated[int, Field(ge=1, le=100)]
+
+
+@dataclass
+class Queue:
+    """A queue's settings. A queue exists as soon as a todo is created in it."""
+
+    name: str
+    paused: bool
+    """It gives out no work."""
+    max_running: int | None
+    """How many of its todos may be claimed at the same time."""
+    lease_s: int | None
+    """How long a claim holds if the claimer does not say. None: 5 minutes, or 60 if nobody can see it work."""
+    max_attempts: int
+    removed: Annotated[bool, Field(exclude=True)] = False
+
+
+class QueueChanges(Input):
+    """What to update in a queue's settings. Fields that are left out stay as they are."""
+
+    paused: bool | None = None
+    max_running: Annotated[int, Field(ge=0, le=1_000_000, description="0 for no limit.")] | None = None
+    lease_s: Annotated[int, Field(ge=0, le=86_400, description="Lease duration; 0 for the default.")] | None = None
+    max_attempts: MaxAttempts | None = None
