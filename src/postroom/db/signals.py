@@ -5,6 +5,7 @@ import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Coroutine, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from typing import Any, NamedTuple, TypeVar
 
 from postroom.errors import Unavailable
@@ -18,6 +19,9 @@ MOST_CHANGES = 10
 """Of more changes in one topic at once, others learn only that there were some."""
 MAX_UNREAD = 1000
 """How many changes are kept for somebody who reads slowly. The oldest are dropped first."""
+
+wait_guard: ContextVar[Callable[[], Awaitable[object]] | None] = ContextVar("wait_guard", default=None)
+"""Called each time a long poll of the current request wakes, before it looks again. It raises to end the poll."""
 
 
 class Change(NamedTuple):
@@ -106,6 +110,8 @@ class Signals:
                 with suppress(TimeoutError):  # `wait_for` of Python 3.11 may lose a cancellation
                     async with asyncio.timeout(min(left, LOOK_AGAIN_S)):
                         await changed.wait()
+                if guard := wait_guard.get():
+                    await guard()
 
     async def _find(self, look: Callable[[], Coroutine[Any, Any, Found]], undo: Undo[Found]) -> Found:
         looking = asyncio.create_task(look())
