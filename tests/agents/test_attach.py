@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from conftest import Post
-from postroom.caller import read_process
+from postroom.process import read_process
 from processes import client, serve, until
 from standins.terminal import Terminal
 

@@ -95,6 +95,30 @@ async def test_an_agent_program_finds_and_uses_the_tools(house: House, command: 
     assert (done["state"], done["owner"], done["result"]) == ("done", "shop", "built")
 
 
+@pytest.mark.parametrize(
+    ("program", "shell"),
+    [
+        ("claude --permission-mode default --allowedTools Bash", "Bash command"),
+        ("codex --sandbox danger-full-access --ask-for-approval never", "exec_command cmd"),
+        ("opencode", "bash command"),
+    ],
+    ids=["claude", "codex", "opencode"],
+)
+async def test_the_shell_tool_acts_as_the_agent_but_a_detached_child_does_not(house, program, shell):
+    tool, argument = shell.split()
+    id = (await house.boss.create("inbox", "Build the release"))["id"]
+    (house.home.shop / "child.sh").write_text(f"postroom attach intruder; postroom todo complete {id} --result child")
+    (house.home.shop / "work.sh").write_text(
+        f"postroom todo claim {id}; setsid --fork sh child.sh 2>&1 | cat > child.log; "
+        f"postroom todo complete {id} --result agent"
+    )
+    house.model.script = [(tool, {argument: "sh work.sh", "description": "Build it"}), "It is built."]
+    with house.pane(f"postroom run -- {program}"):
+        done = await house.ask(f"/v1/todos/{id}", lambda todo: todo["state"] == "done")
+    assert (done["owner"], done["result"]) == ("shop", "agent")
+    assert "this pane belongs to shop" in (house.home.shop / "child.log").read_text()
+
+
 async def run_at_night(
     folder: Path, program: str, arguments: list[str], tool: str, ending: Any = COMPLETE
 ) -> tuple[Any, Any, Home]:

@@ -30,7 +30,7 @@ HIDDEN = Field(exclude=True)
 
 @dataclass
 class Agent:
-    """One row of the table `agents`, column by column."""
+    """An agent and its delivery endpoint."""
 
     name: str
     token: Annotated[str | None, HIDDEN]
@@ -77,6 +77,8 @@ class Origin(NamedTuple):
     """The name that was given to it."""
     program: str | None = None
     directory: str | None = None
+    inherited_from: str | None = None
+    """The agent whose pane the caller has only inherited."""
 
 
 NOWHERE = Origin()
@@ -95,7 +97,7 @@ class Address:
 
 @dataclass
 class AgentView(Agent):
-    """What others see of an agent."""
+    """An agent with its liveness, current todo and subscriptions."""
 
     alive: bool
     """Whether it was seen in the last minute."""
@@ -115,18 +117,18 @@ class AgentView(Agent):
 
 
 class Attachment(Input):
-    """Where an agent can be written to, and what it listens to."""
+    """An agent's delivery endpoint and subscriptions."""
 
-    name: Annotated[AgentName, Field(description="The one that it has by default.")] | None = None
-    place: Annotated[Place, Field(description="Yours by default.")] | None = None
+    name: Annotated[AgentName, Field(description="Defaults to the caller's current name.")] | None = None
+    place: Annotated[Place, Field(description="Defaults to the caller's pane or session.")] | None = None
     channels: tuple[Channel, ...] = ()
     repositories: tuple[Key, ...] = ()
     queues: tuple[QueueName, ...] = ()
     ack_within_s: (
-        Annotated[int, Field(ge=1, le=86_400, description="Write again what is not acknowledged by then.")] | None
+        Annotated[int, Field(ge=1, le=86_400, description="Redeliver if not acknowledged within this time.")] | None
     ) = None
     max_attempts: Annotated[int, Field(ge=1, le=9)] | None = None
-    replace: Annotated[bool, Field(description="Take the place of a living agent with this name.")] = False
+    replace: Annotated[bool, Field(description="Replace a live agent with this name or in this pane.")] = False
 
 
 def find_branch(directory: str) -> str | None:

@@ -13,8 +13,9 @@ from postroom.agents.service import Agents
 from postroom.auth import model
 from postroom.edges.http import StrictRoute
 from postroom.errors import Forbidden
+from postroom.process import canonical_id
 
-ID = re.compile(r"pid:[\w.-]+:\d+:\w+|tmux:.+:\d+:%\d+|(?!pid:|tmux:)[\w.:-]{1,128}")
+ID = re.compile(r"pid:[\w.-]+:\d{1,9}:\w+|tmux:.+:\d{1,9}:%\d+|(?!pid:|tmux:)[\w.:-]{1,128}")
 """What a caller may be known by. Anything else is passed over."""
 
 router = APIRouter(prefix="/v1/agents", route_class=StrictRoute, tags=["agents"])
@@ -28,13 +29,22 @@ async def _agents(request: Request) -> Agents:
 async def identify(request: Request) -> model.Caller:
     """Return which agent sent a request; raise Unauthenticated if it has no valid token."""
     caller = await postroom.auth.routes.identify(request)
-    return replace(caller, name=await (await _agents(request)).identify(caller, _origin(request)))
+    return replace(caller, name=await (await _agents(request)).identify(caller, await _own_origin(request)))
+
+
+async def _own_origin(request: Request) -> Origin:
+    """Return the request's origin without what its process has only inherited."""
+    origin, process = _origin(request), unquote(request.headers.get("postroom-process", ""))
+    if not ID.fullmatch(process):
+        return origin
+    return await (await _agents(request)).drop_inherited(origin, canonical_id(process))
 
 
 def _origin(request: Request) -> Origin:
     keys = ("ids", "agent", "program", "directory")
-    ids, *more = (unquote(request.headers.get(f"postroom-{key}", "")) for key in keys)
-    return Origin(tuple(id for id in ids.split(",") if ID.fullmatch(id)), *(text or None for text in more))
+    ids, name, program, directory = (unquote(request.headers.get(f"postroom-{key}", "")) for key in keys)
+    valid = tuple(canonical_id(id) for id in ids.split(",") if ID.fullmatch(id))
+    return Origin(ids=valid, name=name or None, program=program or None, directory=directory or None)
 
 
 Service = Annotated[Agents, Depends(_agents)]
@@ -44,23 +54,25 @@ Caller = Annotated[model.Caller, Depends(identify)]
 
 @router.get("")
 async def list_agents(agents: Service, caller: Caller) -> list[AgentView]:
-    """List the agents, what they listen to, and when they were seen."""
+    """List agents with their subscriptions and when they were last seen."""
     return await agents.list_agents(caller)
 
 
 @router.post("", status_code=201)
 async def attach(new: Attachment, agents: Service, caller: Caller, request: Request) -> Agent:
-    """Say where an agent can be written to. Panes can be attached over the daemon's Unix socket only."""
-    origin = _origin(request)
+    """Register an agent's delivery endpoint. Panes can be attached over the daemon's Unix socket only."""
+    origin = _origin(request) if new.replace else await _own_origin(request)
     ids = (new.place,) if new.place else origin.ids
     if new.place == "inbox":
         ids = ()
     if request.client and any(id.startswith("tmux:") for id in ids):
         raise Forbidden("a pane can be attached over the daemon's Unix socket only")
+    if new.place is None:
+        return await agents.attach_caller(caller, new, origin)
     return await agents.attach(caller, await agents.find_place(ids), new, origin)
 
 
 @router.delete("/{name}", status_code=204)
 async def detach(name: str, agents: Service, caller: Caller) -> None:
-    """End an agent's attachment. Its messages wait."""
+    """Detach an agent. Its messages stay queued."""
     await agents.detach(caller, name)

@@ -8,14 +8,15 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 
+from postroom.agents.ancestry import acts_for, find_launcher
 from postroom.agents.gita import find_repositories
 from postroom.agents.model import NOWHERE, Address, Agent, AgentView, Attachment, Origin, find_branch
 from postroom.agents.store import AgentStore
 from postroom.auth.model import Caller
-from postroom.caller import is_alive, read_process
 from postroom.db import Change, Database, Transaction
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.fields import AGENT_NAME
+from postroom.process import Process, find_process, is_alive, read_process
 
 ALIVE_MS = 60_000
 """An agent is alive if it was seen in this time."""
@@ -54,6 +55,39 @@ class Agents:
                     self.names[key] = await self._find_name(caller, origin)
         self.saw(self.names[key])
         return self.names[key]
+
+    async def drop_inherited(self, origin: Origin, process_id: str) -> Origin:
+        """Return the origin without the ids and the name that the calling process has only inherited from an agent."""
+        process = find_process(process_id)
+        if process is None:  # on another machine or in a sandbox, where its ancestry is unknown
+            return origin
+        known = await self.store.by_ids(origin.ids)
+        for agent in {agent.name: agent for agent in known.values()}.values():
+            ids = [id for id in known if known[id].name == agent.name]
+            programs, pane = await self._programs(agent.name), next(filter(PANE.fullmatch, ids), None)
+            if (programs or agent.endpoint_id) and not await asyncio.to_thread(acts_for, process, programs, pane):
+                origin = origin._replace(
+                    ids=tuple(id for id in origin.ids if PANE.fullmatch(id) and id != pane),
+                    name=None if origin.name == agent.name else origin.name,
+                    inherited_from=agent.name if pane else origin.inherited_from,
+                )
+        return origin
+
+    async def attach_caller(self, caller: Caller, wanted: Attachment, origin: Origin) -> Agent:
+        """Attach the caller where it runs; raise Conflict if that detaches a running agent without `wanted.replace`."""
+        occupant, ids = origin.inherited_from, list(origin.ids)
+        for id, agent in (await self.store.by_ids(ids)).items():
+            programs = await self._programs(agent.name)
+            if not PANE.fullmatch(id):
+                if programs and agent.name != caller.name:  # the session of the agent that has started this one
+                    ids.remove(id)
+            elif agent.adapter == "tmux" and agent.endpoint_id and any(program.in_front for program in programs):
+                is_same_agent = agent.name == caller.name and wanted.name in (None, agent.name)
+                occupant = None if is_same_agent else agent.name
+        if occupant and not wanted.replace:
+            hint = f"postroom attach {wanted.name or 'NAME'} --replace"
+            raise Conflict(f"this pane belongs to {occupant}, which would be detached", field="place", hint=hint)
+        return await self.attach(caller, await self.find_place(ids), wanted, origin)
 
     async def resolve(self, caller: Caller, name: str) -> str:
         """Return the name of the agent with this name or id; raise Forbidden if it belongs to another token."""
@@ -182,6 +216,11 @@ class Agents:
             self.names.clear()
             await self._find_living()
 
+    async def _programs(self, name: str) -> list[Process]:
+        """Return the agent's processes that are running on this machine."""
+        ids = [id for id, agent, _ in await self.store.processes() if agent == name]
+        return [process for id in ids if (process := find_process(id))]
+
     async def _find_living(self) -> dict[str, str]:
         """Return the processes that live, each with its agent, and forget the others. Who had no other one has gone.
 
@@ -214,8 +253,9 @@ class Agents:
             given, known = None, {id: agent for id, agent in known.items() if agent.directory == origin.directory}
         if is_shell:  # a program that has ended leaves its pane to a person
             known = {id: agent for id, agent in known.items() if not agent.program or agent.name in living.values()}
+        own = living.get(process) or living.get(find_launcher(process) or "")
         for name in [*([given] if given else []), *(known[id].name for id in ids if id in known)]:
-            if not process or living.get(process) == name or name not in living.values():
+            if not process or own == name or name not in living.values():
                 name = await self._use(caller, name, origin)
                 await self.store.add_ids(name, ids)
                 return name

@@ -40,24 +40,24 @@ AGENTS = [
 
 @click.command(cls=Command)
 def agents() -> None:
-    """List agents, what they do, and when they were seen."""
+    """List agents with their state and current todo."""
     output.table(call("GET", "/v1/agents"), AGENTS, "No agent yet. Start one: postroom run -- claude")
 
 
 @click.command(context_settings={"ignore_unknown_options": True, "allow_interspersed_args": False})
-@click.option("--name", help="What others call it. The name of this folder by default.")
-@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Tell it of work there. inbox by default.")
+@click.option("--name", help="Agent name. Default: the current directory's name.")
+@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Queue to watch. Default: inbox.")
 @click.argument("command", nargs=-1, required=True)
 def run(name: str | None, queues: tuple[str, ...], command: tuple[str, ...]) -> None:
-    """Start an agent in this pane, under a name of its own.
+    """Start an agent program and attach it to this pane.
 
-    Put -- before its command: postroom run -- claude --continue
+    Put -- before the command: postroom run -- claude --continue
     """
     program = shutil.which(command[0])
     if program is None:
         raise NotFound(f"there is no program {command[0]} on the PATH", hint="postroom setup")
     os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
-    caller.started_by, caller.started_as = os.getpid(), Path(program).name  # this process becomes the agent
+    caller.become_agent(Path(program).name)
     agent = call("POST", "/v1/agents", {"queues": queues or ["inbox"]})
     os.environ["POSTROOM_AGENT"] = agent["name"]
     click.echo(f"{agent['name']} gets its messages {PLACES[agent['adapter']]}.", err=True)
@@ -66,18 +66,18 @@ def run(name: str | None, queues: tuple[str, ...], command: tuple[str, ...]) -> 
 
 @click.command(cls=Command)
 @click.argument("name", required=False)
-@click.option("--session", metavar="SES_ID", help="An opencode session, instead of this pane.")
-@click.option("--inbox", is_flag=True, help="Write to it nowhere: it reads its inbox itself.")
-@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Tell it when there is work in this queue.")
-@click.option("--channel", "channels", multiple=True, help="Give it the messages to this channel.")
-@click.option("--repository", "repositories", multiple=True, help="Wake it for this repository of gita.")
-@click.option("--ack", "ack_within_s", type=int, help="Write again what it has not acknowledged after these seconds.")
-@click.option("--max-attempts", type=int, help="How often a message is written at most.")
-@click.option("--replace", is_flag=True, help="Take the place of a living agent with this name.")
+@click.option("--session", metavar="SES_ID", help="Deliver to this opencode session instead of the pane.")
+@click.option("--inbox", is_flag=True, help="Do not push messages; the agent polls its inbox.")
+@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Notify the agent of todos in this queue.")
+@click.option("--channel", "channels", multiple=True, help="Subscribe to this channel.")
+@click.option("--repository", "repositories", multiple=True, help="Subscribe to this gita repository.")
+@click.option("--ack", "ack_within_s", type=int, help="Redeliver messages not acknowledged within this many seconds.")
+@click.option("--max-attempts", type=int, help="Maximum delivery attempts per message.")
+@click.option("--replace", is_flag=True, help="Replace a live agent with this name or in this pane.")
 def attach(session: str | None, inbox: bool, **wanted: Any) -> None:
-    """Register the agent that already runs in this pane.
+    """Register this pane as an agent's delivery endpoint.
 
-    It need not run yet. Until it does, and while it works or somebody types, its messages wait.
+    The agent program can start later. Messages stay queued until it is idle and its prompt is empty.
     """
     agent = call("POST", "/v1/agents", {**wanted, "place": "inbox" if inbox else session})
     name, lines = agent["name"], [f"{agent['name']} gets its messages {PLACES[agent['adapter']]}."]
@@ -91,6 +91,6 @@ def attach(session: str | None, inbox: bool, **wanted: Any) -> None:
 @click.command(cls=Command)
 @click.argument("name", type=AGENT)
 def detach(name: str) -> None:
-    """Unregister an agent. Its messages wait."""
+    """Detach an agent. Its messages stay queued."""
     call("DELETE", f"/v1/agents/{quote(name, safe='')}")
     output.answer({"detached": name}, f"Messages for {name} wait from now on.")

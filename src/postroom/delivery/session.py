@@ -9,12 +9,14 @@ import json
 import subprocess
 from functools import partial
 
+import psutil
+
 from postroom.agents.model import Agent
-from postroom.caller import is_alive, read_environment
 from postroom.db import Database
 from postroom.delivery.adapter import Busy, Due, Failed, Gone
 from postroom.delivery.text import plain
 from postroom.delivery.tmux import NoInput, Tmux
+from postroom.process import PROC, find_process
 
 PROOF_S = 15.0
 """How long the proof may take. A Codex that does not share the server of the others looks every 10 s."""
@@ -76,15 +78,26 @@ async def _write(inbox: str, text: str) -> None:
     """Write to a session; raise OSError if it has ended."""
     process, _, thread = inbox.partition(" codex:")
     if thread:
-        if not is_alive(process):  # Codex would go on with the session for a minute, and nobody would see that
-            raise ProcessLookupError("Codex was closed")
-        pid = int(process.split(":")[2])
-        command = [f"/proc/{pid}/exe", "queue", "--thread", thread, "--message", text]
-        run = partial(subprocess.run, command, env=read_environment(pid), stdin=subprocess.DEVNULL)
-        await asyncio.to_thread(run, capture_output=True, check=True, timeout=PROOF_S)
+        await asyncio.to_thread(_queue_for_codex, process, thread, text)
         return
     prompt = {"type": "user", "message": {"role": "user", "content": text}}
     _, writer = await asyncio.open_unix_connection(inbox)
     writer.write(json.dumps(prompt).encode() + b"\n")
     writer.close()
     await writer.wait_closed()
+
+
+def _queue_for_codex(process_id: str, thread: str, text: str) -> None:
+    """Run `codex queue` with the executable and the environment of a running Codex."""
+    process = find_process(process_id)
+    if process is None:  # Codex would go on with the session for a minute, and nobody would see that
+        raise ProcessLookupError("Codex was closed")
+    try:
+        codex = psutil.Process(process.pid)
+        executable, environment = codex.exe(), codex.environ()
+    except psutil.Error as error:
+        raise ProcessLookupError(f"Codex cannot be inspected: {error}") from None
+    if (link := PROC / f"{process.pid}/exe").exists():  # still works after an update has deleted the file
+        executable = str(link)
+    command = [executable, "queue", "--thread", thread, "--message", text]
+    subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=True, timeout=PROOF_S)

@@ -12,7 +12,7 @@ Event = Literal["SessionStart", "UserPromptSubmit", "PostToolUse", "Stop"]
 
 
 class Said(BaseModel):
-    """What a program says to its hook. Each one says more than this."""
+    """The input of a lifecycle hook. Other fields are ignored."""
 
     session: Annotated[Id, Field(validation_alias=AliasChoices("session_id", "sessionId"))]
     cwd: Annotated[str, BeforeValidator(clean)] = ""

@@ -20,7 +20,7 @@ router = APIRouter(prefix="/v1/hooks", route_class=StrictRoute, tags=["agents"])
 async def hook(
     client: Client, event: Event, said: Said, caller: postroom.auth.routes.Caller, request: Request
 ) -> dict[str, Any] | Response:
-    """Answer a hook of an agent program with what it shall print. `postroom hook` sends this."""
+    """Handle an agent program's lifecycle hook and return its output. Called by `postroom hook`."""
     hooks: Hooks = request.app.state.hooks
     variables = request.headers.get("postroom-environment", "").split("\t")
     environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
