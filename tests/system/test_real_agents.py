@@ -109,6 +109,7 @@ async def test_the_shell_tool_acts_as_the_agent_but_a_detached_child_does_not(ho
     id = (await house.boss.create("inbox", "Build the release"))["id"]
     (house.home.shop / "child.sh").write_text(f"postroom attach intruder; postroom todo complete {id} --result child")
     (house.home.shop / "work.sh").write_text(
+        f"PATH='{house.home.environment['PATH']}'; "  # Codex runs a login shell, which resets it
         f"postroom todo claim {id}; setsid --fork sh child.sh 2>&1 | cat > child.log; "
         f"postroom todo complete {id} --result agent"
     )
