@@ -34,9 +34,11 @@ def _give_up() -> None:
 def _ask(path: str, body: bytes) -> bytes:
     """Return the body of the daemon's answer, or nothing if it refused."""
     data = os.environ["POSTROOM_DATA"]
-    token = os.environ.get("POSTROOM_TOKEN") or os.read(os.open(f"{data}/admin-token", os.O_RDONLY), 1000).decode()
+    token = os.environ.get("POSTROOM_TOKEN", "").strip()
+    token = token or os.read(os.open(f"{data}/admin-token", os.O_RDONLY), 1000).decode("utf-8-sig").strip()
     head = [f"POST {path} HTTP/1.1", "host: localhost", "connection: close", f"authorization: Bearer {token}"]
-    variables = [f"PPID={os.getppid()}", *(f"{name}={os.environ[name]}" for name in PASSED_ON if name in os.environ)]
+    variables = [f"PPID={os.getppid()}"]
+    variables += [f"{name}={os.environ[name].strip()}" for name in PASSED_ON if name in os.environ]
     head += [f"content-length: {len(body)}", "postroom-environment: " + "\t".join(variables)]
     connection = socket(AF_UNIX)
     connection.connect(f"{data}/postroom.sock")
