@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import connect
-from postroom.todos.model import Claim, NewTodo, Outcome
+from postroom.todos.model import Claim, Lease, NewTodo, Outcome
 from postroom.todos.service import Todos
 from postroom.worker import Worker
 
@@ -47,6 +47,9 @@ class Direct(NamedTuple):
     async def claim_next(self, queues: list[str], **wanted: Any) -> list[dict[str, Any]]:
         todos = await self.todos.claim_next(self.caller, Claim(queues=tuple(queues), **wanted))
         return [{"id": todo.id, "lease_id": todo.lease_id} for todo in todos]
+
+    async def heartbeat(self, todos: list[dict[str, Any]], lease_s: int) -> list[Any]:
+        return list(await self.todos.heartbeat(self.caller, [Lease(**todo, lease_s=lease_s) for todo in todos]))
 
     async def finish(self, outcomes: list[dict[str, Any]]) -> list[Any]:
         return list(await self.todos.finish(self.caller, [Outcome(**outcome) for outcome in outcomes]))
