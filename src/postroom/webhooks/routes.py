@@ -1,19 +1,26 @@
 """HTTP: the address for providers, and what operators ask. `service.py` decides what a request does."""
 
-from typing import Annotated
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, nullcontext
+from tempfile import SpooledTemporaryFile
+from typing import IO, Annotated
 
 from fastapi import APIRouter, Body, Depends, Query, Request, Response
 from fastapi.responses import PlainTextResponse
 
 from postroom.agents.routes import Caller
-from postroom.edges.http import StrictRoute, read_body
+from postroom.edges import http
+from postroom.errors import TooLarge, TooSlow, Unavailable
 from postroom.fields import Id
 from postroom.webhooks.model import Event, Explained, NewSource, Received, Refusal, SourceShown
 from postroom.webhooks.rules import Rule
 from postroom.webhooks.service import Webhooks
 from postroom.webhooks.signatures import WebhookRequest
 
-router = APIRouter(route_class=StrictRoute, tags=["webhooks"])
+LARGE_BODY = 256 * 1024
+
+router = APIRouter(route_class=http.StrictRoute, tags=["webhooks"])
 
 
 async def _webhooks(request: Request) -> Webhooks:
@@ -24,21 +31,46 @@ async def _webhooks(request: Request) -> Webhooks:
 Service = Annotated[Webhooks, Depends(_webhooks)]
 
 
-async def _read(name: str, request: Request, webhooks: Service) -> WebhookRequest:
-    """Return the raw request. Parameters of the address count as headers such as `?token`."""
-    body = await read_body(request, webhooks.source(name).max_bytes)
+@asynccontextmanager
+async def _read(name: str, request: Request, webhooks: Webhooks) -> AsyncIterator[WebhookRequest]:
+    """Provide the raw request. Query parameters count as headers, such as `?token`.
+
+    Large bodies arrive on disk and enter memory one at a time, so neither many senders nor slow ones hold up others.
+    """
+    source = webhooks.source(name)
     query = [(f"?{key}".encode(), value.encode()) for key, value in request.query_params.multi_items()]
-    return WebhookRequest.read([*request.headers.raw, *query], body)
+    head = WebhookRequest.read([*request.headers.raw, *query], b"")
+    with SpooledTemporaryFile(LARGE_BODY) as spool:
+        try:
+            await _copy_body(request, spool, source.max_bytes)
+        except TooLarge as error:
+            await webhooks.refuse(source, head, str(error))
+            raise
+        async with webhooks.large_body if spool.tell() > LARGE_BODY else nullcontext():
+            spool.seek(0)
+            yield head._replace(body=spool.read())
 
 
-Posted = Annotated[WebhookRequest, Depends(_read)]
+async def _copy_body(request: Request, file: IO[bytes], max_bytes: int) -> None:
+    try:
+        async with asyncio.timeout(http.MAX_BODY_S):
+            async for chunk in request.stream():
+                if file.tell() + len(chunk) > max_bytes:
+                    raise TooLarge(f"the body is over {max_bytes} bytes, the source's max_bytes")
+                file.write(chunk)
+    except TimeoutError:
+        raise TooSlow(f"the body took more than {http.MAX_BODY_S} s") from None
+    except OSError as error:
+        raise Unavailable(f"the body could not be buffered: {error.strerror}") from error
 
 
 @router.post("/hooks/{name}/", status_code=202, response_model=Received, include_in_schema=False)  # a common slip
 @router.post("/hooks/{name}", status_code=202, response_model=Received)
-async def receive(name: str, posted: Posted, webhooks: Service) -> Received | Response:
-    """Receive a webhook."""
-    answer = await webhooks.receive(name, posted)
+async def receive(name: str, request: Request, response: Response, webhooks: Service) -> Received | Response:
+    """Receive a webhook. The status is 202, or 200 for providers that require it."""
+    response.status_code = webhooks.source(name).contract.status
+    async with _read(name, request, webhooks) as posted:
+        answer = await webhooks.receive(name, posted)
     return PlainTextResponse(answer) if isinstance(answer, str) else answer
 
 
@@ -50,31 +82,31 @@ async def find(
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> list[Event]:
-    """List events, newest first. The next page begins after the last id."""
+    """List events, newest first. For the next page, pass the last id as `cursor`."""
     return await webhooks.find(caller, source, cursor, limit)
 
 
 @router.get("/v1/events/{id}")
 async def explain(id: Id, webhooks: Service, caller: Caller) -> Explained:
-    """Get an event, what it says, and what today's rules would make of it."""
+    """Get an event, its facts, and the result of the current rules."""
     return await webhooks.explain(caller, id)
 
 
 @router.get("/v1/events/{id}/body")
 async def get_body(id: Id, webhooks: Service, caller: Caller) -> Response:
-    """Get what was posted, byte for byte."""
+    """Get an event's raw request body."""
     return Response(await webhooks.get_body(caller, id), media_type="application/octet-stream")
 
 
 @router.post("/v1/events/{id}/replay")
 async def replay(id: Id, webhooks: Service, caller: Caller) -> Received:
-    """Make the todos that today's rules want."""
+    """Replay an event with the current rules. Unfinished todos are not duplicated."""
     return await webhooks.replay(caller, id)
 
 
 @router.get("/v1/refusals")
 async def refusals(webhooks: Service, caller: Caller) -> list[Refusal]:
-    """List the last requests that could not be verified."""
+    """List requests that failed verification or were too large. The newest 200 are kept."""
     return await webhooks.refusals(caller)
 
 
@@ -86,19 +118,19 @@ async def list_sources(webhooks: Service, caller: Caller) -> list[SourceShown]:
 
 @router.post("/v1/sources", status_code=201)
 async def add_source(new: NewSource, webhooks: Service, caller: Caller) -> SourceShown:
-    """Add a source to the settings file. The answer is the only one that shows its secret."""
+    """Add a source to the settings file. Only this response contains the secret."""
     return webhooks.add_source(caller, new)
 
 
 @router.delete("/v1/sources/{name}", status_code=204)
 async def remove_source(name: str, webhooks: Service, caller: Caller) -> None:
-    """Refuse a source's webhooks from now on."""
+    """Remove a source. Its events and todos are kept."""
     webhooks.remove_source(caller, name)
 
 
 @router.get("/v1/sources/{name}/rules")
 async def list_rules(name: str, webhooks: Service, caller: Caller) -> list[Rule]:
-    """List a source's rules with those of its provider. The first that matches decides."""
+    """List a source's rules, including the provider's preset, in evaluation order."""
     return webhooks.list_rules(caller, name)
 
 
@@ -121,6 +153,7 @@ async def send_sample(name: str, webhooks: Service, caller: Caller) -> Received 
 
 
 @router.post("/v1/sources/{name}/try")
-async def try_rules(name: str, webhooks: Service, caller: Caller, posted: Posted) -> Explained:
-    """Get what the rules would make of this request. Nothing is stored."""
-    return await webhooks.try_rules(caller, name, posted)
+async def try_rules(name: str, webhooks: Service, caller: Caller, request: Request) -> Explained:
+    """Dry-run a source's rules on this request. Nothing is stored."""
+    async with _read(name, request, webhooks) as posted:
+        return await webhooks.try_rules(caller, name, posted)

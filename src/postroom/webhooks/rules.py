@@ -14,12 +14,14 @@ from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Fie
 
 from postroom.todos.model import MaxAttempts, NewTodo, Priority
 from postroom.webhooks.model import FACTS, Facts
-from postroom.webhooks.providers.provider import first_line
+from postroom.webhooks.providers.provider import first_line, prose
 
 Values = TypeVar("Values", str, dict[str, str], dict[str, list[str]])
 
 MAX_TEXT_BYTES = 16_384
 """How much of an event's text its todo has."""
+MAX_APPENDED_CHARACTERS = 131_072
+"""How much text a todo collects from several events."""
 ME = "@me"
 """In `when` it means the source's own accounts, or anybody if it has none."""
 
@@ -52,21 +54,31 @@ class Rule(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True)
 
     name: str = ""
+    """The name shown in events and traces. Defaults to `rule N`."""
     when: Annotated[dict[str, Patterns], AfterValidator(check_conditions)] = {}
-    """All conditions must hold; of several values, one."""
+    """Patterns by fact. Every fact must match one of its patterns; an empty table matches every event."""
     drop: bool = False
-    """The event makes no todo."""
+    """Create no todo for a matching event."""
     goes_on: Annotated[bool, Field(alias="continue")] = False
-    """The next rules are tried too."""
+    """Evaluate the following rules even after a match."""
     queue: Template = ""
+    """Template for the todo's queue. Defaults to the source's queue."""
     kind: Template = "{kind}.{action}"
+    """Template for the todo's kind."""
     title: Template = "{repository}{number}: {title}"
+    """Template for the todo's title."""
     key: Template = "{source}:{delivery}"
-    """Events with the same key mean the same work."""
+    """Template for the idempotency key. An event updates the waiting todo that has the same queue and key."""
+    append: bool = False
+    """When updating a waiting todo, add the event's text to the todo's text instead of replacing it."""
     assignee: Template = ""
+    """Template for the only agent that may claim the todo. By default, any agent may."""
     priority: Priority = 0
+    """The todo's priority. Higher values are claimed first."""
     max_attempts: MaxAttempts | None = None
+    """Attempts before the todo becomes a dead letter. Defaults to the queue's setting."""
     delay_s: Annotated[float, Field(ge=0)] = 0
+    """Seconds before the todo can be claimed."""
 
 
 class Decision(NamedTuple):
@@ -74,6 +86,8 @@ class Decision(NamedTuple):
 
     todos: list[tuple[str, NewTodo]]
     steps: list[str]
+    appending: frozenset[str] = frozenset()
+    """The names of the rules that have `append` set."""
 
     @property
     def summary(self) -> str:
@@ -90,7 +104,9 @@ def load_preset(provider: str) -> list[Rule]:
 
 def decide(rules: Sequence[Rule], facts: Facts, words: Mapping[str, str], accounts: Sequence[str]) -> Decision:
     """Go through the rules. `words` has the source, its queue, the provider and the delivery's key."""
-    decision = Decision([], [])
+    if facts.stops:
+        return Decision(todos=[], steps=["stop signal: cancels the session's todos"])
+    decision = Decision(todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append))
     for rule in rules or [Rule(name="every event")]:
         if why := _mismatch(rule, facts, accounts):
             decision.steps.append(f"{rule.name}: {why}")
@@ -103,6 +119,14 @@ def decide(rules: Sequence[Rule], facts: Facts, words: Mapping[str, str], accoun
     if not decision.todos:
         decision.steps.append("no rule matches")
     return decision
+
+
+def append_text(earlier: Any, payload: Any) -> Any:
+    """Return a payload whose text continues that of an earlier payload, which a user may have edited freely."""
+    text = f"{prose(earlier, 'text')}\n\n{prose(payload, 'text')}".strip("\n")
+    if len(text) > MAX_APPENDED_CHARACTERS:
+        text = "[cut: earlier events have the rest]\n" + text[-MAX_APPENDED_CHARACTERS:]
+    return {**payload, "text": text}
 
 
 def matches(value: str, pattern: str) -> bool:

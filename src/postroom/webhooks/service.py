@@ -8,6 +8,7 @@ import time
 import uuid
 from collections import deque
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 
 import tomlkit
@@ -20,20 +21,12 @@ from postroom.ids import new_id
 from postroom.text import clean
 from postroom.todos.service import Todos
 from postroom.todos.store import TodoStore
+from postroom.webhooks.bodies import parse
 from postroom.webhooks.model import Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
-from postroom.webhooks.providers.provider import Body
-from postroom.webhooks.rules import Decision, Rule
+from postroom.webhooks.providers.provider import Body, values
+from postroom.webhooks.rules import Decision, Rule, append_text
 from postroom.webhooks.signatures import Refused, Signed, WebhookRequest
-from postroom.webhooks.sources import (
-    Genuine,
-    Source,
-    check_provider,
-    edit_sources,
-    fingerprint,
-    load_sources,
-    parse,
-    redact,
-)
+from postroom.webhooks.sources import Genuine, Source, check_provider, edit_sources, fingerprint, load_sources, redact
 from postroom.webhooks.store import WebhookStore
 
 DAY_S = 86_400
@@ -65,6 +58,8 @@ class Webhooks:
         """The mistake because of which the newest version of the file is not used."""
         self.changed_at: int | None = None
         """When the file was changed that was read last."""
+        self.large_body = asyncio.Lock()
+        """Held while a large incoming body is in memory."""
         self.record = Batch(self._record)
         self.refused_at = deque([0.0] * MAX_REFUSALS_PER_S, MAX_REFUSALS_PER_S)
 
@@ -77,13 +72,15 @@ class Webhooks:
         try:
             genuine = await asyncio.to_thread(source.receive, request, time.time())  # long Markdown takes a second
         except Refused as refusal:
-            await self._refuse(source, request, str(refusal))
+            await self.refuse(source, request, str(refusal))
             raise Unauthenticated("the request could not be verified") from None
         await self.todos.add_queues([new.queue for _, new in genuine.decision.todos])
         new_event, shown = new_id("ev"), request._replace(headers=redact(request, source.secrets))
         id, todos = await self.record((new_event, name, shown, genuine))
         if id == new_event:
             self._wake(source, id, todos)
+        if genuine.facts.stops:  # also for a redelivery, in case the first delivery was interrupted here
+            await self._stop(source, id, genuine.facts)
         received = Received(id, [todo.id for todo in todos or await self.store.todos([id])], duplicate=id != new_event)
         return received if genuine.answer is None else genuine.answer
 
@@ -137,7 +134,7 @@ class Webhooks:
         """Return what was posted as a JSON object."""
         raw = await self.get_body(caller, id)
         try:
-            return parse(raw)
+            return await asyncio.to_thread(parse, raw)
         except ValueError:
             return {"text": raw.decode(errors="replace")}
 
@@ -180,7 +177,7 @@ class Webhooks:
         caller.check_admin()
         if new.name in self.sources:
             raise Conflict(f"there is a source {new.name} already", field="name")
-        provider, secret = new.provider or new.name, new.secret or secrets.token_hex(32)
+        provider, secret = new.provider or new.name, (new.secret or "").strip() or secrets.token_hex(32)
         try:
             check_provider(provider)
         except ValueError as error:
@@ -193,7 +190,7 @@ class Webhooks:
     def rotate_secret(self, caller: Caller, name: str, secret: str | None, drop_old: bool) -> SourceShown:
         """Put a new secret before those of a source. With `drop_old` only the given or else the newest one stays."""
         caller.check_admin()
-        name, new = self.source(name).name, secret or (None if drop_old else secrets.token_hex(32))
+        name, new = self.source(name).name, (secret or "").strip() or (None if drop_old else secrets.token_hex(32))
 
         def rotate(found: AoT) -> None:
             for table in found:
@@ -239,12 +236,15 @@ class Webhooks:
         async def work(tx: Transaction) -> list[tuple[str, list[EventTodo]]]:
             ids = [await WebhookStore(tx).record(*each) for each in arrivals]
             new = [(id, source, genuine.decision) for id, source, _, genuine in arrivals if id in ids]
-            todos = await _create_todos(tx, new, is_news=True)
+            todos = await _create_todos(tx, [each for each in new if not each[2].appending], is_news=True)
+            for id, source, decision in new:
+                if decision.appending:  # one event at a time, so that each sees the text of the one before
+                    todos += await _create_todos(tx, [(id, source, await _append(tx, decision))], is_news=True)
             return [(id, [todo for todo in todos if todo.event_id == id]) for id in ids]
 
         return await self.db.transaction(work)
 
-    async def _refuse(self, source: Source, request: WebhookRequest, reason: str) -> None:
+    async def refuse(self, source: Source, request: WebhookRequest, reason: str) -> None:
         """Keep a refused request for the operator, unless too many come."""
         if time.monotonic() - self.refused_at[0] < 1:
             return
@@ -253,6 +253,15 @@ class Webhooks:
         for known in source.secrets:
             body = body.replace(known, "[redacted]")
         await self.store.refuse(source.name, reason, redact(request, source.secrets), body, KEEP_REFUSALS)
+
+    async def _stop(self, source: Source, event_id: str, facts: Facts) -> None:
+        """Cancel the todos that a session had before its stop signal, whichever rules created them."""
+        caller = Caller(name=f"source:{source.name}", role="admin")
+        unfinished = await self.store.unfinished_before(event_id, source=source.name, kind=facts.kind)
+        for id, payload in unfinished.items():
+            if facts.stops in values(payload, "item"):
+                with suppress(Conflict):  # it has just finished
+                    await self.todos.cancel(caller, id, reason=f"stop signal {event_id}")
 
     def _wake(self, source: Source, event_id: str, todos: list[EventTodo]) -> None:
         """Tell those who watch, and wake those who wait for work."""
@@ -270,6 +279,15 @@ async def _read(source: Source, request: WebhookRequest, key: str) -> tuple[Fact
     """Return what a request says, and what the rules make of it."""
     _, facts = await asyncio.to_thread(source.read, request)
     return facts, source.decide(facts, key)
+
+
+async def _append(tx: Transaction, decision: Decision) -> Decision:
+    """Return the decision with the text of waiting todos kept, for the rules that ask for it."""
+    store, todos = WebhookStore(tx), []
+    for rule, new in decision.todos:
+        earlier = await store.waiting_payload(new.queue, new.idempotency_key) if rule in decision.appending else None
+        todos.append((rule, new.model_copy(update={"payload": append_text(earlier, new.payload)}) if earlier else new))
+    return decision._replace(todos=todos)
 
 
 async def _create_todos(

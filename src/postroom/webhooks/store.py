@@ -4,6 +4,7 @@ import hashlib
 import time
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from typing import Any
 
 from pydantic_core import from_json
 
@@ -63,6 +64,16 @@ class WebhookStore:
     async def todos(self, ids: Collection[str]) -> list[EventTodo]:
         """Return the todos that these events have made or changed."""
         return [EventTodo(*row) for row in await self.db.run("webhooks.todos", ids=ids)]
+
+    async def waiting_payload(self, queue: str, key: str | None) -> Any:
+        """Lock the unclaimed todo with this idempotency key and return its payload, or None."""
+        rows = await self.db.run("webhooks.waiting_payload", queue=queue, key=key)
+        return from_json(rows[0][0] or "null") if rows else None
+
+    async def unfinished_before(self, id: str, *, source: str, kind: str) -> dict[str, Any]:
+        """Return the payloads, by todo id, of the unfinished todos that earlier events of this kind created."""
+        rows = await self.db.run("webhooks.unfinished_before", id=id, source=source, kind=kind)
+        return {todo_id: from_json(payload or "null") for todo_id, payload in rows}
 
     async def delete_old(self, keep_ms: int) -> None:
         """Delete some of the events that came so long ago."""

@@ -24,9 +24,9 @@ async def get_event(
     webhooks: Service,
     caller: Caller,
     id: Annotated[str, Field(description="The event_id of a todo.")],
-    part: Annotated[int | None, Field(ge=1, description="Of an event that is too long for one answer.")] = None,
+    part: Annotated[int | None, Field(ge=1, description="Page number, for a body too long for one result.")] = None,
 ) -> CallToolResult:
-    """Read the webhook that a todo was made of."""
+    """Read the body of the webhook that created a todo."""
     return answer(await webhooks.read_body(caller, id), part)
 
 

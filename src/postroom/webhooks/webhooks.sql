@@ -23,6 +23,19 @@ left join todos on todos.id = todo_id
 where event_todos.event_id {in ids}
 order by todo_id;
 
+-- name: waiting_payload
+select payload from todos
+where queue = :queue and idempotency_key = :key and state <> 'done' and reason is null and lease_id is null
+{for update};
+
+-- name: unfinished_before
+-- Newest first: cancelling a todo before its follower would make the follower claimable.
+select todos.id, payload from events
+join event_todos on event_todos.event_id = events.id
+join todos on todos.id = todo_id and todos.event_id = events.id
+where events.source = :source and events.kind = :kind and events.id < :id and state <> 'done' and reason is null
+order by todos.id desc;
+
 -- name: get
 select id, source, key, kind, title, decision, secret, copy_of, deliveries, received_at from events
 where id = :id;

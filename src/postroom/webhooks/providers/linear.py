@@ -4,6 +4,9 @@ from postroom.webhooks.model import Facts
 from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text, texts, values
 from postroom.webhooks.signatures import over_body
 
+PROMPT = "agentActivity.content.body agentActivity.body agentSession.comment.body agentSession.issue.description"
+"""A follow-up is in the activity; the session keeps the comment or issue that started it."""
+
 
 def read(headers: Headers, body: Body) -> Facts:
     """Read an event. People get work as assignees, and agents as delegates or in sessions."""
@@ -11,7 +14,7 @@ def read(headers: Headers, body: Body) -> Facts:
     before = [name for old in values(body, "updatedFrom") if isinstance(old, dict) for name in old]
     changed = [name.removesuffix("Id") for name in before if values(body, f"data.{name}") not in ([], [None])]
     people = [name for name in ("assignee", "delegate") if action == "create" or name in changed]
-    written = prose(body, "agentSession.comment.body data.body data.description")
+    written = prose(body, f"{PROMPT} data.body data.description")
     identifier = text(body, "data.identifier data|agentSession.issue.identifier")
     return Facts(
         kind=text(body, "type"),
@@ -21,12 +24,13 @@ def read(headers: Headers, body: Body) -> Facts:
         title=text(body, "data.title data|agentSession.issue.title data.name"),
         text=written,
         url=text(body, "url data|agentSession.url"),
-        author=text(body, "actor.name data.user.name agentSession.creator.name"),
+        author=text(body, "actor.name data|agentActivity.user.name agentSession.creator.name"),
         outcome=text(body, "data.state.name"),
         item=text(body, "data|agentSession|notification.id"),
         labels=texts(body, "data.labels.name"),
         targets=texts(body, f"data.{'|'.join(people)}.name"),
         changed=changed,
+        stops=text(body, "agentSession.id") if text(body, "agentActivity.signal") == "stop" else "",
         new_text=written if action == "create" else "",
     )
 
@@ -36,5 +40,6 @@ provider = Provider(
     read=read,
     id_headers=("linear-delivery",),
     time_path="webhookTimestamp",
+    status=200,
     setup="Open Settings > API > Webhooks, which also shows the secret.",
 )

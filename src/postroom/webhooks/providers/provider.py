@@ -14,6 +14,8 @@ Body = dict[str, Any]
 
 MAX_LINE = 500
 MAX_LINES = 100
+MAX_PROSE = 262_144
+"""How many characters of a text rules can match. The stored body has the rest."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -33,6 +35,8 @@ class Provider:
     """Kinds that never become todos, such as pings."""
     answer: Callable[[Body], str | None] = lambda body: None
     """The text that the provider wants back."""
+    status: int = 202
+    """The HTTP status that the provider counts as success."""
     setup: str = "In its settings, add a webhook with the address below and a long random secret."
     """What its user does there."""
 
@@ -61,10 +65,10 @@ def text(data: Any, paths: str) -> str:
 def prose(data: Any, paths: str) -> str:
     """Return the first text at some paths with all its lines."""
     found = (value for path in paths.split() for value in values(data, path) if isinstance(value, str) and value)
-    return str(clean(next(found, "")))
+    return str(clean(next(found, "")[:MAX_PROSE]))
 
 
 def first_line(value: str | int) -> str:
     """Return the first line without characters that a terminal acts on or a database refuses."""
-    line = str(value).strip().partition("\n")[0][:MAX_LINE].rstrip()
+    line = str(value).lstrip()[:MAX_LINE].partition("\n")[0].rstrip()
     return line if line.isprintable() else "".join(char if char.isprintable() else "\ufffd" for char in line)

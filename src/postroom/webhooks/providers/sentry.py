@@ -23,6 +23,7 @@ def read(headers: Headers, body: Body) -> Facts:
         outcome=text(body, f"{thing}.status"),
         item=text(body, f"{thing}.issue_id|id data.issue_id"),
         labels=texts(body, f"{thing}.level"),
+        changed=texts(body, f"{thing}.substatus") if action == "unresolved" else [],
         targets=texts(body, f"{thing}.assignedTo.email|name") if action == "assigned" else [],
     )
 

@@ -1,5 +1,7 @@
 """Slack: https://docs.slack.dev/apis/events-api/"""
 
+from xml.sax.saxutils import unescape  # decodes exactly the three entities that Slack escapes
+
 from postroom.webhooks.model import Facts
 from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text
 from postroom.webhooks.signatures import Signed, hex_sha256
@@ -20,8 +22,8 @@ def read(headers: Headers, body: Body) -> Facts:
         kind=f"message.{place}" if place else kind,
         action=text(body, "event.subtype command actions.action_id callback_id view.callback_id") or wrote,
         repository=text(body, "event.channel event.item.channel channel_id channel.id"),
-        title=text(body, "event.text event.message.text text actions.text.text view.title.text"),
-        text=prose(body, "event.text event.message.text text"),
+        title=unescape(text(body, "event.text event.message.text text actions.text.text view.title.text")),
+        text=unescape(prose(body, "event.text event.message.text text")),
         author=text(body, "event.user event.message.user event.bot_id user_id user.id"),
         ref=text(body, "event.thread_ts event.message.thread_ts message.thread_ts"),
         outcome=text(body, "event.reaction actions.value"),
