@@ -77,7 +77,8 @@ def test_what_the_user_has_changed_since_stays(tmp_path: Path, setup: Setup) -> 
 
 @pytest.mark.parametrize("flags", [[], ["--remove"]])
 @pytest.mark.parametrize(
-    "text", ["{} // mine", "{", "[]", '{"mcpServers": {"postroom": {"command": "npx", "args": ["postroom-tools"]}}}']
+    "text",
+    ["{} /* unclosed", "{", "[]", '{"mcpServers": {"postroom": {"command": "npx", "args": ["postroom-tools"]}}}'],
 )
 def test_what_cannot_be_changed_safely_is_left_alone(tmp_path: Path, setup: Setup, text: str, flags: list[str]) -> None:
     (tmp_path / ".cursor").mkdir()
@@ -145,3 +146,16 @@ def test_a_program_with_hooks_gets_a_plugin_in_place_of_what_it_had(tmp_path: Pa
     assert setup("claude", "--remove").returncode == 0
     assert not market.exists()
     assert not settings.exists()
+
+
+def test_comments_survive_setup_and_removal(tmp_path, setup):
+    file = tmp_path / ".config/opencode/opencode.jsonc"
+    file.parent.mkdir(parents=True)
+    file.write_text('{\n  // cheap\n  "model": "small",\n}\n', encoding="utf-8-sig", newline="\r\n")
+    assert setup("opencode").returncode == 0
+    assert json.loads(setup("opencode", "--json").stdout) == []
+    assert (file.parent / "plugin/postroom.js").exists()
+    assert b'  // cheap\r\n  "model": "small",\r\n' in file.read_bytes()
+    file.write_text(file.read_text() + "// added later\n")
+    assert setup("opencode", "--remove").returncode == 0
+    assert [text in file.read_text() for text in ("// cheap", "// added later", "postroom")] == [True, True, False]

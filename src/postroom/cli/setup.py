@@ -17,10 +17,11 @@ from typing import Any, NamedTuple
 import click
 import tomlkit
 
-from postroom.cli import output, plugin
+from postroom.cli import jsonc, output, plugin
 from postroom.cli.command import Command
 from postroom.daemon import data_folder
 from postroom.errors import Conflict, NotFound, PostroomError, TooSlow
+from postroom.files import decode, read_text
 
 NAME = "postroom"
 TIMEOUT_S = 60
@@ -33,7 +34,7 @@ QWEN = os.environ.get("QWEN_HOME") or "~/.qwen"
 CONFIG = os.environ.get("XDG_CONFIG_HOME") or "~/.config"
 OPENCODE = f"{CONFIG}/opencode"
 CODE = "~/Library/Application Support/Code" if sys.platform == "darwin" else f"{CONFIG}/Code"
-ENABLED = re.compile(r'"postroom(@postroom"(: true|\]\s+enabled = true)|",\s+"artifactGeneration")')
+ENABLED = re.compile(r'"postroom(@postroom"(\s*:\s*true|\]\s+enabled\s*=\s*true)|",\s+"artifactGeneration")')
 """What a program's file says when it has the plugin."""
 
 
@@ -70,13 +71,15 @@ class AgentProgram(NamedTuple):
         return {folder / "skills/postroom/SKILL.md": "skill.md", **plugin}
 
     def read(self, file: Path) -> dict[str, Any]:
-        """Return the settings in a file; raise Conflict if they are not plain JSON or TOML."""
+        """Return the settings in a file; raise Conflict if they are not valid JSON, JSONC or TOML."""
         try:
-            text = file.read_text() if file.exists() else ""
-            settings: dict[str, Any] = tomlkit.parse(text) if "toml" in file.name else json.loads(text or "{}")
+            text = read_text(file) if file.exists() else ""
+            settings: dict[str, Any] = tomlkit.parse(text) if "toml" in file.name else jsonc.loads(text)
             dict(settings.setdefault(self.key, {}).get(NAME) or {})
-        except (OSError, ValueError, TypeError, AttributeError):
-            raise self.refuse("cannot be read, or has comments or mistakes") from None
+        except (OSError, ValueError) as error:
+            raise self.refuse(f"cannot be read ({error})") from None
+        except (TypeError, AttributeError):
+            raise self.refuse(f'is not an object with servers under "{self.key}"') from None
         return settings
 
     def find_server(self) -> list[str] | None:
@@ -91,8 +94,11 @@ class AgentProgram(NamedTuple):
         """Return the command by which the program's plugin starts Postroom, or None if it has no plugin."""
         name, *_ = PLUGINS.get(self.command, [""])
         file = Path(self.folder, name).expanduser()
-        if not file.is_file() or not ENABLED.search(file.read_text()):
-            return None
+        try:
+            if not file.is_file() or not ENABLED.search(read_text(file)):
+                return None
+        except ValueError as error:
+            raise Conflict(f"{file}: {error}") from None
         about = plugin.find_folder(self.command) / plugin.ABOUT
         return [json.loads(about.read_bytes())["mcpServers"][NAME]["command"]] if about.exists() else []
 
@@ -130,12 +136,13 @@ COLUMNS = [
 
 @click.command(cls=Command)
 @click.argument("name", type=click.Choice([*PROGRAMS, "other"]), required=False, metavar="[NAME]")
-@click.option("--remove", is_flag=True, help="Take everything back.")
-@click.option("--dry-run", is_flag=True, help="Only show what would be done.")
+@click.option("--remove", is_flag=True, help="Undo the setup.")
+@click.option("--dry-run", is_flag=True, help="Show the steps without changing anything.")
 def setup(name: str | None, remove: bool, dry_run: bool) -> None:
     """Connect Claude Code, Codex or another agent program.
 
-    It gets Postroom's tools, a skill and, if it can, hooks that bring it messages. Without a name, list all programs.
+    Installs the MCP server, a skill and, where supported, hooks that deliver messages.
+    Without NAME, lists the supported programs and their status.
     """
     if name is None:
         programs = PROGRAMS.items()
@@ -230,15 +237,28 @@ def _change(program: AgentProgram, remove: bool) -> None:
     if known is None and file.exists():
         old.unlink(missing_ok=True)  # one that is read-only, as the settings were then
         shutil.copy2(file, old)
-    settings = program.read(file)
-    settings[program.key].pop(NAME, None)
-    settings[program.key] |= {} if remove else {NAME: program.entry}
-    text = tomlkit.dumps(settings) if "toml" in file.name else json.dumps(settings, indent=2, ensure_ascii=False) + "\n"
-    _write(file, text.encode())
+    _write(file, _edit(program, remove).encode())
     if remove:
-        if program.read(old) == program.read(file):
+        if program.read(old) == program.read(file) and _list_comments(old) == _list_comments(file):
             _write(file, old.read_bytes() if old.exists() else None)
         old.unlink(missing_ok=True)
+
+
+def _edit(program: AgentProgram, remove: bool) -> str:
+    """Return the text of the settings with or without the server. Comments and layout are kept."""
+    file, path = program.file, (program.key, NAME)
+    if file.suffix == ".toml":
+        settings = program.read(file)
+        settings[program.key].pop(NAME, None)
+        settings[program.key] |= {} if remove else {NAME: program.entry}
+        return tomlkit.dumps(settings)
+    text = decode(file.read_bytes()) if file.exists() else ""
+    return jsonc.remove(text, path) if remove else jsonc.put(text, path, program.entry)
+
+
+def _list_comments(file: Path) -> list[str]:
+    text = read_text(file) if file.exists() else ""
+    return re.findall("#.*", text) if "toml" in file.name else jsonc.comments(text)
 
 
 def _run(command: list[str]) -> None:
@@ -273,7 +293,7 @@ def _write(file: Path, data: bytes | None) -> None:
 @click.argument("client")
 @click.argument("event")
 def hook(client: str, event: str) -> None:
-    """Pass on what an agent program says to its hook, and print the answer."""
+    """Forward a hook event from stdin to the daemon and print the response. Agent programs run this."""
     from postroom.cli import hook
 
     os.environ.setdefault("POSTROOM_DATA", str(data_folder()))
