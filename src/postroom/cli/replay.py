@@ -13,6 +13,7 @@ from postroom.cli.output import Column
 from postroom.coordination import CoordinationEngineAdapter
 from postroom.daemon import TERMINAL_SOCKET, data_folder
 from postroom.errors import AmbiguousEndpoint, PostroomError
+from postroom.files import decode, normalize_newlines
 
 CLIENT = "tamq-replay"
 FIELDS = ["target_repo", "sender_repo", "body", "correlation_id", "metadata"]
@@ -28,30 +29,34 @@ COLUMNS = [
 @click.command(cls=Command)
 @click.argument("file", type=click.File("rb"))
 def replay(file: Any) -> None:
-    """Send the messages of a capture again, each only once.
+    """Resend the messages in a capture file.
 
-    A capture is the file terminal.jsonl in the data folder. What was replayed before stays one message.
+    The daemon captures coordination requests in terminal.jsonl in the data folder. Replay is idempotent.
+    The exit code is 1 if any line is malformed or refused; the other lines are still sent.
     """
     adapter = CoordinationEngineAdapter(data_folder() / TERMINAL_SOCKET)
     adapter.call("ping")
-    lines = file.readlines()  # all at once, since what is sent may be captured in the same file
-    outcomes = [{"line": number, **_replay(adapter, line)} for number, line in enumerate(lines, 1)]
+    # Read everything first: replayed messages may be appended to this same file.
+    lines = normalize_newlines(decode(file.read())).split("\n")
+    outcomes = [{"line": number, **_replay(adapter, line)} for number, line in enumerate(lines, 1) if line.strip()]
     output.table(outcomes, COLUMNS, "The file is empty.")
     sys.exit(any(outcome["outcome"] == "refused" for outcome in outcomes))
 
 
-def _replay(adapter: CoordinationEngineAdapter, line: bytes) -> dict[str, str]:
+def _replay(adapter: CoordinationEngineAdapter, line: str) -> dict[str, str]:
     """Send the message of one line, and say what came of it."""
     try:
         entry = json.loads(line)
-        request, answer = entry["request"], entry["answer"]
+        request, answer = entry["request"], dict(entry["answer"])
         if request["op"] != "send":
             return {"outcome": "skipped", "message": f"it is no message, but {request['op']}"}
-    except (ValueError, TypeError, KeyError):
-        return {"outcome": "skipped", "message": "it is no line of a capture"}
+    except json.JSONDecodeError as error:
+        return {"outcome": "refused", "message": f"invalid JSON at column {error.colno}: {error.msg}"}
+    except (ValueError, TypeError, KeyError, RecursionError):
+        return {"outcome": "refused", "message": 'not a capture entry: expected "request" with "op", and "answer"'}
     content = {field: request[field] for field in FIELDS if field in request}
     digest = hashlib.sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
-    key = request["idempotency_key"] if request.get("client_id") == CLIENT else answer.get("message_id", digest)
+    key = request.get("idempotency_key") if request.get("client_id") == CLIENT else answer.get("message_id", digest)
     again = {**content, "client_id": CLIENT, "idempotency_key": key, "provenance": "replay"}
     try:
         try:
