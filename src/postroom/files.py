@@ -1,8 +1,14 @@
 """Decode the text files that users write, whichever editor or shell saved them."""
 
 import codecs
+import os
 import sys
 from pathlib import Path
+
+
+def expand_path(path: str | Path) -> Path:
+    """Expand a leading `~` that no shell has seen. A path that exists as written is kept."""
+    return Path(path if os.path.exists(path) else os.path.expanduser(path))
 
 
 def read_text(file: Path) -> str:

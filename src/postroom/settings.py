@@ -4,20 +4,39 @@ import os
 import re
 import tomllib
 from collections.abc import Mapping, Sequence
+from difflib import get_close_matches
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar, get_args
 
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo
 
 from postroom.daemon import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
+from postroom.files import expand_path, read_text
 from postroom.text import explain
 
 Model = TypeVar("Model", bound=BaseModel)
 
 PREFIX = "POSTROOM_"
 
-Secret = Annotated[str, Field(pattern=r"^whsec_[A-Za-z0-9+/]+=*$")]
-"""A key in the form of Standard Webhooks."""
+
+def _check_secret(secret: str) -> str:
+    """Check the format without quoting the value: errors appear in `status` and in the log."""
+    if not re.fullmatch(r"whsec_[A-Za-z0-9+/]+=*", secret):
+        raise ValueError("a secret must be whsec_ followed by base64")
+    return secret
+
+
+def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
+    names = [table.name for table in tables]
+    if repeated := sorted({name for name in names if names.count(name) > 1}):
+        raise ValueError(f"two {info.field_name}s have the same name: {', '.join(repeated)}")
+    return tables
+
+
+Secret = Annotated[str, AfterValidator(_check_secret)]
+"""A signing secret in the Standard Webhooks format."""
+UserPath = Annotated[Path, AfterValidator(expand_path)]
+UNIQUE_NAMES = AfterValidator(_check_unique_names)
 
 
 class Table(BaseModel):
@@ -27,7 +46,7 @@ class Table(BaseModel):
 
 
 class Gita(Table):
-    """What `[gita]` says."""
+    """`[gita]`: how the gita repository registry is used."""
 
     required: bool = True
     """Whether coordination engines may only name repositories that gita has registered."""
@@ -41,67 +60,82 @@ class OpencodeServer(Table):
     """`[[opencode]]`: an `opencode serve` whose sessions get messages."""
 
     url: str
+    """Base URL of the server, such as `http://127.0.0.1:4096`."""
     password: str = ""
+    """The server's `OPENCODE_SERVER_PASSWORD`, if it has one."""
 
 
 class WebhookReceiver(Table):
-    """`[[webhook]]`: an agent that is not here. Its messages are posted to a URL."""
+    """`[[webhook]]`: a remote agent whose messages are delivered as outgoing webhooks."""
 
     name: AgentName
+    """Agent name that senders address."""
     url: str
+    """URL to which each message is posted."""
     secrets: Annotated[list[Secret], Field(min_length=1)]
-    """Messages are signed with each one, so that they can be changed one after the other."""
+    """Standard Webhooks signing secrets (`whsec_…`). Requests are signed with all of them, to allow rotation."""
     channels: tuple[str, ...] = ()
+    """Channels the agent subscribes to."""
     queues: tuple[QueueName, ...] = ()
+    """Queues for which the agent is notified of waiting todos."""
 
 
 class Runner(Table):
     """`[[runner]]`: an agent program that is started for each todo of some queues."""
 
     name: AgentName
-    """The agent's. With `at_once = 2` the second one is `NAME-2`."""
+    """Agent name. With `at_once = 2`, the second agent is `NAME-2`."""
     queues: Annotated[list[QueueName], Field(min_length=1)]
+    """Queues to claim todos from."""
     program: str
-    """`claude`, `codex`, `opencode`, or a program of your own, which reads the task from its stdin."""
+    """`claude`, `codex`, `opencode`, or any executable that reads the task from stdin."""
     arguments: list[str] = []
-    """More arguments for the program, such as what it may do without asking."""
+    """Extra command-line arguments, such as permission flags."""
     environment: dict[str, str] = {}
+    """Extra environment variables for the program."""
     instructions: str = ""
-    """What to add to each task."""
-    repository: Annotated[Path, AfterValidator(Path.expanduser)]
-    """Each todo gets a git worktree and a branch of its own from here."""
+    """Text added to every task's prompt."""
+    repository: UserPath
+    """Git repository in which each todo gets its own worktree and branch."""
     base: Annotated[str, Field(pattern="^[^-]")] = "HEAD"
-    """Where the branch begins. By default that is what is checked out."""
+    """Revision that each branch starts from."""
     at_once: Annotated[int, Field(ge=1, le=20)] = 1
+    """Maximum number of concurrent runs."""
     time_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
+    """Timeout for one run, in seconds."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
+    """Rate limit: the maximum number of runs started per hour."""
 
 
 class Settings(Table):
-    """What one daemon needs to know."""
+    """The daemon's settings."""
 
-    data: Path = DATA_FOLDER
-    """The folder of the database, the socket and the admin's token."""
+    data: UserPath = DATA_FOLDER
+    """Data folder, which holds the SQLite database, the sockets and the admin token."""
     database: str = ""
-    """`postgresql://…`, or a SQLite file in the data folder."""
+    """Database URL, such as `postgresql://…`. If empty, SQLite in the data folder is used."""
     pooler: bool = False
-    """Whether a pooler such as PgBouncer is in front of PostgreSQL and gives each transaction another session."""
+    """Whether PostgreSQL is behind a transaction-mode connection pooler such as PgBouncer."""
     log: Literal["text", "json"] = "text"
-    """How the log is written: for people, or a JSON object on each line for programs that collect logs."""
+    """Log format: plain text, or one JSON object per line."""
     port: Annotated[int, Field(ge=0, le=65535)] = 7373
-    """0 for any that is free."""
+    """Loopback port for the HTTP API, MCP and the web pages. 0 picks a free port."""
     hooks_port: Annotated[int, Field(ge=0, le=65535)] = 7374
-    """Where webhooks come in, and nothing else: for a tunnel."""
+    """Loopback port that serves only incoming webhooks, for a tunnel or reverse proxy. 0 picks a free port."""
     config: Path
-    """The file with these settings, in the data folder by default. Sources are read again when it changes."""
+    """Path of the settings file: `postroom.toml` in the data folder unless a flag or variable names another."""
     origin: dict[str, str] = {}
-    """The flag or variable of each setting that has one."""
+    """Internal: the flag or environment variable that supplied each overridden setting."""
     source: list[dict[str, Any]] = []
-    """Where webhooks come from. `webhooks/sources.py` reads these tables."""
+    """Sources of incoming webhooks. Reloaded when the file changes."""
     gita: Gita = Gita()
+    """Use of the gita repository registry."""
     opencode: list[OpencodeServer] = []
-    webhook: list[WebhookReceiver] = []
-    runner: list[Runner] = []
+    """opencode servers whose sessions receive messages."""
+    webhook: Annotated[list[WebhookReceiver], UNIQUE_NAMES] = []
+    """Remote agents that receive messages as outgoing webhooks."""
+    runner: Annotated[list[Runner], UNIQUE_NAMES] = []
+    """Agent programs that are started automatically for todos."""
 
     @property
     def database_url(self) -> str:
@@ -131,23 +165,36 @@ class Settings(Table):
 
 def load(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Settings:
     """Read the settings; raise ValueError that names the flag, variable, or file, line and key of each mistake."""
-    values, origin = {}, {}
-    for key in Settings.model_fields:
-        if value := environment.get(variable := PREFIX + key.upper()):
-            values[key], origin[key] = value, variable
-        if flags.get(key) is not None:
-            values[key], origin[key] = flags[key], f"--{key.replace('_', '-')}"
-    file = Path(values.get("config") or Path(values.get("data", DATA_FOLDER), "postroom.toml")).absolute()
+    values, origin = _read_overrides(flags, environment)
+    file = find_file(flags, environment)
     if "config" in values and not file.exists():
         raise ValueError(f"{origin['config']}: there is no file {file}")
     return check(Settings, read(file) | values | {"config": file, "origin": origin}, file, origin)
+
+
+def find_file(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Path:
+    """Return the path of the settings file, which need not exist."""
+    values, _ = _read_overrides(flags, environment)
+    folder = expand_path(values.get("data", DATA_FOLDER))
+    return expand_path(values.get("config") or folder / "postroom.toml").absolute()
+
+
+def _read_overrides(flags: Mapping[str, Any], environment: Mapping[str, str]) -> tuple[dict[str, Any], dict[str, str]]:
+    """Return the settings given as flags or variables, and the flag or variable of each."""
+    values, origin = {}, {}
+    for key in Settings.model_fields:
+        if value := environment.get(variable := PREFIX + key.upper(), "").strip():
+            values[key], origin[key] = value, variable
+        if flags.get(key) is not None:
+            values[key], origin[key] = flags[key], f"--{key.replace('_', '-')}"
+    return values, origin
 
 
 def set_database(file: Path, url: str) -> None:
     """Let the settings name this database. Everything else in the file stays."""
     import tomlkit
 
-    document = tomlkit.parse(file.read_text() if file.exists() else "")
+    document = tomlkit.parse(read_text(file) if file.exists() else "")
     document["database"] = url
     write(file, tomlkit.dumps(document))
 
@@ -156,7 +203,7 @@ def write(file: Path, text: str) -> None:
     """Replace a file in one step. From then on only its owner can read it."""
     file.parent.mkdir(0o700, parents=True, exist_ok=True)
     new = file.resolve().with_suffix(".new")
-    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as output:
+    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as output:
         output.write(text)
     new.replace(file.resolve())
 
@@ -164,31 +211,63 @@ def write(file: Path, text: str) -> None:
 def read(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or nothing if there is none; raise ValueError if it cannot be read."""
     try:
-        return tomllib.loads(file.read_text()) if file.exists() else {}
+        return tomllib.loads(read_text(file)) if file.exists() else {}
     except (OSError, ValueError) as error:
         raise ValueError(f"{file}: {error}") from None
 
 
-def check(model: type[Model], values: Mapping[str, Any], file: Path, origin: Mapping[str, str] | None = None) -> Model:
+def check(
+    model: type[Model],
+    values: Mapping[str, Any],
+    file: Path,
+    origin: Mapping[str, str] | None = None,
+    context: object = None,
+) -> Model:
     """Return values as a model. `origin` names the flags and variables of those that do not come from the file."""
     try:
-        return model.model_validate(values)
+        return model.model_validate(values, context=context)
     except ValidationError as error:
-        text, mistakes = file.read_text() if file.exists() else "", []
+        text, mistakes = read_text(file) if file.exists() else "", []
         for wrong in error.errors():
             path = wrong["loc"]
             key = ".".join(part for part in path if isinstance(part, str))
             place = (origin or {}).get(str(path[0])) or f"{file}:{_line(text, path)}: {key}"
-            mistakes.append(f"{place}: {explain(wrong)}")
+            mistakes.append(f"{place}: {_explain(wrong, key, model)}")
         raise ValueError("\n".join(mistakes)) from None
+
+
+def _explain(mistake: Mapping[str, Any], key: str, model: type[BaseModel]) -> str:
+    """Describe a validation error, with the likely fix for a misspelled or misplaced key."""
+    if mistake["type"] == "list_type" and isinstance(mistake["input"], dict):
+        return f"write [[{key}]], with double brackets"
+    message = explain(mistake)
+    if mistake["type"] != "extra_forbidden":
+        return message
+    known = _list_keys(model)
+    table, _, name = key.rpartition(".")
+    siblings = [each.rpartition(".")[2] for each in known if each.rpartition(".")[0] == table]
+    if name in known:
+        return f"{message}; move {name} above the first table"
+    near = get_close_matches(name.lower(), siblings, 1, 0.7) or [each for each in known if each.endswith(f".{name}")]
+    return f"{message}; did you mean {near[0]}?" if near else message
+
+
+def _list_keys(annotation: Any) -> list[str]:
+    """Return the dotted keys that a type accepts."""
+    if not (isinstance(annotation, type) and issubclass(annotation, BaseModel)):
+        return [key for argument in get_args(annotation) for key in _list_keys(argument)]
+    keys = []
+    for name, field in annotation.model_fields.items():
+        keys += [field.alias or name, *(f"{name}.{key}" for key in _list_keys(field.annotation))]
+    return keys
 
 
 def _line(text: str, path: Sequence[str | int]) -> int:
     """Return the number of the line where a key is set, or where the table begins that should have it."""
-    lines, at, table = text.splitlines(), 0, ""
+    lines, at, table = re.sub(r"[ \t]", "", text).split("\n"), 0, ""
     for part in path:
         if isinstance(part, int):  # the tables `[[name]]` are counted
-            tables = [number for number in range(at, len(lines)) if lines[number].strip().startswith(f"[[{table}]]")]
+            tables = [number for number in range(at, len(lines)) if lines[number].startswith(f"[[{table}]]")]
             found = tables[part:]
         else:
             table = f"{table}.{part}".strip(".")

@@ -103,3 +103,18 @@ def test_a_daemon_that_hangs_or_is_away_stops_no_other_check(home: Path) -> None
     for (code, found), what in ((hanging, "no answer in 3 s"), (away, "the daemon does not answer")):
         assert (code, found[0]["check"], what in found[0]["what"]) == (3, "daemon", True)
         assert [finding["ok"] for finding in found[1:]] == [True] * 4
+
+
+def test_invalid_settings_are_found_with_and_without_a_daemon(home):
+    def check_settings():
+        return [(each["ok"], each["what"]) for each in examine(home)[1] if each["check"] == "settings"]
+
+    file = home / "postroom.toml"
+    file.write_text(SETTINGS.replace('"secret"', '"env:ONLY_THE_DAEMON_HAS_THIS"'))
+    with serve(home, ONLY_THE_DAEMON_HAS_THIS="secret"):
+        assert check_settings() == [(True, f"{file} is valid")]
+        file.write_text(SETTINGS.replace("[source]", "[sources]"))
+        [(ok, what)] = check_settings()
+    assert not ok
+    assert what.startswith(f"{file}:2: sources: ")
+    assert check_settings() == [(ok, what)]

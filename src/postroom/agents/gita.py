@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 
 from postroom.errors import Invalid, Unavailable
+from postroom.files import expand_path, read_text
 
 
 def check_repository(name: str, field: str) -> None:
@@ -28,13 +29,26 @@ def _read_registry() -> dict[str, Path]:
     folders = (os.environ.get(name) for name in ("GITA_PROJECT_HOME", "XDG_CONFIG_HOME"))
     file = Path(next(filter(None, folders), None) or Path.home() / ".config") / "gita" / "repos.csv"
     try:
-        with file.open(encoding="utf-8", newline="") as rows:
-            return {row[1]: Path(row[0]) for row in csv.reader(rows, strict=True) if row}
+        return _parse_registry(read_text(file))
     except FileNotFoundError:
         hint = "register a repository: gita add PATH, or set `required = false` under [gita] in postroom.toml"
         raise Unavailable(f"there is no gita registry {file}", hint=hint) from None
-    except (OSError, ValueError, IndexError, csv.Error) as error:
+    except (OSError, ValueError, csv.Error) as error:
         raise Unavailable(f"the gita registry {file} cannot be read: {error}") from None
+
+
+def _parse_registry(text: str) -> dict[str, Path]:
+    """Skip blank rows and comments, and accept the delimiters that spreadsheets save."""
+    lines = ["" if line.lstrip().startswith("#") else line.strip() for line in text.split("\n")]
+    delimiter = next((sign for sign in ",;\t" if all(sign in line for line in lines if line)), ",")
+    rows, paths = csv.reader(lines, delimiter=delimiter, skipinitialspace=True, strict=True), {}
+    for row in rows:
+        path, name, *_ = (cell.strip() for cell in [*row, "", ""])
+        if path and name:
+            paths[name] = expand_path(path)
+        elif len(row) == 1:
+            raise ValueError(f"line {rows.line_num} needs a path and a name, separated by a comma")
+    return paths
 
 
 def _is_repository(path: Path) -> bool:

@@ -13,7 +13,7 @@ from click.shell_completion import CompletionItem
 from postroom.cli import output
 from postroom.daemon import data_folder
 from postroom.errors import Invalid, NotFound, PostroomError
-from postroom.files import EncodingError, read_stdin, read_text
+from postroom.files import EncodingError, expand_path, read_stdin, read_text
 from postroom.text import read_json
 
 ALIASES = {"add": "create", "ls": "list", "rm": "remove", "next": "claim-next", "edit": "update", "who": "agents"}
@@ -113,7 +113,7 @@ class Value(click.ParamType[Any]):
     name = "value"
 
     def convert(self, value: str, param: Any, context: Any) -> Any:
-        file = Path(os.path.expanduser(value[1:])) if value.startswith("@") else None
+        file = expand_path(value[1:]) if value.startswith("@") else None
         try:
             text = read_text(file) if file else read_stdin() if value == "-" else value
         except (OSError, ValueError) as error:

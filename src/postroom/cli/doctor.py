@@ -54,7 +54,7 @@ def status() -> Iterator[Finding]:
     for problem in said["problems"]:
         yield Finding("work", False, f"{problem['what']}: {problem['why']}", problem["fix"])
     if not said["problems"]:
-        yield Finding("work", True, "nothing is stuck, and the settings are valid")
+        yield Finding("work", True, "nothing is stuck")
 
 
 def sources() -> Iterator[Finding]:
@@ -124,6 +124,24 @@ def tmux() -> Iterator[Finding]:
     yield Finding("tmux", ok, what, f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux")
 
 
+def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
+    """Validate the settings files as the daemon does at startup."""
+    from postroom.delivery.programs import load_programs
+    from postroom.settings import find_file, load
+    from postroom.webhooks.sources import load_settings_file
+
+    file = find_file({})
+    try:
+        load_settings_file(file, resolve_secrets=resolve_secrets)
+        load_programs(load({}).data / "programs.toml")
+    except ValueError as error:
+        for mistake in str(error).splitlines():
+            yield Finding("settings", False, mistake, "postroom doctor # after you have corrected it")
+    else:
+        if file.exists():
+            yield Finding("settings", True, f"{file} is valid")
+
+
 Check = Callable[[], Iterator[Finding]]
 
 
@@ -150,11 +168,17 @@ def examine(*checks: Check) -> list[Finding]:
 
 @click.command(cls=Command)
 def doctor() -> int:
-    """Find what is wrong, and show how to fix it."""
+    """Find what is wrong, and show how to fix it.
+
+    Checks the daemon, database, settings files, webhook sources and agent programs.
+    The exit code is 1 if a check fails, and 3 if the daemon is unreachable.
+    """
     findings = examine(daemon)
     is_up = findings[0].ok
     checks = [status, sources, runners, mcp] * is_up + [disk, privacy] * data_folder().exists()
     findings += examine(*checks, agents, tmux)
+    # A running daemon has its own environment, and reports missing secrets in its status.
+    findings += check_settings(resolve_secrets=not is_up)
     rows = [finding._asdict() | {"fix": "" if finding.ok else finding.fix} for finding in findings]
     wrong = sum(not finding.ok for finding in findings)
     output.answer(rows, "\n".join(map(_describe, findings)))

@@ -1,14 +1,13 @@
 """What the screen of an agent program tells: whether it waits, works or asks something, and what is typed there."""
 
 import re
-import tomllib
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated
 
-from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
+from pydantic import BaseModel, ConfigDict, Field, RootModel
 
-from postroom.text import explain
+from postroom import settings
 
 Pattern = re.Pattern[str]
 
@@ -85,17 +84,10 @@ class Program(BaseModel):
 
 
 def load_programs(file: Path) -> list[Program]:
-    """Return the known programs, and those of a user's own file; raise ValueError that names the file and the key."""
+    """Return the known programs, and those of a user's own file; raise ValueError that names file, line and key."""
     programs: dict[str, Program] = {}
     for source in (Path(__file__).with_name("programs.toml"), file):
-        try:
-            tables = tomllib.loads(source.read_text()) if source.exists() else {}
-            programs |= TypeAdapter(dict[str, Program]).validate_python(tables)
-        except ValidationError as error:
-            mistakes = [f"{source}: {'.'.join(map(str, wrong['loc']))}: {explain(wrong)}" for wrong in error.errors()]
-            raise ValueError("\n".join(mistakes)) from None
-        except tomllib.TOMLDecodeError as error:
-            raise ValueError(f"{source}: {error}") from None
+        programs |= settings.check(RootModel[dict[str, Program]], settings.read(source), source).root
     return list(programs.values())
 
 

@@ -14,12 +14,13 @@ from urllib.parse import parse_qsl
 
 import tomlkit
 from markdown_it import MarkdownIt
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, model_validator
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationInfo, model_validator
 from tomlkit.items import AoT
 
 from postroom import settings
 from postroom.errors import Invalid
 from postroom.fields import QueueName
+from postroom.files import expand_path, read_text
 from postroom.text import read_json
 from postroom.webhooks.model import Facts, SourceName
 from postroom.webhooks.providers import OTHER_NAMES, PROVIDERS
@@ -29,6 +30,8 @@ from postroom.webhooks.rules import Decision, Rule, check_facts, decide, load_pr
 from postroom.webhooks.signatures import Signed, WebhookRequest, check_time, contains, verify
 
 CREDENTIAL = re.compile("signature|token|secret|auth|cookie|api-?key")
+UNRESOLVED_SECRET = "whsec_" + "A" * 32
+"""Stands in for a reference when a file is only validated. Every provider accepts its format."""
 
 MAX_CHARACTERS = 16_384
 """Markdown can be written so that its reading takes long. Beyond this, nobody is looked for."""
@@ -56,22 +59,32 @@ class Genuine(NamedTuple):
     """The text that the provider wants back."""
 
 
-def read_secrets(values: list[str]) -> list[str]:
-    """Return the secrets. `env:NAME` means a variable, `file:PATH` the words of a file."""
+def read_secrets(values: list[str], info: ValidationInfo) -> list[str]:
+    """Return the secrets, with `env:NAME` and `file:PATH` references resolved."""
+    resolve = (info.context or {}).get("resolve_secrets", True)
     secrets: list[str] = []
     for value in values:
-        kind, _, place = value.partition(":")
-        try:
-            if kind == "file":
-                secrets += Path(place).read_text().split()
-            else:
-                secrets.append(os.environ[place] if kind == "env" else value)
-        except (KeyError, OSError):
-            raise ValueError(f"there is no {value}") from None
+        if value.startswith(("env:", "file:")):
+            secrets += _resolve_secret(value) if resolve else [UNRESOLVED_SECRET]
+        else:
+            secrets.append(value)
     for secret in secrets:
         if not secret or secret != secret.strip() or re.match(r"v\d+a?[,=]|sha\d+=", secret):
             raise ValueError("a secret must have no blanks around it, and no prefix such as v1, or sha256=")
     return secrets
+
+
+def _resolve_secret(reference: str) -> list[str]:
+    """Return a variable's value, or a file's words. The words of a `# comment` must not become valid secrets."""
+    kind, _, place = reference.partition(":")
+    try:
+        if kind == "env":
+            return [os.environ[place].strip()]
+        return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
+    except (KeyError, FileNotFoundError):
+        raise ValueError(f"there is no {reference}") from None
+    except (OSError, ValueError) as error:
+        raise ValueError(f"{reference} cannot be read: {error}") from None
 
 
 def fingerprint(secret: str) -> str:
@@ -88,29 +101,34 @@ def check_provider(name: str) -> str:
 
 
 class Source(BaseModel):
-    """One `[[source]]` table: a provider under a name of yours, with its secrets and rules."""
+    """`[[source]]`: a named endpoint for one provider's webhooks, with its secrets and rules."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, hide_input_in_errors=True)
 
     name: SourceName
+    """Name of the source. Its endpoint is `/hooks/NAME`."""
     provider: Annotated[str, AfterValidator(check_provider)]
+    """Provider whose signature scheme and payload format apply, such as `github` or `generic`."""
     secrets: Annotated[list[str], AfterValidator(read_secrets), Field(min_length=1, repr=False)]
-    """The newest first. Each one is valid."""
+    """Signing secrets, newest first; all are accepted. Each is a literal, `env:NAME` or `file:PATH`."""
     queue: QueueName = "inbox"
+    """Queue for todos whose rule names none."""
     accounts: list[str] = []
-    """Whom the agents act as there: `@me` in rules."""
+    """The agents' account names at the provider, which `@me` matches in rules."""
     ignore_authors: list[str] = []
-    """What they do makes no work."""
+    """Authors whose events create no todos."""
     preset: bool = True
-    """The rules that come with the provider follow those of the source."""
+    """Whether the provider's built-in rules apply after the source's own."""
     rule: list[Rule] = []
+    """Rules that turn events into todos, evaluated in order."""
     signature: Signature | None = None
-    """How requests are signed, if not in the provider's own way."""
+    """Custom signature scheme that replaces the provider's."""
     facts: Annotated[dict[str, str], AfterValidator(check_facts)] = {}
-    """Where facts are in the body, if the provider's file does not know."""
+    """Paths into the payload, by fact name, that add to or override the facts the provider extracts."""
     tolerance_s: Annotated[int, Field(ge=1)] = 300
-    """How far the signed time may be from now."""
+    """Replay protection: the maximum difference between a signed timestamp and the clock, in seconds."""
     max_bytes: Annotated[int, Field(ge=1024, le=32 * 1024 * 1024)] = 5 * 1024 * 1024
+    """Maximum size of a request body, in bytes."""
 
     @model_validator(mode="after")
     def check(self) -> Self:
@@ -209,15 +227,29 @@ def redact(request: WebhookRequest, secrets: list[str]) -> dict[str, str]:
     return {name: "[redacted]" if is_secret(name, value) else value[:1000] for name, value in request.headers.items()}
 
 
-class Sources(BaseModel):
-    """The part of the settings that belongs to webhooks."""
+class SettingsFile(settings.Settings):
+    """Everything in the settings file, with the sources validated too."""
 
-    source: list[Source] = []
+    source: Annotated[list[Source], settings.UNIQUE_NAMES] = []  # type: ignore[assignment]  # noqa: RUF012
+    """Sources of incoming webhooks."""
+
+    @property
+    def sources(self) -> dict[str, Source]:
+        """The sources by name."""
+        return {source.name: source for source in self.source}
+
+
+def load_settings_file(file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
+    """Validate the whole file, for startup, reload and `doctor`. Raise ValueError with each error's line and key.
+
+    Pass `resolve_secrets=False` to validate outside the daemon's environment; such sources must not receive requests.
+    """
+    return _check(settings.read(file), file, resolve_secrets=resolve_secrets)
 
 
 def load_sources(file: Path) -> dict[str, Source]:
-    """Return the sources by name; raise ValueError that names file, line and key of each mistake."""
-    return _check(settings.read(file), file)
+    """Return the sources by name. Raise ValueError if any part of the file is invalid."""
+    return load_settings_file(file).sources
 
 
 def edit_sources(file: Path, change: Callable[[AoT], None]) -> dict[str, Source]:
@@ -227,24 +259,21 @@ def edit_sources(file: Path, change: Callable[[AoT], None]) -> dict[str, Source]
     """
     try:
         settings.read(file)  # whose error names the file
-        document = tomlkit.parse(file.read_text() if file.exists() else "")
+        document = tomlkit.parse(read_text(file) if file.exists() else "")
         if not document.get("source"):
             document.pop("source", None)
             document["source"] = tomlkit.aot()
         change(document["source"])
         text = tomlkit.dumps(document)
-        sources = _check(tomlkit.parse(text).unwrap(), file)
+        sources = _check(tomlkit.parse(text).unwrap(), file).sources
         settings.write(file, text)
     except (OSError, ValueError) as error:
         raise Invalid(str(error)) from None
     return sources
 
 
-def _check(values: dict[str, Any], file: Path) -> dict[str, Source]:
-    sources = settings.check(Sources, values, file).source
-    if len({source.name for source in sources}) < len(sources):
-        raise ValueError(f"{file}: two sources have the same name")
-    return {source.name: source for source in sources}
+def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
+    return settings.check(SettingsFile, values | {"config": file}, file, context={"resolve_secrets": resolve_secrets})
 
 
 class MentionReader(HTMLParser):
