@@ -10,7 +10,6 @@ from functools import cached_property
 from html.parser import HTMLParser
 from pathlib import Path
 from typing import Annotated, Any, NamedTuple, Self
-from urllib.parse import parse_qsl
 
 import tomlkit
 from markdown_it import MarkdownIt
@@ -21,7 +20,7 @@ from postroom import settings
 from postroom.errors import Invalid
 from postroom.fields import QueueName
 from postroom.files import expand_path, read_text
-from postroom.text import read_json
+from postroom.webhooks.bodies import parse
 from postroom.webhooks.model import Facts, SourceName
 from postroom.webhooks.providers import OTHER_NAMES, PROVIDERS
 from postroom.webhooks.providers.generic import Signature
@@ -127,8 +126,8 @@ class Source(BaseModel):
     """Paths into the payload, by fact name, that add to or override the facts the provider extracts."""
     tolerance_s: Annotated[int, Field(ge=1)] = 300
     """Replay protection: the maximum difference between a signed timestamp and the clock, in seconds."""
-    max_bytes: Annotated[int, Field(ge=1024, le=32 * 1024 * 1024)] = 5 * 1024 * 1024
-    """Maximum size of a request body, in bytes."""
+    max_bytes: Annotated[int, Field(ge=1024, le=32 * 1024 * 1024)] = 25 * 1024 * 1024
+    """Maximum size of a request body; a larger one gets 413. The default covers GitHub's maximum."""
 
     @model_validator(mode="after")
     def check(self) -> Self:
@@ -202,20 +201,6 @@ class Source(BaseModel):
             return []
         before = find_mentions(facts.old_text)
         return [name for name in find_mentions(facts.new_text) if name not in before]
-
-
-def parse(raw: bytes) -> Body:
-    """Read JSON or a form, whose field `payload` may have the JSON. Raise ValueError if it is neither."""
-    text = raw.decode("utf-8-sig").strip()
-    if not text:
-        raise ValueError("the body is empty")
-    if text[0] not in "{[":
-        form = dict(parse_qsl(text, keep_blank_values=True, strict_parsing=True, max_num_fields=1000))
-        if "payload" not in form:
-            return dict(form)
-        text = form["payload"]
-    value = read_json(text)
-    return value if isinstance(value, dict) else {"items": value}
 
 
 def redact(request: WebhookRequest, secrets: list[str]) -> dict[str, str]:
