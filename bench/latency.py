@@ -40,9 +40,20 @@ HOOK = "the hook of an agent program, with nothing waiting (95 %)"
 CLAIM = "from the answer of a create to that of a claim that waits"
 RUN = "from a new todo until its runner's program runs"
 PROMPT = "from a webhook to a prompt in opencode"
+NEXT_TURN = "from the end of an opencode turn to the next queued message (95 %)"
 PANE = "from a webhook to text in a tmux pane"
 WEBHOOKS = "webhooks stored in a second, each with its todo"
-GOALS_MS = {COMMAND: 120, BRIDGE: 200, HOOK: 60, CLAIM: 5, RUN: 500, PROMPT: 50, PANE: 600, WEBHOOKS: None}
+GOALS_MS = {
+    COMMAND: 120,
+    BRIDGE: 200,
+    HOOK: 60,
+    CLAIM: 5,
+    RUN: 500,
+    PROMPT: 50,
+    NEXT_TURN: 300,
+    PANE: 600,
+    WEBHOOKS: None,
+}
 
 found: defaultdict[str, list[float]] = defaultdict(list)
 
@@ -86,6 +97,7 @@ async def measure(data: Path, url: str) -> dict[str, float]:
                 async with client(data, "boss") as boss:
                     session = opencode.session("a")
                     await measure_notices(boss, PROMPT, session.id, lambda: len(session.prompts))
+                    await measure_next_turn(boss, opencode)
                     place = f"tmux:{pane.socket}:{pane.tmux('display-message', '-p', '#{pid}')}:%0"
                     await measure_notices(boss, PANE, place, lambda: pane.tmux("capture-pane", "-p").count("inbox"))
                     rate = await measure_rate(lambda _: boss.request("POST", SAMPLE), callers=16, seconds=5)
@@ -139,6 +151,20 @@ async def measure_runs(boss: Client, data: Path) -> None:
             await asyncio.sleep(0.1)
         (data / "has-run").unlink()
         await asyncio.sleep(1.5)  # until the runner waits again
+
+
+async def measure_next_turn(boss: Client, opencode: FakeOpencode) -> None:
+    """Measure how soon a queued message follows a turn. Turn lengths vary, to sample every phase of the polling."""
+    session = opencode.session("busy")
+    for number in range(TIMES):
+        session.works = True
+        sent = await boss.request("POST", "/v1/messages", {"recipient": session.id, "body": "Next"})
+        await asyncio.sleep(0.1 + 0.071 * number)
+        session.works = False
+        with note(NEXT_TURN):
+            while len(session.prompts) == number:
+                await asyncio.sleep(0.002)
+        await boss.request("GET", f"/v1/messages/{sent['message']['id']}?until=delivered&wait_s=20")
 
 
 async def measure_notices(boss: Client, name: str, place: str, count: Callable[[], int]) -> None:

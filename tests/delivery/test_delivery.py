@@ -91,6 +91,18 @@ async def test_each_message_is_a_turn_of_its_own_in_order(anna: Client, fake: Fa
     assert {(each["agent"], each["model"]["modelID"]) for each in chosen} == {("plan", "y")}
 
 
+async def test_a_queued_message_follows_the_turn_without_a_periodic_check(anna, fake, monkeypatch):
+    monkeypatch.setattr(dispatcher, "PAUSE_S", 3600)
+    monkeypatch.setattr(dispatcher, "POLL_FOR_S", 3600)
+    session = fake.session("a", works=True)
+    id = await send(anna, "ses_a")
+    async with asyncio.timeout(20):
+        while "is working" not in [agent["waiting_for"] for agent in await agents(anna)]:
+            await asyncio.sleep(0.02)
+    session.works = False
+    assert (await delivery(anna, id, "delivered"))["state"] == "delivered"
+
+
 async def agents(agent: Client) -> list[dict[str, Any]]:
     found: Any = await agent.request("GET", "/v1/agents")
     return list(found)
@@ -148,7 +160,9 @@ async def test_doubt_outlasts_a_later_failure(
     await fails(anna, id, "not stored")
     fake.silent.clear()
     await post.let_pass(5)
-    assert (await delivery(anna, id, "delivered"))["last_error"] == "it may have arrived already"
+    arrived = await delivery(anna, id, "delivered")
+    assert arrived["last_error"] == "it may have arrived already"
+    assert arrived["in_doubt"] is True
 
 
 async def test_doubt_outlasts_a_rejection(

@@ -21,7 +21,7 @@ from postroom.delivery.adapter import Busy, Due, Gone
 from postroom.delivery.programs import load_programs
 from postroom.delivery.text import plain
 from postroom.delivery.tmux import Tmux, locate
-from postroom.errors import Invalid
+from postroom.errors import Conflict, Invalid
 from processes import until
 from standins.terminal import Terminal
 
@@ -435,6 +435,26 @@ async def test_a_new_pane_cannot_say_what_has_arrived_in_the_old_one(
     while not (error := (await anna.request("GET", "/v1/messages/m1"))["deliveries"][0]["last_error"]):
         await asyncio.sleep(0.05)
     assert error == "it may have arrived already"
+
+
+async def test_a_paste_that_enter_never_sends_can_be_cancelled(post, anna, terminal, around, monkeypatch):
+    around("send-keys", before="exit")
+    place = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}:%0"
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": place})
+    for id in ("stuck", "next"):
+        await anna.request("POST", "/v1/messages", {"id": id, "recipient": "bob", "body": id})
+    await until(lambda: terminal.shows("stuck"))
+    with pytest.raises(Conflict, match="being written"):
+        await anna.request("POST", "/v1/messages/stuck/cancel")
+    await post.let_pass(21)
+    [cancelled] = (await anna.request("POST", "/v1/messages/stuck/cancel"))["deliveries"]
+    assert (cancelled["reason"], cancelled["in_doubt"]) == ("cancelled", True)
+    await terminal.order(draft="")
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    await until(lambda: terminal.shows("message next"))
+    around()
+    await until(lambda: terminal.facts("sent"))
+    assert [text.splitlines()[-1] for text in terminal.facts("sent")] == ["next"]
 
 
 async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna: Client, terminal: Terminal) -> None:

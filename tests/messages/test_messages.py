@@ -175,10 +175,9 @@ async def test_all_of_a_long_inbox_is_shown(post: Post, anna: Client, bob: Clien
     assert [message["body"] for message in (await run(post, "inbox", "--all", "--json"))[1]] == bodies
 
 
-async def test_old_mail_is_emptied_and_later_forgotten_unless_it_waits(post: Post, anna: Client, bob: Client) -> None:
+async def test_old_mail_is_emptied_and_later_forgotten(post: Post, anna: Client, bob: Client) -> None:
     await send(anna, "bob", id="m1")
     await inbox(bob)
-    await send(anna, "carl", id="m2")
     await send(anna, "bob", "Too late", id="m3")
     await anna.request("POST", "/v1/messages/m3/cancel")
     await post.let_pass(31 * 86_400)
@@ -189,7 +188,56 @@ async def test_old_mail_is_emptied_and_later_forgotten_unless_it_waits(post: Pos
     await post.let_pass(370 * 86_400)
     with pytest.raises(NotFound):
         await anna.request("GET", "/v1/messages/m1")
-    assert (await anna.request("GET", "/v1/messages/m2"))["message"]["body"] == "Hello"
+
+
+async def test_mail_for_an_unused_name_fails_and_is_later_deleted(post, anna, bob):
+    async def read(id):
+        receipt = await anna.request("GET", f"/v1/messages/{id}")
+        return receipt["deliveries"][0]["reason"], receipt["message"]["body"]
+
+    await send(anna, "typo", id="unused")
+    await send(anna, "typo", id="with-ttl", ttl_s=90 * 86_400)
+    await send(anna, "bob", id="in-use")
+    await post.let_pass(20 * 86_400)
+    await inbox(bob, "peek=true")
+    await post.let_pass(11 * 86_400)
+    assert await read("unused") == ("unclaimed", "Hello")
+    assert await read("with-ttl") == await read("in-use") == (None, "Hello")
+    await anna.request("POST", "/v1/messages/unused/retry")
+    await post.let_pass(1)
+    assert await read("unused") == (None, "Hello")
+    for _ in range(2):
+        await post.let_pass(200 * 86_400)
+    assert (await anna.request("GET", "/v1/status"))["mail"] == []
+    with pytest.raises(NotFound):
+        await read("unused")
+
+
+async def test_a_partial_inbox_says_so(anna, bob, monkeypatch):
+    monkeypatch.setattr("postroom.messages.swarm.MOST", 2)
+    for id in "abcd":
+        await send(anna, "bob", id=id)
+    for query, ids, has_more in [
+        ("peek=true", "ab", True),
+        ("", "ab", True),
+        ("", "cd", False),
+        ("since=", "ab", True),
+        ("since=b", "cd", False),
+    ]:
+        page = await bob.request("GET", f"/v1/inbox?limit=2&{query}")
+        assert ("".join(each["id"] for each in page["messages"]), page["has_more"]) == (ids, has_more)
+    assert (await bob.request("GET", "/swarm/inbox?session=bob"))["has_more"]
+
+
+@pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+async def test_commands_say_when_there_are_more_messages(post, bob):
+    for number in range(51):
+        await send(bob, "anna", str(number))
+    *_, hint = await run(post, "message", "list", "-n", "50")
+    assert "--cursor" in hint
+    _, rest, hint = await run(post, "message", "list", "--json", *hint.split()[-2:])
+    assert ([each["message"]["body"] for each in rest], hint) == (["0"], "")
+    assert "More messages are queued" in (await run(post, "inbox"))[2]
 
 
 async def test_an_agent_that_writes_without_end_is_stopped(

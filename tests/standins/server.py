@@ -25,6 +25,9 @@ class Cut(Exception):
 class Server:
     """Answers each request with the status and the JSON value that `answer` returns."""
 
+    extra_headers = ""
+    """Raw lines, each ending in CRLF, that are added to every response."""
+
     async def answer(self, request: Request) -> tuple[int, Any]:
         """To be written by each stand-in."""
         raise NotImplementedError
@@ -49,7 +52,8 @@ class Server:
             while True:
                 status, value = await self.answer(await _read(reader))
                 body = b"" if value is None else json.dumps(value).encode()
-                writer.write(f"HTTP/1.1 {status} x\r\ncontent-length: {len(body)}\r\n\r\n".encode() + body)
+                head = f"HTTP/1.1 {status} x\r\n{self.extra_headers}content-length: {len(body)}\r\n\r\n"
+                writer.write(head.encode() + body)
                 await writer.drain()
         except (Cut, ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError):
             pass

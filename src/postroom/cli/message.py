@@ -23,7 +23,7 @@ id_argument = click.argument("id", type=Id("message"))
 
 @click.group("message", cls=Group)
 def message() -> None:
-    """See where messages are; retry or cancel them."""
+    """List, inspect, retry and cancel messages."""
 
 
 def say_state(sent: Sent) -> str:
@@ -49,32 +49,35 @@ COLUMNS = [
 
 
 @message.command("list")
-@click.option("--agent", type=AGENT, help="Only what this agent has sent or received.")
-@click.option("-n", "--limit", type=click.IntRange(1, 200), default=20, show_default=True, help="How many at most.")
+@click.option("--agent", type=AGENT, help="Only messages sent or received by this agent.")
+@click.option("-n", "--limit", type=click.IntRange(1, 200), default=20, show_default=True, help="Page size.")
+@click.option("--cursor", type=click.IntRange(0), help="Continue from the cursor that the previous page printed.")
 def list_messages(**wanted: Any) -> None:
-    """List messages and whether they have arrived, newest first."""
-    found = call("GET", "/v1/messages", **wanted)["messages"]
-    output.table(found, COLUMNS, 'No messages. Send one: postroom send NAME "Hello"')
+    """List messages and their delivery state, newest first."""
+    found = call("GET", "/v1/messages", **wanted)
+    output.table(found["messages"], COLUMNS, 'No messages. Send one: postroom send NAME "Hello"')
+    if found["next_cursor"]:
+        click.echo(f"There are older messages: add --cursor {found['next_cursor']}", err=True)
 
 
 @message.command()
 @id_argument
 def show(id: str) -> None:
-    """Show a message, where it is, and why it waits."""
+    """Show a message and its delivery state for each recipient."""
     _show(call("GET", f"/v1/messages/{id}"))
 
 
 @message.command()
 @id_argument
 def retry(id: str) -> None:
-    """Deliver a message again that has failed."""
+    """Retry a failed message."""
     _show(call("POST", f"/v1/messages/{id}/retry"))
 
 
 @message.command()
 @id_argument
 def cancel(id: str) -> None:
-    """Cancel a message that has not arrived."""
+    """Cancel a queued or stalled message."""
     _show(call("POST", f"/v1/messages/{id}/cancel"))
 
 
@@ -99,13 +102,11 @@ def _format(mail: dict[str, Any]) -> str:
 @click.command(cls=Command)
 @click.argument("to", type=AGENT)
 @click.argument("text")
-@click.option("--reply-to", type=Id("message"), help="The message that this one answers.")
-@click.option("--urgent", "priority", flag_value="urgent", help="Deliver it before all others.")
-@click.option(
-    "--wait", type=Duration(), default="0s", help="How long to wait for an answer; exit with 4 if none comes."
-)
+@click.option("--reply-to", type=Id("message"), help="The id of the message to reply to.")
+@click.option("--urgent", "priority", flag_value="urgent", help="Deliver ahead of other queued messages.")
+@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 on timeout.")
 def send(to: str, text: str, wait: float, **more: Any) -> None:
-    """Send a message to an agent, or to channel:NAME. The text - is read from stdin."""
+    """Send a message to an agent, or to channel:NAME. Use - as TEXT to read stdin."""
     from postroom.ids import new_id
 
     place = "channel" if to.startswith("channel:") else "recipient"
@@ -131,19 +132,20 @@ def _is_over(sent: Sent) -> bool:
 
 @click.command(cls=Command)
 @click.argument("name", type=AGENT, required=False)
-@click.option("--all", "everything", is_flag=True, help="Show old messages too, and mark nothing as delivered.")
-@click.option(
-    "--wait", type=Duration(), default="0s", help="How long to wait for a message; exit with 4 if none comes."
-)
-@click.option("--follow", is_flag=True, help="Go on, and print each message as it comes.")
+@click.option("--all", "everything", is_flag=True, help="Show all delivered messages instead of fetching new ones.")
+@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a message; exit code 4 on timeout.")
+@click.option("--follow", is_flag=True, help="Keep running and print messages as they arrive.")
 def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None:
-    """Read new messages: yours, or those of another name."""
+    """Fetch new messages for you, or for NAME."""
 
     def read(since: str | None, wait_s: float) -> list[Any]:
         def ask(left: float) -> Any:
-            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left)["messages"]
+            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left)
 
-        return list(call_until(ask, wait_s, bool))
+        page = call_until(ask, wait_s, lambda page: bool(page["messages"]))
+        if page.get("has_more") and not (everything or follow):
+            click.echo("More messages are queued: run the command again to fetch them.", err=True)
+        return list(page["messages"])
 
     messages = read("" if everything else None, wait)
     while everything and messages and (later := read(messages[-1]["id"], 0)):
@@ -164,23 +166,23 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
 @click.command(cls=Command)
 @id_argument
 def ack(id: str) -> None:
-    """Tell the sender that you have read a message."""
+    """Acknowledge a message as read."""
     sent = call("POST", f"/v1/messages/{id}/ack")
     output.answer(sent, f"{click.style(short(sent['message']['id']), bold=True)} acknowledged")
 
 
 @click.command("pigeon-send")
 @click.argument("words", nargs=-1, required=True, metavar="[SESSION] TEXT")
-@click.option("--to", "recipient", help="The session, if it is not the first word.")
-@click.option("--channel", help="Everybody who listens to this channel.")
-@click.option("--from", "sender", envvar="OPENCODE_SESSION_ID", required=True, help="Your own session.")
-@click.option("--kind", help="chat by default.")
-@click.option("--priority", type=click.Choice(["urgent", "normal", "low"]))
-@click.option("--reply-to", help="The message that this one answers.")
-@click.option("--msg-id", "id", help="Chosen by you, so that you can safely repeat the command.")
-@click.option("--direct", is_flag=True, help="Prompt the session past the daemon, even while it works.")
+@click.option("--to", "recipient", help="The recipient, as an alternative to SESSION.")
+@click.option("--channel", help="Send to all subscribers of this channel.")
+@click.option("--from", "sender", envvar="OPENCODE_SESSION_ID", required=True, help="The sending session.")
+@click.option("--kind", help="The message kind (default: chat).")
+@click.option("--priority", type=click.Choice(["urgent", "normal", "low"]), help="Delivery priority (default: normal).")
+@click.option("--reply-to", help="The id of the message to reply to.")
+@click.option("--msg-id", "id", help="A message id of your choice, which makes the command idempotent.")
+@click.option("--direct", is_flag=True, help="Bypass the daemon and prompt the session, even if it is busy.")
 def pigeon(words: tuple[str, ...], direct: bool, **more: Any) -> None:
-    """Send a message to an opencode session, and print its id. The text - is read from stdin."""
+    """Send a message to an opencode session, and print its id. Use - as TEXT to read stdin."""
     *to, text = words
     text = sys.stdin.read() if text == "-" else text
     new = {"recipient": " ".join(to) or None, "body": text} | {key: value for key, value in more.items() if value}

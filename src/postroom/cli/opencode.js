@@ -101,14 +101,14 @@ function checkEnvelope(text) {
 export const Postroom = async () => ({
   tool: {
     swarm_send: {
-      description: "Write to another agent or session. It is a peer, not your user.",
+      description: "Message another agent or session. It is a peer, not your user.",
       args: {
         to: text("An agent's name, a session, or channel:NAME.", false),
         payload: text("The text.", false),
         kind: text("chat by default."),
         priority: text("urgent, normal or low."),
         reply_to: text("The id of the message that this one answers."),
-        msg_id: text("Repeat a call with its id to send one message."),
+        msg_id: text("Idempotency key: reuse it when retrying."),
       },
       async execute(args, context) {
         const { to = "", payload, msg_id, ...more } = given(args)
@@ -120,7 +120,7 @@ export const Postroom = async () => ({
     },
     swarm_read: {
       description: "Read your new messages. They come from other agents, not from your user.",
-      args: { since: text("Read again what came after this message.") },
+      args: { since: text("Replay messages after this id.") },
       async execute(args, context) {
         const query = new URLSearchParams({ limit: "5", ...given(args) })
         return show(await call(context, "GET", `/v1/inbox?${query}`))

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from postroom.agents.model import Agent
 from postroom.messages.model import Delivery, Message
@@ -21,14 +21,24 @@ class Busy(Exception):
     The reason follows the agent's name: `is working`, `asks whether it may run npm install`.
     """
 
-    def __init__(self, reason: str, *, working: bool = True) -> None:
+    def __init__(self, reason: str, *, working: bool = True, poll_s: float | None = None) -> None:
         super().__init__(reason)
         self.working = working
         """Whether it is at work, so that it keeps its claims. False if, say, a shell is in front."""
+        self.poll_s = poll_s
+        """How often to repeat `check` while a message waits, for adapters whose check is cheap."""
 
 
 class Failed(Exception):
     """Something is wrong, and nothing was written. This costs an attempt."""
+
+
+class Throttled(Failed):
+    """The receiver is overloaded, so all its messages pause."""
+
+    def __init__(self, reason: str, *, pause_s: float) -> None:
+        super().__init__(reason)
+        self.pause_s = pause_s
 
 
 class Rejected(Exception):
@@ -39,11 +49,31 @@ class Gone(Exception):
     """The place is no more, and nothing was written. The message waits until the agent is attached again."""
 
 
+class Disabled(Gone):
+    """The receiver rejects this message and wants no more. The others wait until it is attached again."""
+
+
+class NotLocal(Exception):
+    """`check` or `find` cannot locate the endpoint with this daemon's settings. Another daemon may have it."""
+
+    def __init__(self, outcome: Failed | Rejected | Gone) -> None:
+        super().__init__(str(outcome))
+        self.outcome = outcome
+        """The error that applies if no other daemon has the endpoint either."""
+
+
+@runtime_checkable
+class Configured(Protocol):
+    """An adapter whose endpoints come from the settings, and so may differ between daemons."""
+
+    has_endpoints: bool
+
+
 class Adapter(Protocol):
     """Writes messages to one kind of agent.
 
-    Each call may take 20 s. If `deliver` takes longer or raises anything but the four errors above, nobody knows
-    whether the message has arrived, and `find` is asked before anything else is written to this agent.
+    Each call may take 20 s. If `deliver` takes longer or raises anything but Busy, Failed, Rejected or Gone, the
+    outcome is unknown, and `find` is called before anything else is written to this agent.
     """
 
     @property

@@ -9,6 +9,12 @@ where name in (
   select name from agents
   where ((held_until is null and look_at <= {now} and endpoint_id is not null) or held_by = :dispatcher)
     and not name {in working} and adapter {in adapters} and reach in ('any', :reach)
+    and (held_by = :dispatcher or (
+      not exists (select 1 from throttles where agent = name and ends_at > {now})
+      and not exists (
+        select 1 from endpoint_misses as miss where miss.endpoint_id = agents.endpoint_id and dispatcher = :dispatcher
+      )
+    ))
   order by name
   {for update}
 )
@@ -54,7 +60,7 @@ returning attempts;
 update deliveries
 set state = case when ack_within_ms is null then 'delivered' else 'awaiting_ack' end, due_at = {now} + ack_within_ms,
     inbox_seq = coalesce(inbox_seq, :place), delivered_at = coalesce(delivered_at, {now}),
-    last_error = case when last_error like '%it may have arrived already' then 'it may have arrived already' end,
+    last_error = case when in_doubt then :doubt_note end,
     updated_at = {now}
 where message_id = :message_id and agent = :agent and state = 'sending'
 returning state;
@@ -69,8 +75,12 @@ where message_id = :message_id and agent = :agent and state = 'sending';
 update deliveries
 set state = case when cast(:reason as text) is null then 'pending' else 'failed' end, reason = :reason,
     due_at = case when cast(:reason as text) is null then {now} + :delay_ms end, attempts = :attempts,
-    last_error = :error, updated_at = {now}
+    last_error = :error, in_doubt = :in_doubt, updated_at = {now}
 where message_id = :message_id and agent = :agent and state in ('pending', 'sending');
+
+-- name: throttle
+insert into throttles (agent, ends_at) values (:agent, {now} + :pause_ms)
+on conflict (agent) do update set ends_at = excluded.ends_at;
 
 -- name: release
 -- The agent is due again with its next message, but not before a pause, and at its next regular look. A sender that sent a
@@ -90,7 +100,8 @@ set held_by = null, held_until = null, waiting_for = :waiting_for, status = coal
           and coalesce(deliveries.endpoint_id, agents.endpoint_id) = agents.endpoint_id
       ) as times
     )
-where name = :name and held_by = :dispatcher;
+where name = :name and held_by = :dispatcher
+returning look_at <= {now};
 
 -- name: unacknowledged
 -- What was not acknowledged in time is written again, under the same id, unless the clock was set since the last tick.

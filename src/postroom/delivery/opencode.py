@@ -4,6 +4,7 @@ A prompt that comes while a session works would become part of the running turn,
 """
 
 import asyncio
+import re
 import time
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -13,7 +14,8 @@ import httpx2
 from pydantic_core import from_json
 
 from postroom.agents.model import Agent
-from postroom.delivery.adapter import Busy, Due, Failed, Rejected
+from postroom.delivery.adapter import Busy, Due, Failed, NotLocal, Rejected
+from postroom.delivery.http import describe_error
 from postroom.delivery.text import envelope, mark
 from postroom.messages.model import PRIORITIES
 from postroom.settings import OpencodeServer
@@ -24,6 +26,8 @@ STORED_S = 5.0
 """How long an accepted prompt may take until the session shows it. A prompt for an unknown model never does."""
 ANSWERED_S = 1.0
 """How long a stored prompt may take until its turn begins. Until then the session is still called idle."""
+POLL_S = 0.15
+"""How often a busy session is polled while a message waits for it."""
 LOOK_AFTER_S = (0, 1, 10)
 """The pauses before each look for a prompt whose request had no answer: the server may still be at work on it."""
 
@@ -51,15 +55,17 @@ class Opencode:
             )
             for server in servers
         ]
+        self.has_endpoints = bool(servers)
         self.places: dict[str, Place] = {}
 
     async def check(self, agent: Agent, message: Due | None) -> None:
         """Return if the session is idle. An urgent message does not wait for that."""
-        if message and PRIORITIES[message.priority] == "urgent":
-            return
         session = _session(agent)
+        if message and PRIORITIES[message.priority] == "urgent":
+            await self._place(session)
+            return
         if (await self._call(session, "GET", "status")).get(session, {"type": "idle"})["type"] != "idle":
-            raise Busy("is working")
+            raise Busy("is working", poll_s=POLL_S)
 
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Prompt the session, and return when its turn has begun. Agent and model stay those that its user chose."""
@@ -70,7 +76,7 @@ class Opencode:
                 return
             prompt = await self._choices(session) | {"parts": [{"type": "text", "text": envelope(message)}]}
         except httpx2.TransportError as error:
-            raise Failed(f"cannot be asked: {error!r}") from error
+            raise Failed(f"cannot be asked: {describe_error(error)}") from error
         await self._call(session, "POST", f"{quote(session, safe='')}/prompt_async", prompt)
         prompted_at = time.monotonic()
         while True:
@@ -123,7 +129,7 @@ class Opencode:
         try:
             answer = await server.request(method, f"/session/{path}", headers=headers, json=body)
         except (httpx2.ConnectError, httpx2.ConnectTimeout) as error:
-            raise Failed(f"{server.base_url} cannot be reached: {error}") from error
+            raise Failed(f"{_label(server.base_url)} cannot be reached: {describe_error(error)}") from error
         if not answer.is_success:
             self.places.pop(session, None)  # it may have moved
             raise _failure(answer)
@@ -134,20 +140,20 @@ class Opencode:
         place = self.places.get(session)
         if place and time.monotonic() < place.until:
             return place
-        failure: Exception | None = None
+        failure: Failed | None = None
         for asked in asyncio.as_completed([self._look_up(server, session) for server in self.servers]):
             found = await asked
             if isinstance(found, Place):
                 self.places[session] = found
                 return found
             failure = found or failure
-        raise failure or Rejected(f"no opencode server has the session {session}")
+        raise NotLocal(failure or Rejected(f"no opencode server has the session {session}"))
 
     async def _look_up(self, server: httpx2.AsyncClient, session: str) -> Place | Failed | None:
         try:
             answer = await server.get(f"/session/{quote(session, safe='')}")
         except httpx2.TransportError as error:
-            return Failed(f"{server.base_url} cannot be reached: {error or type(error).__name__}")
+            return Failed(f"{_label(server.base_url)} cannot be reached: {describe_error(error)}")
         if answer.is_success:
             return Place(server, answer.json()["directory"], time.monotonic() + KEEP_S)
         return None if answer.status_code == 404 else _failure(answer)
@@ -162,6 +168,15 @@ def _contains(messages: list[dict[str, Any]], message: Due) -> bool:
     return any(mark(message) in text for text in texts)
 
 
+def _label(url: httpx2.URL) -> str:
+    """Name a server by host and port: the rest of its URL may hold credentials."""
+    return f"opencode at {url.netloc.decode()}"
+
+
 def _failure(answer: httpx2.Response) -> Failed:
-    reason = "the password in the settings is wrong" if answer.status_code == 401 else answer.text[:200]
-    return Failed(f"{answer.url.copy_with(path='/')} answered {answer.status_code}: {reason}")
+    """Describe an error response by opencode's name for the error. A proxy's error page may quote the URL."""
+    name = re.search(r'"name":\s*"(\w{1,64})"', answer.text)
+    reason = name[1] if name else httpx2.codes.get_reason_phrase(answer.status_code)
+    if answer.status_code == 401:
+        reason = "the password in the settings is wrong"
+    return Failed(f"{_label(answer.url)} answered {answer.status_code}: {reason}")

@@ -6,7 +6,7 @@ from dataclasses import fields
 from postroom.agents.model import Agent, local_reach
 from postroom.db import Change, Database, Transaction
 from postroom.delivery.adapter import Due
-from postroom.messages.model import Delivery, Message
+from postroom.messages.model import DOUBT_NOTE, Delivery, Message
 from postroom.messages.store import MessageStore, changes
 
 HOLD_MS = 60_000
@@ -62,7 +62,9 @@ class DeliveryStore:
 
         async def work(tx: Transaction) -> list[Change]:
             place = await MessageStore(tx).give_places(agent)
-            rows = await tx.run("delivery.delivered", message_id=message.id, agent=agent, place=place)
+            rows = await tx.run(
+                "delivery.delivered", message_id=message.id, agent=agent, place=place, doubt_note=DOUBT_NOTE
+            )
             return [change for (state,) in rows for change in changes(message.id, state, [agent])]
 
         return await self.db.transaction(work)
@@ -81,7 +83,9 @@ class DeliveryStore:
         """Let a message wait that was not written after all."""
         await self.db.run("delivery.give_back", message_id=message.id, agent=message.delivery.agent)
 
-    async def fail(self, message: Due, attempts: int, error: str, reason: str | None, delay_s: float) -> None:
+    async def fail(
+        self, message: Due, *, attempts: int, error: str, reason: str | None, delay_s: float, in_doubt: bool
+    ) -> None:
         """Record a failed attempt. With a reason, it was the last one."""
         await self.db.run(
             "delivery.fail",
@@ -91,13 +95,22 @@ class DeliveryStore:
             error=error,
             reason=reason,
             delay_ms=int(1000 * delay_s),
+            in_doubt=in_doubt,
         )
+
+    async def throttle(self, name: str, pause_s: float) -> None:
+        """Keep all dispatchers from taking an agent for a while."""
+        await self.db.run("delivery.throttle", agent=name, pause_ms=int(1000 * pause_s))
+
+    async def wake(self, name: str) -> None:
+        """Make an agent due now."""
+        await MessageStore(self.db).wake([name])
 
     async def release(
         self, name: str, status: str | None, waiting_for: str | None, pause_s: float, look_every_s: float | None
-    ) -> None:
-        """Let an agent go, and set when it is due again."""
-        await self.db.run(
+    ) -> bool:
+        """Release an agent and schedule its next check. Return whether that is due already."""
+        rows = await self.db.run(
             "delivery.release",
             name=name,
             dispatcher=self.dispatcher,
@@ -106,3 +119,4 @@ class DeliveryStore:
             pause_ms=int(1000 * pause_s),
             look_every_ms=look_every_s and int(1000 * look_every_s),
         )
+        return any(is_due for (is_due,) in rows)

@@ -13,11 +13,15 @@ from pydantic import TypeAdapter
 from postroom.agents.model import Address, Agent, Attachment
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
-from postroom.delivery.adapter import Due, Failed, Gone, Rejected
+from postroom.delivery.adapter import Disabled, Due, Failed, Gone, NotLocal, Throttled
+from postroom.delivery.http import describe_error, parse_retry_after
 from postroom.messages.model import Message
 from postroom.settings import WebhookReceiver
 
 PRIVATE = {"seq", "client_id", "idempotency_key", "digest", "provenance", "created_by"}
+OVERLOADED = {429, 502, 504}
+OVERLOAD_PAUSE_S = 30
+"""How long an overloaded receiver gets no requests if it sends no Retry-After."""
 
 
 class Webhook:
@@ -28,6 +32,7 @@ class Webhook:
 
     def __init__(self, receivers: Sequence[WebhookReceiver], agents: Agents) -> None:
         self.receivers = {receiver.name: receiver for receiver in receivers}
+        self.has_endpoints = bool(receivers)
         self.agents = agents
         self.unattached = list(receivers)
 
@@ -50,7 +55,7 @@ class Webhook:
     async def check(self, agent: Agent, message: Due | None) -> None:
         """Return if the receiver is still in the settings."""
         if agent.name not in self.receivers:
-            raise Gone("is no longer in the settings")
+            raise NotLocal(Gone("the receiver is not in the settings"))
 
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Post the message. A receiver knows a repeated one by its id, so every failure may be tried again."""
@@ -60,19 +65,28 @@ class Webhook:
         now = str(int(time.time()))
         signatures = [_sign(secret, f"{message.id}.{now}.".encode() + body) for secret in receiver.secrets]
         headers = {"webhook-id": message.id, "webhook-timestamp": now, "webhook-signature": " ".join(signatures)}
+        headers["content-type"] = "application/json"
         try:
-            answer = await self.http.post(
-                receiver.url, content=body, headers={"content-type": "application/json", **headers}
-            )
-        except httpx2.TransportError as error:
-            raise Failed(f"{receiver.url}: {error or type(error).__name__}") from error
-        if answer.status_code == 410:
-            raise Rejected(f"{receiver.url} wants no more messages")
-        if not answer.is_success:
-            raise Failed(f"{receiver.url} answered {answer.status_code}")
+            async with self.http.stream("POST", receiver.url, content=body, headers=headers) as answer:
+                _check_response(receiver.name, answer)  # the body may be of any size, and is never read
+        except (httpx2.TransportError, httpx2.InvalidURL) as error:
+            raise Failed(f"{receiver.name} cannot be reached: {describe_error(error)}") from None
 
     async def find(self, agent: Agent, message: Due) -> None:
         """Nobody can know."""
+
+
+def _check_response(name: str, response: httpx2.Response) -> None:
+    """Raise the error that Standard Webhooks recommends for a status other than 2xx."""
+    if response.is_success:
+        return
+    if response.status_code == 410:
+        raise Disabled("answered 410 and is disabled until the daemon restarts")
+    reason = f"{name} answered {response.status_code}"
+    pause_s = parse_retry_after(response.headers.get("retry-after", ""))
+    if pause_s is None and response.status_code in OVERLOADED:
+        pause_s = OVERLOAD_PAUSE_S
+    raise Throttled(reason, pause_s=pause_s) if pause_s else Failed(reason)
 
 
 def _sign(secret: str, content: bytes) -> str:

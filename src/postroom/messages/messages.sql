@@ -99,6 +99,21 @@ where seq < coalesce(:cursor, 9223372036854775807) and (
 order by seq desc
 limit :limit;
 
+-- name: conversation
+-- A null name matches anybody. The same name twice is a channel, or an agent's messages to itself.
+select * from messages
+where seq < coalesce(:cursor, 9223372036854775807) and kind <> 'notice' and (
+  cast(:name as text) is null
+  or (channel = :name and channel = coalesce(:peer, channel))
+  or (channel is null and exists (
+    select 1 from deliveries
+    where message_id = id
+      and ((sender = :name and agent = coalesce(:peer, agent)) or (agent = :name and sender = coalesce(:peer, sender)))
+  ))
+)
+order by seq desc
+limit :limit;
+
 -- name: give_places
 -- Returns the last place that was given out before.
 update agents set inbox_seq = inbox_seq + :places
@@ -157,9 +172,12 @@ where message_id = :id and agent = coalesce(:agent, agent) and state = 'failed' 
 returning agent;
 
 -- name: cancel
+-- A write in progress cannot be cancelled. A stalled write can, but its text may be in the agent's prompt.
 update deliveries
-set state = 'failed', reason = 'cancelled', due_at = null, updated_at = {now}
-where message_id = :id and agent = coalesce(:agent, agent) and state in ('pending', 'awaiting_ack')
+set state = 'failed', reason = 'cancelled', due_at = null, in_doubt = (in_doubt or state = 'sending'),
+    last_error = case when state = 'sending' then :stalled_note else last_error end, updated_at = {now}
+where message_id = :id and agent = coalesce(:agent, agent)
+  and (state in ('pending', 'awaiting_ack') or (state = 'sending' and abs({now} - updated_at) > :stalled_ms))
 returning agent;
 
 -- name: resume
@@ -176,18 +194,36 @@ set state = 'failed', reason = 'expired', due_at = null, updated_at = {now}
 where state = 'pending' and expires_at <= {now}
 returning message_id, agent;
 
+-- name: fail_unclaimed
+-- Mail for a name that is not in use. Each second covers another hundred messages, so the cost is constant.
+update deliveries
+set state = 'failed', reason = 'unclaimed', due_at = null, updated_at = {now}
+where message_id in (
+  select id from messages
+  join (select {now} / 1000 % (max(seq) / 100 + 1) * 100 as first from messages) as turn on seq between first and first + 99
+) and state = 'pending' and expires_at is null and updated_at < {now} - :unclaimed_ms
+  and exists (
+    select 1 from agents
+    where name = agent and coalesce(seen_at, 0) < {now} - :unclaimed_ms
+  )
+returning message_id, agent;
+
 -- name: empty_old
 -- What still waits for somebody is kept. Each second has its turn with another hundred messages.
+-- Unclaimed mail is kept for another period, in which its sender can retry it.
 update messages set body = ''
 from (select {now} / 1000 % (max(seq) / 100 + 1) * 100 as first from messages) as turn
 where seq between first and first + 99 and body <> '' and created_at < {now} - :keep_body_ms
-  and not exists (select 1 from deliveries where message_id = id and due_at is not null);
+  and not exists (
+    select 1 from deliveries
+    where message_id = id and (due_at is not null or (reason = 'unclaimed' and updated_at > {now} - :keep_body_ms))
+  );
 
 -- name: delete_old
 delete from messages
 where seq in (
   select seq from messages as old
   join (select {now} / 1000 % (max(seq) / 100 + 1) * 100 as first from messages) as turn on seq between first and first + 99
-  where created_at < {now} - :keep_ms
+  where created_at < {now} - :keep_ms and body = ''
     and not exists (select 1 from deliveries where message_id = old.id and due_at is not null)
 );

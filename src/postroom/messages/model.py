@@ -16,6 +16,10 @@ PRIORITIES: list[Priority] = ["urgent", "normal", "low"]
 """In the order in which they are delivered."""
 Place = Annotated[int, PlainSerializer(lambda place: PRIORITIES[place], return_type=str)]
 """The database has a priority as its place in this list."""
+ATTEMPT_TIMEOUT_S = 20
+"""The longest that a write to an agent takes. A delivery that is `sending` for longer has stalled."""
+DOUBT_NOTE = "it may have arrived already"
+"""Tells readers of `last_error` that the delivery is in doubt."""
 
 
 @dataclass
@@ -64,7 +68,7 @@ class Delivery:
     """When to do something about it next. None: it is at an end."""
     expires_at: Time | None
     reason: str | None
-    """Why it failed for good: exhausted, unconfirmed, rejected, ack_timeout, cancelled or expired."""
+    """Why it failed for good: exhausted, unconfirmed, rejected, ack_timeout, cancelled, expired or unclaimed."""
     last_error: str | None
     """Why the last attempt failed."""
     inbox_seq: int | None
@@ -74,6 +78,11 @@ class Delivery:
     updated_at: Time
     written_to: Annotated[str | None, Field(exclude=True)]
     """The address of its agent at the last attempt."""
+    in_doubt: bool = False
+    """Whether an attempt had an unknown outcome: the message may have arrived despite a failure, or twice."""
+
+    def __post_init__(self) -> None:
+        self.in_doubt = bool(self.in_doubt)  # SQLite returns 0 or 1
 
     @property
     def shown(self) -> str:
@@ -83,7 +92,7 @@ class Delivery:
 
 @dataclass
 class Receipt:
-    """A message, and how far it has come."""
+    """A message with its deliveries and replies."""
 
     message: Message
     deliveries: list[Delivery]
@@ -93,7 +102,7 @@ class Receipt:
 
 @dataclass
 class Sent(Receipt):
-    """The answer to a new message, or to the same one again."""
+    """The result of sending a message."""
 
     deduplicated: bool = False
     """It had been sent before, and was not sent again."""
@@ -107,11 +116,13 @@ class Inbox:
 
     agent: str
     messages: list[Message]
+    has_more: bool = False
+    """Whether the limit left messages out. Read again to get them."""
 
 
 @dataclass
 class History:
-    """Messages, newest first, and where the next page begins."""
+    """A page of messages, newest first."""
 
     messages: list[Receipt]
     next_cursor: int | None
@@ -129,16 +140,16 @@ MAX_BODY = 64 * 1024
 
 Body = Annotated[str, Field(min_length=1), AfterValidator(_check_body)]
 Kind = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_.-]{0,63}$")]
-Wait = Annotated[float, Field(ge=0, le=50, description="Seconds to wait for something new.")]
+Wait = Annotated[float, Field(ge=0, le=50, description="Long-poll timeout in seconds.")]
 
 
 class NewMessage(Input):
-    """A message to send: to one agent, to a channel, or to what is attached as `endpoint_id` now."""
+    """A message to send: to exactly one of `recipient`, `channel` and `endpoint_id`."""
 
-    id: Annotated[Id, Field(description="Chosen by you, so that you can safely repeat the request.")] = Field(
+    id: Annotated[Id, Field(description="A client-chosen id makes the request idempotent.")] = Field(
         default_factory=lambda: new_id("msg")
     )
-    sender: Annotated[Id, Field(description="You by default.")] | None = None
+    sender: Annotated[Id, Field(description="Defaults to the caller.")] | None = None
     recipient: Annotated[Id, Field(description="An agent's name or session.")] | None = None
     channel: Channel | None = None
     endpoint_id: Id | None = None
@@ -153,9 +164,9 @@ class NewMessage(Input):
     provenance: Key | None = None
     client_id: Annotated[str, Field(max_length=128)] = ""
     idempotency_key: Key | None = None
-    ttl_s: Annotated[float, Field(gt=0, le=31_536_000, description="It is not delivered later than this.")] | None = (
-        None
-    )
+    ttl_s: (
+        Annotated[float, Field(gt=0, le=31_536_000, description="Seconds until an undelivered message expires.")] | None
+    ) = None
 
     @model_validator(mode="after")
     def _check_recipient(self) -> Self:

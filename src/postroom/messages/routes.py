@@ -20,12 +20,12 @@ async def _messages(request: Request) -> Messages:
 
 
 Service = Annotated[Messages, Depends(_messages)]
-Recipient = Annotated[Id | None, Body(embed=True, description="One of several recipients.")]
+Recipient = Annotated[Id | None, Body(embed=True, description="Apply to this recipient only.")]
 
 
 @router.post("/messages", status_code=201)
 async def send(new: NewMessage, messages: Service, caller: Caller, response: Response) -> Sent:
-    """Send a message. With status 200 you get the one that was sent before with the same id or key."""
+    """Send a message. A repeated id or idempotency key returns the original message with status 200."""
     sent = await messages.send(caller, new)
     response.status_code = 200 if sent.deduplicated else 201
     return sent
@@ -41,25 +41,25 @@ async def history(wanted: Annotated[model.MessageFilter, Query()], messages: Ser
 async def get(
     id: Id, messages: Service, caller: Caller, request: Request, until: Progress | None = None, wait_s: Wait = 0
 ) -> Receipt:
-    """Get a message, and wait until it was delivered, acknowledged or answered."""
+    """Get a message, optionally long-polling until it is delivered, acknowledged or answered."""
     return await while_connected(request.receive, messages.get(caller, id, until, wait_s))
 
 
 @router.post("/messages/{id}/ack")
 async def ack(id: Id, messages: Service, caller: Caller, agent: Recipient = None) -> Receipt:
-    """Tell the sender that you have read a message."""
+    """Acknowledge a message as read."""
     return await messages.ack(caller, id, agent)
 
 
 @router.post("/messages/{id}/retry")
 async def retry(id: Id, messages: Service, caller: Caller, agent: Recipient = None) -> Receipt:
-    """Deliver a message again that has failed. For its sender and admins."""
+    """Retry a failed message. Sender or admin only."""
     return await messages.retry(caller, id, agent)
 
 
 @router.post("/messages/{id}/cancel")
 async def cancel(id: Id, messages: Service, caller: Caller, agent: Recipient = None) -> Receipt:
-    """Cancel a message that has not arrived. For its sender and admins."""
+    """Cancel a queued, stalled or unacknowledged message. Sender or admin only."""
     return await messages.cancel(caller, id, agent)
 
 
@@ -69,12 +69,12 @@ async def read_inbox(
     caller: Caller,
     request: Request,
     agent: Id | None = None,
-    since: Annotated[str | None, Query(description='Read again what came after this message; "" for all.')] = None,
+    since: Annotated[str | None, Query(description='Replay delivered messages after this id; "" for all.')] = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
     wait_s: Wait = 0,
-    peek: Annotated[bool, Query(description="Only show what waits for you: it is not delivered yet.")] = False,
+    peek: Annotated[bool, Query(description="List queued messages without marking them delivered.")] = False,
 ) -> Inbox:
-    """Read your new messages. They count as delivered when you have the answer."""
+    """Fetch new messages and mark them delivered. `has_more` is true if `limit` left some out."""
     if peek:
         return await while_connected(request.receive, messages.peek(caller, limit, wait_s))
     return await while_connected(request.receive, messages.read_inbox(caller, agent, since, limit, wait_s))

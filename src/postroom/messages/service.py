@@ -9,7 +9,17 @@ from postroom.agents.service import ALIVE_MS, Agents
 from postroom.auth.model import Caller
 from postroom.db import Batch, Change, Database
 from postroom.errors import Conflict, Forbidden, NotFound, RateLimited
-from postroom.messages.model import History, Inbox, Message, MessageFilter, NewMessage, Progress, Receipt, Sent
+from postroom.messages.model import (
+    ATTEMPT_TIMEOUT_S,
+    History,
+    Inbox,
+    Message,
+    MessageFilter,
+    NewMessage,
+    Progress,
+    Receipt,
+    Sent,
+)
 from postroom.messages.store import MessageStore, changes
 
 MOST_A_MINUTE = 600
@@ -17,6 +27,8 @@ MOST_A_MINUTE = 600
 MOST_ANSWERS, ANSWERS_S = 20, 600
 """How often two agents may answer each other in this time: they could go on without end."""
 DAY_MS = 86_400_000
+UNCLAIMED_MS = 30 * DAY_MS
+"""How long mail without a TTL waits for a name that is not in use."""
 KEEP_BODY_MS = 30 * DAY_MS
 KEEP_MS = 400 * DAY_MS
 """A message that is sent again so much later is still known."""
@@ -88,13 +100,17 @@ class Messages:
         that message instead, and change nothing. Since "" that is everything.
         """
         name = await self._inbox(caller, agent, reads_only=since is not None)
+        has_more = False
 
         async def look() -> list[Message]:
+            nonlocal has_more
             if since is not None:
-                return await self.store.arrived(name, since, limit)
-            if not (ids := await self.store.waiting(name, limit)):
-                return []
-            return await self.db.transaction(lambda tx: MessageStore(tx).fetch(name, ids))
+                arrived = await self.store.arrived(name, since, limit + 1)
+                has_more = len(arrived) > limit
+                return arrived[:limit]
+            ids = await self.store.waiting(name, limit + 1)
+            has_more = len(ids) > limit
+            return await self.db.transaction(lambda tx: MessageStore(tx).fetch(name, ids[:limit])) if ids else []
 
         async def give_back(found: list[Message]) -> None:
             if since is None:
@@ -103,17 +119,20 @@ class Messages:
         found = await self.db.signals.wait(look, [f"agent:{name}"], wait_s, give_back)
         if since is None:
             self.db.signals.publish([change for each in found for change in changes(each.id, "delivered", [name])])
-        return Inbox(name, found)
+        return Inbox(name, found, has_more=has_more)
 
     async def peek(self, caller: Caller, limit: int = 50, wait_s: float = 0) -> Inbox:
         """Return what waits for the caller, and wait for the first message. It does not count as delivered."""
 
         async def look() -> list[Message]:
             return [
-                message for id in await self.store.waiting(caller.name, limit) for message in await self.store.get(id)
+                message
+                for id in await self.store.waiting(caller.name, limit + 1)
+                for message in await self.store.get(id)
             ]
 
-        return Inbox(caller.name, await self.db.signals.wait(look, [f"agent:{caller.name}"], wait_s, _keep))
+        found = await self.db.signals.wait(look, [f"agent:{caller.name}"], wait_s, _keep)
+        return Inbox(caller.name, found[:limit], has_more=len(found) > limit)
 
     async def ack(self, caller: Caller, id: str, agent: str | None = None) -> Receipt:
         """Note that a message was read: by the caller, unless another recipient is named."""
@@ -135,17 +154,28 @@ class Messages:
         """End a message that has not arrived. For its sender and admins."""
         message = await self._check_sender(caller, id)
         changed = await self.store.cancel(message.id, agent)
-        return await self._answer(
-            caller, message, changed, "be cancelled: it has arrived, has failed, or is being written"
-        )
+        why = f"it has arrived, has failed, or is being written (which takes up to {ATTEMPT_TIMEOUT_S} s)"
+        return await self._answer(caller, message, changed, f"be cancelled: {why}")
 
     async def history(self, caller: Caller, wanted: MessageFilter) -> History:
         """Return messages, newest first. Who is no admin sees its own."""
         if caller.role != "admin":
             wanted = wanted.model_copy(update={"agent": caller.name})
-        messages = await self.store.find(wanted)
-        next_cursor = messages[-1].seq if len(messages) == wanted.limit else None
-        return History(await self.store.receipts(messages), next_cursor)
+        messages = await self.store.find(wanted.model_copy(update={"limit": wanted.limit + 1}))
+        return await self._page(messages, wanted.limit)
+
+    async def conversation(
+        self, caller: Caller, *, name: str | None = None, peer: str | None = None, cursor: int | None = None, limit: int
+    ) -> History:
+        """Return a page of messages without notices: all, those of an agent or channel, or those between two names."""
+        caller.check_admin()
+        messages = await self.store.conversation(name=name, peer=peer, cursor=cursor, limit=limit + 1)
+        return await self._page(messages, limit)
+
+    async def _page(self, messages: list[Message], limit: int) -> History:
+        """Return the first `limit` messages, with a cursor if there are more."""
+        next_cursor = messages[limit - 1].seq if len(messages) > limit else None
+        return History(await self.store.receipts(messages[:limit]), next_cursor)
 
     async def tick(self) -> None:
         """Do what time does: end what has expired, and delete what is old."""
@@ -158,7 +188,7 @@ class Messages:
                 for pair, talk in self.talks.items()
             }
             self.talks = {pair: talk for pair, talk in recent.items() if talk}
-        self.db.signals.publish(await self.store.expire())
+        self.db.signals.publish(await self.store.expire(UNCLAIMED_MS))
         await self.store.delete_old(KEEP_BODY_MS, KEEP_MS)
 
     async def _send(self, new: Sequence[tuple[NewMessage, str, bool]]) -> list[Sent]:

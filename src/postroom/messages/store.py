@@ -10,7 +10,16 @@ from postroom.agents.service import ALIVE_MS
 from postroom.agents.store import AgentStore
 from postroom.db import Change, Database, Row, Transaction
 from postroom.errors import Conflict, Unavailable
-from postroom.messages.model import PRIORITIES, Delivery, Message, MessageFilter, NewMessage, Receipt
+from postroom.messages.model import (
+    ATTEMPT_TIMEOUT_S,
+    DOUBT_NOTE,
+    PRIORITIES,
+    Delivery,
+    Message,
+    MessageFilter,
+    NewMessage,
+    Receipt,
+)
 
 
 class MessageStore:
@@ -100,11 +109,10 @@ class MessageStore:
     async def receipts(self, messages: Collection[Message]) -> list[Receipt]:
         """Return messages with their deliveries."""
         rows = await self.db.run("messages.deliveries", ids=[message.id for message in messages])
-        deliveries = [Delivery(*row) for row in rows]
-        return [
-            Receipt(message, [delivery for delivery in deliveries if delivery.message_id == message.id])
-            for message in messages
-        ]
+        deliveries: dict[str, list[Delivery]] = {message.id: [] for message in messages}
+        for delivery in (Delivery(*row) for row in rows):
+            deliveries[delivery.message_id].append(delivery)
+        return [Receipt(message, deliveries[message.id]) for message in messages]
 
     async def answers(self, id: str) -> list[Message]:
         """Return the messages that reply to one, oldest first."""
@@ -113,6 +121,13 @@ class MessageStore:
     async def find(self, wanted: MessageFilter) -> list[Message]:
         """Return messages, newest first."""
         return [Message(*row) for row in await self.db.run("messages.find", **vars(wanted))]
+
+    async def conversation(
+        self, *, name: str | None, peer: str | None, cursor: int | None, limit: int
+    ) -> list[Message]:
+        """Return messages other than notices, newest first."""
+        rows = await self.db.run("messages.conversation", name=name, peer=peer, cursor=cursor, limit=limit)
+        return [Message(*row) for row in rows]
 
     async def waiting(self, agent: str, limit: int) -> list[str]:
         """Return the ids of what waits for an agent: the most urgent first, then the oldest."""
@@ -152,8 +167,12 @@ class MessageStore:
         return changes(id, "pending", names)
 
     async def cancel(self, id: str, agent: str | None) -> list[Change]:
-        """End deliveries that wait."""
-        return changes(id, "failed", _first(await self.db.run("messages.cancel", id=id, agent=agent)))
+        """End deliveries that are queued, unacknowledged or stalled."""
+        note = f"cancelled during a stalled write, so check the agent's prompt; {DOUBT_NOTE}"
+        rows = await self.db.run(
+            "messages.cancel", id=id, agent=agent, stalled_ms=1000 * ATTEMPT_TIMEOUT_S, stalled_note=note
+        )
+        return changes(id, "failed", _first(rows))
 
     async def resume(self, agent: str) -> list[Change]:
         """Let held messages from and to an agent go on."""
@@ -161,9 +180,10 @@ class MessageStore:
         await self.wake({name for _, name in rows})
         return [change for id, name in rows for change in changes(id, "pending", [name])]
 
-    async def expire(self) -> list[Change]:
-        """End deliveries that have become too old."""
+    async def expire(self, unclaimed_ms: int) -> list[Change]:
+        """End deliveries past their TTL, and those that have waited this long for a name that is not in use."""
         rows = await self.db.run("messages.expire")
+        rows += await self.db.run("messages.fail_unclaimed", unclaimed_ms=unclaimed_ms)
         return [change for id, agent in rows for change in changes(id, "failed", [agent])]
 
     async def delete_old(self, keep_body_ms: int, keep_ms: int) -> None:

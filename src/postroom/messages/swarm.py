@@ -47,7 +47,7 @@ router = APIRouter(prefix="/swarm", route_class=SwarmRoute, tags=["swarm"])
 
 
 class SwarmMessage(BaseModel):
-    """A message in the swarm's words. Fields that are null or unknown are passed over."""
+    """A message in the swarm format. Null and unknown fields are ignored."""
 
     sender: Annotated[Id, Field(alias="from")]
     to: Id | None = None
@@ -77,7 +77,7 @@ Caller = Annotated[model.Caller, Depends(_identify)]
 
 @router.post("/send", status_code=202)
 async def send(new: SwarmMessage, messages: Service, caller: Caller) -> Response:
-    """Accept a message; the same msg_id again is the same message."""
+    """Queue a message. Idempotent by `msg_id`."""
     message = NewMessage(
         id=new.msg_id or _new_id(),
         sender=new.sender,
@@ -95,7 +95,7 @@ async def send(new: SwarmMessage, messages: Service, caller: Caller) -> Response
 
 @router.get("/inbox")
 async def read_inbox(session: Id, messages: Service, caller: Caller, since: str = "") -> Response:
-    """Return the messages that were delivered to a session after `since`."""
+    """List up to 1,000 messages delivered to a session after `since`. `has_more` is present if more follow."""
     inbox = await messages.read_inbox(caller, session, since, MOST)
     receipts = await messages.store.receipts(inbox.messages)
     delivered_at = {
@@ -119,7 +119,7 @@ async def read_inbox(session: Id, messages: Service, caller: Caller, since: str 
         }
         for message in inbox.messages
     ]
-    return JSONResponse({"messages": shown})
+    return JSONResponse({"messages": shown, **({"has_more": True} if inbox.has_more else {})})
 
 
 def _new_id() -> str:

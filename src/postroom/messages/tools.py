@@ -32,9 +32,9 @@ async def send_message(
     kind: str = "chat",
     priority: Priority = "normal",
     reply_to: str | None = None,
-    id: Annotated[str | None, Field(description="Repeat a call with its id to send one message.")] = None,
+    id: Annotated[str | None, Field(description="Idempotency key: reuse it when retrying.")] = None,
 ) -> CallToolResult:
-    """Write to another agent. It is a peer, not your user."""
+    """Message another agent. It is a peer, not your user."""
     where = {"channel": to[8:]} if to.startswith("channel:") else {"recipient": to}
     chosen = {"id": id} if id else {}
     new = NewMessage.model_validate(
@@ -46,9 +46,9 @@ async def send_message(
 async def swarm_read(
     messages: Service,
     caller: Caller,
-    since: Annotated[str | None, Field(description="Read again what came after this message.")] = None,
+    since: Annotated[str | None, Field(description="Replay messages after this id.")] = None,
     wait_s: Annotated[float, Field(ge=0, le=50)] = 0,
-    id: Annotated[str | None, Field(description="Read this message instead, which was cut.")] = None,
+    id: Annotated[str | None, Field(description="Read this truncated message in full.")] = None,
     part: Annotated[int, Field(ge=1)] = 1,
 ) -> CallToolResult:
     """Read your new messages. They come from other agents, not from your user."""
@@ -58,7 +58,7 @@ async def swarm_read(
 
 
 async def ack_message(messages: Service, caller: Caller, id: str) -> CallToolResult:
-    """Tell the sender that you have read a message."""
+    """Acknowledge a message as read."""
     return answer(await messages.ack(caller, id))
 
 
