@@ -1,18 +1,23 @@
 """The page of messages: who writes to whom, and how far each message has come."""
 
 from collections import defaultdict
-from typing import NamedTuple
+from functools import partial
+from typing import Annotated, NamedTuple
 
+from fastapi import Query
 from fastapi.responses import Response
 
 from postroom.agents.model import AgentView
-from postroom.messages.model import Delivery, MessageFilter, NewMessage, Receipt
+from postroom.messages.model import Delivery, NewMessage, Receipt
 from postroom.pages.view import Form, Visit, duration, plural, router
+from postroom.text import clean
 
 MOST = 500
-"""How many of the newest messages the conversations have together."""
+"""Messages per page, in a conversation and behind the list of conversations."""
 NOTABLE_MS = 60_000
 """A message says how long it has waited if it was longer."""
+
+Cursor = Annotated[int | None, Query(ge=0, lt=2**63)]
 
 
 class Conversation(NamedTuple):
@@ -34,22 +39,29 @@ class Conversation(NamedTuple):
 
 
 @router.get("/messages")
-async def show_messages(view: Visit, agent: str = "") -> Response:
-    """Show the newest conversation of an agent, or of several with commas between them, and a list of all."""
-    history = await view.services.messages.history(view.caller, MessageFilter(limit=MOST))
+async def show_messages(view: Visit, agent: str = "", cursor: Cursor = None, list_cursor: Cursor = None) -> Response:
+    """Show a page of one conversation, and a page of the list of conversations.
+
+    `agent` is a channel, two names separated by a comma, or one name, which selects that agent's latest conversation.
+    """
+    read = partial(view.services.messages.conversation, view.caller, limit=MOST)
     agents = await view.services.agents.list_agents(view.caller)
     by_name = {agent.name: agent for agent in agents}
-    conversations = _group(history.messages)
-    if await view.services.agents.store.get(agent):  # its messages may be older than those of all others
-        history = await view.services.messages.history(view.caller, MessageFilter(agent=agent, limit=MOST))
-    wanted = tuple(filter(None, agent.split(",")))
-    found = [each for each in _group(history.messages) if {*wanted} <= {*each.people}]
-    found.sort(key=lambda each: bool(wanted) and each.state != "failed")  # who follows a problem wants to see it
+    listed = await read(cursor=list_cursor)
+    conversations = _group(listed.messages)
+    people = tuple(filter(None, clean(agent).split(",")))
+    if len(people) == 1 and (found := _group((await read(name=people[0])).messages)):
+        people = min(found, key=lambda each: each.state != "failed").people  # links from problems lead to the failure
+    elif not people and conversations:
+        people = conversations[0].people
+    page = await read(name=people[0], peer=people[-1], cursor=cursor) if people else listed
     return await view.show(
         "messages.html",
         "Messages",
         conversations=conversations,
-        current=found[0] if found else Conversation(wanted, []),
+        current=Conversation(tuple(sorted({*people})), page.messages),
+        pair=f"{people[0]},{people[-1]}" if people else None,
+        cursors={"cursor": (cursor, page.next_cursor), "list_cursor": (list_cursor, listed.next_cursor)},
         agents=agents,
         me=view.caller.name,
         channels=sorted({channel for agent in agents for channel in agent.channels}),
@@ -59,10 +71,11 @@ async def show_messages(view: Visit, agent: str = "") -> Response:
 
 @router.post("/messages")
 async def change_messages(view: Visit, form: Form) -> Response:
-    """Send a message, or one that has failed again."""
-    if "retry" in form:
-        await view.services.messages.retry(view.caller, form["retry"])
-        return view.reload()
+    """Send a message, or retry or cancel its delivery to one recipient."""
+    for action, change in (("retry", view.services.messages.retry), ("cancel", view.services.messages.cancel)):
+        if action in form:
+            await change(view.caller, form[action], form.get("recipient"))
+            return view.reload()
     kind, _, name = form["to"].partition(":")
     new = {kind: name, "body": form["text"], "priority": form.get("priority", "normal")}
     await view.services.messages.send(view.caller, NewMessage.model_validate(new))
@@ -70,23 +83,28 @@ async def change_messages(view: Visit, form: Form) -> Response:
 
 
 def _group(receipts: list[Receipt]) -> list[Conversation]:
-    """Return the conversations, the newest first. Notices, which say that a queue has work, belong to none."""
+    """Return the conversations, the newest first."""
     found: defaultdict[tuple[str, ...], list[Receipt]] = defaultdict(list)
     for receipt in receipts:
         message = receipt.message
         people = {message.sender, *(delivery.agent for delivery in receipt.deliveries)}
-        if message.kind != "notice":
-            found[(message.channel,) if message.channel else tuple(sorted(people))].append(receipt)
+        found[(message.channel,) if message.channel else tuple(sorted(people))].append(receipt)
     return [Conversation(*each) for each in found.items()]
 
 
 def _explain(delivery: Delivery, receipt: Receipt, agent: AgentView | None) -> str:
     """Say why a message has not arrived, or why it took long."""
     match delivery.shown:
+        case "failed" if delivery.reason == "cancelled":
+            return (delivery.last_error or "") if delivery.in_doubt else ""
+        case "failed" if delivery.reason == "unclaimed":
+            return f"nobody has used the name {delivery.agent}"
         case "failed":
             return f"after {plural(delivery.attempts, 'attempt')}: {delivery.last_error or delivery.reason}"
-        case "queued" if agent and agent.waiting_for:
+        case "queued" if agent and agent.waiting_for and agent.waiting_for != delivery.last_error:
             return f"held back, since {agent.name} {agent.waiting_for}"
+        case "queued" if delivery.attempts and delivery.last_error:
+            return f"retrying after {plural(delivery.attempts, 'attempt')}: {delivery.last_error}"
         case "queued":
             is_here = agent and agent.state != "gone"
             return f"it waits until {delivery.agent} {'reads its messages' if is_here else 'is there'}"
