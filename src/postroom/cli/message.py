@@ -16,6 +16,7 @@ from postroom.cli.connect import call, call_until
 from postroom.cli.main import main
 from postroom.cli.output import Column, age, ago, short
 from postroom.errors import NotFound, TooSlow, Unavailable
+from postroom.files import read_stdin
 
 Sent = dict[str, Any]
 id_argument = click.argument("id", type=Id("message"))
@@ -110,7 +111,7 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
     from postroom.ids import new_id
 
     place = "channel" if to.startswith("channel:") else "recipient"
-    body = sys.stdin.read() if text == "-" else text
+    body = read_stdin() if text == "-" else text
     new = {"id": new_id("msg"), place: to.removeprefix("channel:"), "body": body, **more}
     sent = call("POST", "/v1/messages", {key: value for key, value in new.items() if value})
     id = sent["message"]["id"]
@@ -184,7 +185,7 @@ def ack(id: str) -> None:
 def pigeon(words: tuple[str, ...], direct: bool, **more: Any) -> None:
     """Send a message to an opencode session, and print its id. Use - as TEXT to read stdin."""
     *to, text = words
-    text = sys.stdin.read() if text == "-" else text
+    text = read_stdin() if text == "-" else text
     new = {"recipient": " ".join(to) or None, "body": text} | {key: value for key, value in more.items() if value}
     if not direct and Path(sys.argv[0]).name == "opencode-send":
         try:
