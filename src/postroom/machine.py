@@ -9,6 +9,8 @@ import re
 from pathlib import Path
 
 from postroom.daemon import data_folder
+from postroom.errors import Invalid
+from postroom.files import EncodingError, read_text
 
 FILE = "machine-id"
 
@@ -33,7 +35,9 @@ def store_machine_id(data: Path) -> None:
 
 def _read(data: Path) -> str:
     try:
-        stored = (data / FILE).read_text(encoding="utf-8-sig", errors="replace").strip()
+        stored = read_text(data / FILE).strip()
     except OSError:
         stored = ""
+    except EncodingError as error:
+        raise Invalid(f"{data / FILE}: {error}") from None
     return re.sub(r"[^\w.-]", "-", stored or os.uname().nodename)

@@ -38,7 +38,13 @@ async def test_agents_survive_a_change_of_host_name(terminal, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("saved", "expected"), [(b"\xef\xbb\xbfdesk \r\n", "desk"), (b"my:desk", "my-desk"), (b"\n", os.uname().nodename)]
+    ("saved", "expected"),
+    [
+        (b"\xef\xbb\xbfdesk \r\n", "desk"),
+        ("desk".encode("utf-16"), "desk"),
+        (b"my:desk", "my-desk"),
+        (b"\n", os.uname().nodename),
+    ],
 )
 def test_an_edited_machine_id_is_read(tmp_path, monkeypatch, saved, expected):
     monkeypatch.setattr(machine, "_id", "")

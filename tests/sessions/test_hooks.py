@@ -81,6 +81,12 @@ async def test_a_message_comes_after_a_tool_and_is_proved_read(post: Post, anna:
     assert await state(anna, id) == "acknowledged"
 
 
+async def test_variables_from_a_file_with_crlf_are_accepted(post):
+    variables = {"POSTROOM_TOKEN": f"{post.settings.token_file.read_text()}\r", "POSTROOM_AGENT": "robin\r"}
+    answer = await run(post.settings.data, "claude", "SessionStart", text='{"session_id": "s1"}', **variables)
+    assert b"you are robin." in answer
+
+
 async def test_at_the_end_of_a_turn_unfinished_work_is_asked_about_once(session: Session, anna: Client) -> None:
     await session.hook("SessionStart")
     todo = await anna.create("builds", "Build the release")

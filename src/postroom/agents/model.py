@@ -1,7 +1,6 @@
 """The nouns of agents: who receives messages and claims todos, and where."""
 
 import os
-import platform
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Annotated, Any, NamedTuple
@@ -13,10 +12,6 @@ from postroom.machine import machine_id
 
 Place = Annotated[str, Field(pattern=r"^(ses_[A-Za-z0-9]+|tmux:/[^,]+:\d+:%\d+|inbox)$")]
 """A session of opencode, a pane as `tmux:<socket>:<server pid>:<%pane>`, or `inbox` for who fetches its messages."""
-
-
-HERE = f"host:{platform.node()}:{os.getuid()}"
-"""The `reach` of a place that only daemons of this user on this machine can write to."""
 
 
 def local_reach() -> str:
