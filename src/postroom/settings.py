@@ -3,6 +3,7 @@
 import os
 import re
 import tomllib
+import unicodedata
 from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
@@ -211,9 +212,19 @@ def write(file: Path, text: str) -> None:
 def read(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or nothing if there is none; raise ValueError if it cannot be read."""
     try:
-        return tomllib.loads(read_text(file)) if file.exists() else {}
+        text = read_text(file) if file.exists() else ""
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError as error:
+        raise ValueError(f"{file}: {error}{_name_character(text, error)}") from None
     except (OSError, ValueError) as error:
         raise ValueError(f"{file}: {error}") from None
+
+
+def _name_character(text: str, error: tomllib.TOMLDecodeError) -> str:
+    """Name a non-ASCII character at a syntax error: a pasted no-break space or curly quote is hard to see."""
+    place = re.search(r"line (\d+), column (\d+)\)$", str(error))
+    character = text.split("\n")[int(place[1]) - 1][int(place[2]) - 1 :][:1] if place else ""
+    return "" if character.isascii() else f": unexpected {unicodedata.name(character, ascii(character))}"
 
 
 def check(

@@ -2,7 +2,8 @@
 
 import pytest
 
-from postroom.agents.gita import find_repositories
+from postroom.agents.gita import check_repository, find_repositories
+from postroom.errors import Unavailable
 
 
 @pytest.mark.parametrize(
@@ -19,3 +20,11 @@ def test_an_edited_registry(tmp_path, monkeypatch, text):
     (tmp_path / "gita").mkdir()
     (tmp_path / "gita/repos.csv").write_text(text)
     assert find_repositories("/src/shop/cart") == ("shop",)
+
+
+def test_a_row_without_a_name_is_reported(tmp_path, monkeypatch):
+    monkeypatch.setenv("GITA_PROJECT_HOME", str(tmp_path))
+    (tmp_path / "gita").mkdir()
+    (tmp_path / "gita/repos.csv").write_text("\n/src/shop,,,\n")
+    with pytest.raises(Unavailable, match="line 2 needs a path and a name"):
+        check_repository("shop", "target_repo")

@@ -46,7 +46,7 @@ def _parse_registry(text: str) -> dict[str, Path]:
         path, name, *_ = (cell.strip() for cell in [*row, "", ""])
         if path and name:
             paths[name] = expand_path(path)
-        elif len(row) == 1:
+        elif "".join(row).strip():
             raise ValueError(f"line {rows.line_num} needs a path and a name, separated by a comma")
     return paths
 

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import re
 import sys
 from typing import Any
 
@@ -48,6 +49,8 @@ def _replay(adapter: CoordinationEngineAdapter, line: str) -> dict[str, str]:
     try:
         entry = json.loads(line)
         request, answer = entry["request"], dict(entry["answer"])
+        if not re.fullmatch("[a-z_]+", request["op"]):
+            return {"outcome": "refused", "message": f"{request['op']!r} is not an operation"}
         if request["op"] != "send":
             return {"outcome": "skipped", "message": f"it is no message, but {request['op']}"}
     except json.JSONDecodeError as error:

@@ -93,7 +93,7 @@ def fingerprint(secret: str) -> str:
 
 def check_provider(name: str) -> str:
     """Return the name by which a provider is known here; raise ValueError if there is none."""
-    name = OTHER_NAMES.get(name, name)
+    name = OTHER_NAMES.get(name.lower(), name.lower())
     if name not in PROVIDERS:
         raise ValueError(f"there is no provider {name}; use one of {', '.join([*PROVIDERS, *OTHER_NAMES])}")
     return name
