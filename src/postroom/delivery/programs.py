@@ -40,14 +40,23 @@ class Program(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
     title: str
+    """Display name of the program."""
     processes: frozenset[str]
+    """Process names that identify the program in a tmux pane."""
     composer: Pattern
+    """Regular expression for the prompt at the start of the input area."""
     end: Pattern
+    """Regular expression for the first row after the input area."""
     hint: Pattern = re.compile(r"(?!)")
+    """Regular expression for placeholder text in an empty input area."""
     pasted: Pattern
+    """Regular expression for the marker that replaces a long paste."""
     working: list[Pattern]
+    """Regular expressions, any of which shows that the program is busy."""
     dialog: list[Pattern]
+    """Regular expressions, any of which shows that a dialog is waiting for the user."""
     submit: Annotated[str, Field(pattern=r"^[A-Za-z][A-Za-z0-9-]{0,15}$")] = "Enter"
+    """The tmux name of the key that submits the input."""
 
     def read(self, captured: str) -> Screen:
         """Read what `tmux capture-pane -e` printed."""
