@@ -12,33 +12,35 @@ import psycopg
 import pytest
 
 from conftest import Post, create_database
+from db.readiness import until_ready
 from postroom.agents.service import Agents
 from postroom.client import Client
 from postroom.db import Change, Transaction, UniqueViolation, connect
 from postroom.db.signals import Signals
 from postroom.errors import Conflict, Unavailable
-from postroom.todos.model import NewTodo, QueueChanges, TodoFilter
+from postroom.queues.model import QueueChanges
+from postroom.queues.store import QueueStore
+from postroom.todos.model import NewTodo, TodoFilter
 from postroom.todos.service import Todos
-from postroom.todos.store import TodoStore
 
 
 async def test_a_transaction_is_done_whole_or_not_at_all(database_url: str) -> None:
     database = await connect(database_url)
 
     async def work(tx: Transaction) -> None:
-        await TodoStore(tx).add_queues(["a"])
-        assert list(await TodoStore(tx).queues()) == ["a"]
+        await QueueStore(tx).add(["a"])
+        assert list(await QueueStore(tx).read()) == ["a"]
         raise ZeroDivisionError
 
     with pytest.raises(ZeroDivisionError):
         await database.transaction(work)
-    assert await TodoStore(database).queues() == {}
+    assert await QueueStore(database).read() == {}
     await database.close()
 
 
 async def test_a_transaction_refuses_what_would_wait_for_itself(database_url: str) -> None:
     database = await connect(database_url)
-    for nested in (lambda tx: database.transaction(tx.run), lambda tx: database.run("todos.queues")):
+    for nested in (lambda tx: database.transaction(tx.run), lambda tx: database.run("queues.list")):
         with pytest.raises(RuntimeError, match="a transaction is under way"):
             await database.transaction(nested)
     await database.close()
@@ -48,25 +50,25 @@ async def test_a_transaction_that_takes_too_long_is_undone(database_url: str) ->
     database = await connect(database_url)
 
     async def work(tx: Transaction) -> None:
-        await TodoStore(tx).add_queues(["a"])
+        await QueueStore(tx).add(["a"])
         await asyncio.sleep(60)
 
     with pytest.raises(Unavailable, match=r"more than 0\.1 s"):
         await database.transaction(work, limit_s=0.1)
-    assert await TodoStore(database).queues() == {}
+    assert await QueueStore(database).read() == {}
     await database.close()
 
 
 async def test_a_transaction_is_repeated_after_a_deadlock(database_url: str) -> None:
     database = await connect(database_url)
-    await TodoStore(database).add_queues(["a", "b"])
+    await QueueStore(database).add(["a", "b"])
     calls = []
 
     async def pause(first: str, second: str) -> None:
         async def work(tx: Transaction) -> None:
             calls.append(first)
             for name in (first, second):
-                await TodoStore(tx).update_queue(name, QueueChanges(paused=True))
+                await QueueStore(tx).update(name, QueueChanges(paused=True))
                 await asyncio.sleep(0.1)
 
         await database.transaction(work)
@@ -79,7 +81,7 @@ async def test_a_transaction_is_repeated_after_a_deadlock(database_url: str) -> 
 async def test_a_statement_that_fails_harms_no_other(database_url: str) -> None:
     database = await connect(database_url)
     todos = Todos(database, Agents(database))
-    await todos.store.add_queues(["a"])
+    await QueueStore(database).add(["a"])
     new = [vars(NewTodo(queue=queue, title="x")) | {"created_by": "anna"} for queue in ("a", "unknown", "a")]
     creates: list[Any] = [lambda row: todos.store.create([row]), todos.create_one]
     for number, create in enumerate(creates):
@@ -207,7 +209,7 @@ async def test_what_cannot_be_stored_is_refused_until_it_can(
                 break
             except Unavailable:
                 await asyncio.sleep(0.1)
-    assert await anna.request("GET", "/ready")
+    await until_ready(anna)
     assert [todo["title"] for todo in (await anna.request("GET", "/v1/todos"))["todos"]] == ["y", "x"]
 
 
@@ -221,12 +223,12 @@ async def test_a_postgresql_that_is_away_may_come_later(postgres: str, kind: str
         database = await connect(url)
         assert fault in (database.fault or "")
         with pytest.raises(Unavailable):
-            await database.run("todos.queues")
+            await database.run("queues.list")
     async with asyncio.timeout(10):
         while database.fault:
             await asyncio.sleep(0.1)
             with suppress(Unavailable):
-                await TodoStore(database).add_queues(["a"])
+                await QueueStore(database).add(["a"])
     await database.close()
 
 
@@ -258,7 +260,7 @@ async def test_a_session_sets_what_it_needs_and_leaves_a_pooler_alone(postgres: 
         database = await connect(url, pooler)
 
         async def work(tx: Transaction) -> list[Any]:
-            await tx.run("todos.queues")
+            await tx.run("queues.list")
             [(count,)] = await tx.execute("select count(*) from pg_prepared_statements where statement like '%queues%'")
             return [count, *await tx.execute("show transaction_isolation")]
 

@@ -1,7 +1,8 @@
 """Copy a whole database into another one of either engine."""
 
 import json
-from collections.abc import Collection, Iterable, Iterator
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import closing, contextmanager, nullcontext
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -10,8 +11,28 @@ import apsw
 import psycopg
 
 from postroom.db import postgres, sqlite
+from postroom.db.connections import SERVER_KEEPALIVES, BlockingConnection, connect_options, is_pooled, set_sql
 from postroom.db.engine import VERSIONS, Dialect, Marks, Row, check_version, load_migrations
-from postroom.errors import Conflict, Unavailable
+from postroom.errors import Conflict, Invalid, Unavailable
+
+READ_TIMEOUT_S = 60
+"""How long a backup waits for the next row or reply. The whole copy has no time limit."""
+WRITE_TIMEOUT_S = 600
+"""The same for restore and move, where the server checks all foreign keys of a table before it replies."""
+HEARTBEATS = ("clock", "dispatchers")
+"""Tables that a daemon writes even if it has no data."""
+OBSERVE_S = 5
+"""How long to watch for a daemon behind a pooler. A daemon queries the database each second."""
+SETTINGS = {
+    "statement_timeout": 0,
+    "lock_timeout": "10s",
+    "idle_in_transaction_session_timeout": f"{WRITE_TIMEOUT_S}s",
+    **SERVER_KEEPALIVES,
+}
+DAEMONS = """
+    select application_name, query_start from pg_stat_activity
+    where datname = current_database() and application_name like 'postroom %' and pid <> pg_backend_pid()
+"""
 
 
 class Side(NamedTuple):
@@ -70,7 +91,7 @@ def write(side: Side, table: str, columns: Collection[str], rows: Iterable[Row])
 def _clear(side: Side, replace: bool) -> None:
     """Remove the tables of an earlier daemon, which may be of another version."""
     sample = _make_sample(_read_version(side))
-    tables = [table for table in _list_tables(sample) if table != "clock"]  # which a daemon sets when it starts
+    tables = [table for table in _list_tables(sample) if table not in HEARTBEATS]
     used = [table for table in tables if side.connection.execute(f"select 1 from {table} limit 1").fetchall()]
     if used and not replace:
         raise Conflict(f"the database has {', '.join(used)} already", hint="add --replace to delete what it has")
@@ -111,6 +132,29 @@ def _list_tables(sample: Side) -> dict[str, dict[str, str]]:
     return {table: json.loads(columns) for table, columns in rows}
 
 
+def read_files(backup: Path) -> dict[str, str]:
+    """Verify a backup, and return the files that it holds besides the database."""
+    if damage := sqlite.find_damage(backup):
+        raise Invalid(f"{backup} is damaged, or is no backup of Postroom: {damage}")
+    with open_side(f"sqlite:///{backup}", shared=True) as source:
+        try:
+            return dict(source.connection.execute("select name, content from files"))
+        except apsw.Error:
+            raise Invalid(f"{backup} is no backup of Postroom") from None
+
+
+def clear_damaged_database(url: str, *, replace: bool, set_aside: Callable[[Path], None]) -> None:
+    """Set a damaged SQLite file aside. Raise Conflict without `replace`, or if a daemon has the file open."""
+    path = Path(url.removeprefix("sqlite:///"))
+    if not url.startswith("sqlite:///") or not path.exists():
+        return
+    with sqlite.lock(path):
+        if damage := sqlite.find_damage(path):
+            if not replace:
+                raise Conflict(f"{path} is damaged: {damage}", hint="add --replace to set it aside")
+            set_aside(path)
+
+
 @contextmanager
 def open_side(url: str, shared: bool = False) -> Iterator[Side]:
     """Open a database for a copy. After an error it is as it was before.
@@ -126,21 +170,40 @@ def open_side(url: str, shared: bool = False) -> Iterator[Side]:
             lock = nullcontext() if shared else sqlite.lock(path)
             with lock, closing(apsw.Connection(str(path), apsw.SQLITE_OPEN_READWRITE)) as file, file:
                 file.set_busy_timeout(10_000)
+                file.execute("pragma fullfsync = on")
                 yield Side(file)
         else:
-            with psycopg.connect(url, connect_timeout=5, client_encoding="UTF8", tcp_user_timeout=30_000) as server:
+            with BlockingConnection.connect(url, prepare_threshold=None, **connect_options(url)) as server:
                 server.isolation_level = psycopg.IsolationLevel.REPEATABLE_READ
-                server.execute("set statement_timeout = 0; set lock_timeout = '10s'")
+                server.execute(set_sql(SETTINGS, local=True))
                 if not shared:
                     _keep_daemons_away(server)
+                server.timeout_s = READ_TIMEOUT_S if shared else WRITE_TIMEOUT_S
                 yield Side(server, "postgresql", postgres.MARKS)
     except (OSError, apsw.Error, psycopg.Error) as error:
         raise Unavailable(f"the database cannot be used: {error}") from error
 
 
-def _keep_daemons_away(server: psycopg.Connection[Row]) -> None:
+def _keep_daemons_away(server: BlockingConnection) -> None:
     """Let daemons that start wait for the end of the transaction; raise Conflict if one runs already."""
     server.execute("select pg_advisory_xact_lock(7373)")
-    daemons = "select application_name from pg_stat_activity where datname = current_database()"
-    for (name,) in server.execute(f"{daemons} and application_name like 'postroom %'").fetchall():
-        raise Conflict(f"the database is in use by {name}", hint=f"kill {name.split()[1]}")
+    if name := _find_daemon(server):
+        pid, _, host = name.removeprefix("postroom ").partition(" on ")
+        raise Conflict(f"the database is in use by {name}", hint=f"kill {pid}  # on {host}")
+
+
+def _find_daemon(server: BlockingConnection) -> str | None:
+    """Return the name of a running daemon.
+
+    A pooler's idle connections keep the name of their last client, so behind a pooler only new queries count.
+    """
+    [(pid, started)] = server.execute("select pg_backend_pid(), now()").fetchall()
+    pooled, deadline = is_pooled(server, pid), time.monotonic() + OBSERVE_S
+    while True:
+        for name, queried_at in server.execute(DAEMONS).fetchall():
+            if not pooled or queried_at is None or queried_at > started:  # the times of other roles are hidden
+                return str(name)
+        if not pooled or time.monotonic() > deadline:
+            return None
+        time.sleep(0.1)
+        server.execute("select pg_stat_clear_snapshot()")

@@ -159,12 +159,16 @@ def check_version(version: int, migrations: dict[int, str]) -> None:
 
 async def migrate(tx: Transaction, dialect: Dialect, marks: Marks) -> None:
     """Bring the tables up to date, all in this transaction."""
+    for sql in await pending_migrations(tx, dialect, marks):
+        await tx.execute(sql)
+
+
+async def pending_migrations(tx: Transaction, dialect: Dialect, marks: Marks) -> list[str]:
+    """Lock the schema for this transaction, and return the SQL of the migrations that it lacks."""
     migrations = load_migrations(dialect, marks)
     if dialect == "postgresql":
         await tx.execute("select pg_advisory_xact_lock(7373)")  # several daemons may start at once
     await tx.execute(VERSIONS)
     [(version,)] = await tx.execute("select coalesce(max(version), 0) from schema_version")
     check_version(version, migrations)
-    for number, sql in migrations.items():
-        if number > version:
-            await tx.execute(sql)
+    return [sql for number, sql in migrations.items() if number > version]

@@ -1,20 +1,27 @@
-"""PostgreSQL: a pool of connections, and signals between the daemons that share a database."""
+"""PostgreSQL: a pool of connections that recovers from outages."""
 
 import asyncio
 import logging
 import os
 import re
 import time
-from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any, Self, TypeVar
 
 import psycopg
 from psycopg import errors
-from psycopg.conninfo import conninfo_to_dict
 from psycopg_pool import AsyncConnectionPool, PoolTimeout
-from pydantic_core import from_json, to_json
 
+from postroom.db.connections import (
+    REPLY_MARGIN_S,
+    SERVER_KEEPALIVES,
+    STATEMENT_TIMEOUT_S,
+    Connection,
+    connect_options,
+    is_pooled,
+    set_sql,
+)
 from postroom.db.engine import (
     LIMIT_S,
     Dialect,
@@ -25,39 +32,40 @@ from postroom.db.engine import (
     bind,
     do,
     load_statements,
-    migrate,
+    pending_migrations,
     refuse_nesting,
 )
-from postroom.db.signals import MOST_CHANGES, Change, Signals
+from postroom.db.notify import PostgresSignals
 from postroom.errors import Invalid, Unavailable
-from postroom.ids import new_id
 
 T = TypeVar("T")
 
-SESSION = """
-    set timezone = 'UTC';
-    set default_transaction_isolation = 'read committed';
-    set statement_timeout = '30s';
-    set idle_in_transaction_session_timeout = '30s';
-    -- All statements are short: to compile one, or to start processes for it, takes longer than to run it.
-    set jit = off;
-    set max_parallel_workers_per_gather = 0;
-"""
+SESSION = {
+    "timezone": "UTC",
+    "default_transaction_isolation": "read committed",
+    "statement_timeout": f"{STATEMENT_TIMEOUT_S}s",
+    # Frees the locks of a transaction whose connection was dropped.
+    "idle_in_transaction_session_timeout": f"{2 * LIMIT_S:g}s",
+    # All statements are short: to compile one, or to start processes for it, takes longer than to run it.
+    "jit": "off",
+    "max_parallel_workers_per_gather": 0,
+    **SERVER_KEEPALIVES,
+}
 NAME = f"postroom {os.getpid()} on {os.uname().nodename}"
 """How the server lists the connections of this daemon."""
-CONNECTION: dict[str, Any] = {"autocommit": True, "connect_timeout": 5, "client_encoding": "UTF8"}
 CONNECTIONS = 8
-NOTIFY_PAUSE_S = 0.01
-"""How long the signals of a busy moment are gathered, so that a topic is sent once."""
+MIGRATION_TIMEOUT_S = 3600
+PROBE = "select from schema_version limit 1 for update"
+"""A row lock is written to the WAL, so this succeeds only if the server accepts writes."""
+OUTAGES = (
+    psycopg.OperationalError,
+    errors.ReadOnlySqlTransaction,
+    errors.IdleInTransactionSessionTimeout,
+    errors.InternalError_,
+)
 
 logger = logging.getLogger(__name__)
 logging.getLogger("psycopg.pool").setLevel(logging.ERROR)  # it would say each second that the database is away
-
-
-class Connection(psycopg.AsyncConnection[Row]):
-    """A connection that knows when it was used."""
-
-    used_at = 0.0
 
 
 class PostgreSQL:
@@ -72,56 +80,60 @@ class PostgreSQL:
         self.url = url
         self.marks = MARKS
         self.fault: str | None = None
-        self.pool = AsyncConnectionPool(
+        self.options = {**connect_options(url), "autocommit": True, "prepare_threshold": None}
+        self.pool: AsyncConnectionPool[Connection] = AsyncConnectionPool(
             url,
             min_size=2,
             max_size=CONNECTIONS,
             timeout=LIMIT_S,
             open=False,
-            configure=None if pooler else _configure,
-            check=_check,
+            configure=self._configure,
+            check=self._check,
             reconnect_timeout=1,  # after that, the next request for a connection tries again
             connection_class=Connection,
-            kwargs={**CONNECTION, "prepare_threshold": None if pooler else 0, "application_name": NAME},
+            kwargs={**self.options, "application_name": NAME},
         )
         self.signals = PostgresSignals(url, self.pool)
         self.pooler = pooler
+        """Whether a pooler was configured or detected."""
+        self.listens = not pooler
         self.clock_offset_ms = 0
         statements = load_statements("postgresql", MARKS)
         self.statements = {
             name: re.sub(r"(?<!:):(\w+)", r"%(\1)s", sql.replace("%", "%%")) for name, sql in statements.items()
         }
-        self.opening: asyncio.Task[None] | None = None
+        self.recovery: asyncio.Task[None] | None = None
 
     @classmethod
     async def connect(cls, url: str, pooler: bool = False) -> Self:
         """Open the database, as soon as its server answers; raise Unavailable if that will not be enough."""
-        try:
-            conninfo_to_dict(url)
-        except psycopg.ProgrammingError:  # which may show the password
-            hint = "write postgresql://USER:PASSWORD@HOST/NAME or sqlite:///FILE"
-            raise Unavailable("the URL of the database cannot be read", hint=hint) from None
         database = cls(url, pooler)
         try:
             await database._open()
-        except (psycopg.OperationalError, errors.ReadOnlySqlTransaction) as error:
+        except OUTAGES as error:
             if "does not exist" in str(error):
                 raise Unavailable(str(error), hint="create it: createdb -E UTF8 NAME, or createuser NAME") from None
             database.fault = str(error)
-            database.opening = asyncio.create_task(database._open_later())
+        database.recovery = asyncio.create_task(database._recover())
         return database
 
     async def _open(self) -> None:
-        async with await Connection.connect(self.url, **CONNECTION) as connection:
+        async with await Connection.connect(self.url, **self.options) as connection:
             if (encoding := connection.info.parameter_status("server_encoding")) != "UTF8":
                 hint = f"create another one: createdb -E UTF8 -T template0 {connection.info.dbname}-utf8"
                 raise Unavailable(
                     f"the database cannot hold all characters, since its encoding is {encoding}", hint=hint
                 )
+            tx = PostgresTransaction(self, connection)
+            await self._detect_pooler(tx)
             await connection.set_isolation_level(psycopg.IsolationLevel.READ_COMMITTED)
             try:
                 async with connection.transaction():
-                    await migrate(PostgresTransaction(self, connection), self.dialect, self.marks)
+                    await tx.limit(STATEMENT_TIMEOUT_S)
+                    for sql in await pending_migrations(tx, self.dialect, self.marks):
+                        await tx.limit(MIGRATION_TIMEOUT_S)
+                        await tx.execute(sql)
+                    connection.timeout_s = Connection.timeout_s
             except errors.InsufficientPrivilege as error:
                 role = connection.info.user
                 hint = f'let its owner run: psql {connection.info.dbname} -c "grant create on schema public to {role}"'
@@ -130,14 +142,47 @@ class PostgreSQL:
                 hint = "use an empty database of PostgreSQL 14 or newer: createdb -E UTF8 postroom"
                 raise Unavailable(f"the tables cannot be created: {error.diag.message_primary}", hint=hint) from None
         await self.pool.open()
-        self.signals.start(listens=not self.pooler)
+        self.signals.start(listens=self.listens)
 
-    async def _open_later(self) -> None:
-        """Try again each second. Until then every request is refused."""
-        while self.pool.closed:
+    async def _detect_pooler(self, tx: "PostgresTransaction") -> None:
+        """Stop relying on session state behind a pooler. LISTEN stays on, since it works in session mode."""
+        [(pid,)] = await tx.execute("select pg_backend_pid()")
+        if not self.pooler and is_pooled(tx.connection, pid):
+            self.pooler = True
+            logger.warning(
+                "PostgreSQL is behind a connection pooler, so prepared statements are off; "
+                "if it runs in transaction mode, set `pooler = true` in postroom.toml"
+            )
+
+    async def _configure(self, connection: Connection) -> None:
+        if not self.pooler:
+            await connection.execute(set_sql(SESSION, local=False))
+            connection.prepare_threshold = 0
+
+    async def _check(self, connection: Connection) -> None:
+        """Ping a connection that has been idle, before the pool hands it out."""
+        if time.monotonic() - connection.used_at > 1:
+            try:
+                await connection.ping()
+            finally:
+                await self._drain_if_closed(connection)
+
+    async def _drain_if_closed(self, connection: Connection) -> None:
+        """Replace all connections after losing one: they fail together, and each would cost a full timeout."""
+        if connection.closed:
+            await self.pool.drain()
+
+    async def _recover(self) -> None:
+        """Probe a faulty database each second, so that `fault` clears even if this daemon has nothing to write."""
+        while True:
             await asyncio.sleep(1)
             try:
-                await self._open()
+                if self.pool.closed:
+                    await self._open()
+                if self.fault:
+                    with suppress(Unavailable):  # which has updated `fault`
+                        await self._connected(lambda tx: tx.execute(PROBE))
+                        self.fault = None
             except (psycopg.Error, Unavailable) as error:
                 self.fault = str(error)
 
@@ -147,13 +192,16 @@ class PostgreSQL:
     async def transaction(self, work: Callable[[Transaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
         async def transact(tx: PostgresTransaction) -> T:
             async with tx.connection.transaction():
+                if self.pooler or limit_s > STATEMENT_TIMEOUT_S:
+                    await tx.limit(max(limit_s, STATEMENT_TIMEOUT_S))
                 return await do(work, tx, limit_s)
 
         return await self._connected(transact)
 
     async def close(self) -> None:
-        if self.opening:
-            self.opening.cancel()
+        if self.recovery:
+            self.recovery.cancel()
+            await asyncio.wait([self.recovery])
         await self.signals.close()
         await self.pool.close()
 
@@ -170,9 +218,12 @@ class PostgreSQL:
                     except errors.ReadOnlySqlTransaction:
                         await connection.close()  # this server follows another one now
                         raise
+                    finally:
+                        connection.timeout_s = Connection.timeout_s
+                        await self._drain_if_closed(connection)
             except (errors.DeadlockDetected, errors.SerializationFailure):
                 continue  # the server has undone this work and let the other one's pass
-            except (psycopg.OperationalError, errors.ReadOnlySqlTransaction, errors.InternalError_) as error:
+            except OUTAGES as error:
                 if not self.fault or not isinstance(error, PoolTimeout):  # which does not say why
                     self.fault = str(error)
                 raise Unavailable(f"the database cannot be used now: {self.fault}") from error
@@ -202,75 +253,10 @@ class PostgresTransaction:
         cursor = await self.connection.execute(sql, prepare=False)
         return await cursor.fetchall() if cursor.description else []
 
-
-class PostgresSignals(Signals):
-    """Signals that reach the waiting in every daemon on this database."""
-
-    def __init__(self, url: str, pool: AsyncConnectionPool[Connection]) -> None:
-        super().__init__()
-        self.url = url
-        self.pool = pool
-        self.name = new_id("db")
-        """By which this process knows its own notifications."""
-        self.unsent: defaultdict[str, list[Change]] = defaultdict(list)
-        self.has_unsent = asyncio.Event()
-        self.tasks: list[asyncio.Task[None]] = []
-
-    def start(self, listens: bool) -> None:
-        """Begin to exchange signals with other daemons."""
-        self.tasks = [asyncio.create_task(work()) for work in (self._send, self._receive)[: 1 + listens]]
-
-    def publish(self, changes: Iterable[Change]) -> None:
-        changes = list(changes)
-        super().publish(changes)
-        for change in changes:
-            self.unsent[change.topic].append(change)
-        if changes:
-            self.has_unsent.set()
-
-    async def close(self) -> None:
-        for task in self.tasks:
-            task.cancel()
-        await asyncio.gather(*self.tasks, return_exceptions=True)
-
-    async def _send(self) -> None:
-        while True:
-            await self.has_unsent.wait()
-            await asyncio.sleep(NOTIFY_PAUSE_S)
-            unsent, self.unsent = self.unsent, defaultdict(list)
-            self.has_unsent.clear()
-            few = [changes if len(changes) <= MOST_CHANGES else [Change(topic)] for topic, changes in unsent.items()]
-            try:
-                async with self.pool.connection() as connection:
-                    await connection.execute(
-                        "select pg_notify('postroom', payload) from unnest(%s::text[]) payload",
-                        [[to_json([self.name, *changes]).decode() for changes in few]],
-                    )
-            except psycopg.Error as error:
-                logger.info("could not signal other daemons: %s", error)
-
-    async def _receive(self) -> None:
-        while True:
-            try:
-                async with await psycopg.AsyncConnection.connect(self.url, autocommit=True) as connection:
-                    await connection.execute("listen postroom")
-                    async for notification in connection.notifies():
-                        sender, *changes = from_json(notification.payload)
-                        if sender != self.name:
-                            super().publish(Change(*change) for change in changes)
-            except psycopg.Error as error:
-                logger.info("cannot hear other daemons, trying again: %s", error)
-            await asyncio.sleep(1)
-
-
-async def _configure(connection: Connection) -> None:
-    await connection.execute(SESSION, prepare=False)
-
-
-async def _check(connection: Connection) -> None:
-    """Let the pool replace a connection that the server has dropped. Those in constant use need no such question."""
-    if time.monotonic() - connection.used_at > 1:
-        await AsyncConnectionPool.check_connection(connection)
+    async def limit(self, seconds: float) -> None:
+        """Apply the session settings to this transaction alone, and allow each statement this long."""
+        await self.execute(set_sql(SESSION | {"statement_timeout": f"{seconds:g}s"}, local=True))
+        self.connection.timeout_s = seconds + REPLY_MARGIN_S
 
 
 def _table(columns: list[list[str]]) -> str:

@@ -5,6 +5,7 @@ import fcntl
 import os
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 from queue import SimpleQueue
 from typing import Any, NamedTuple, Self, TypeVar
@@ -76,6 +77,8 @@ class SQLite:
         """Open the file; raise Unavailable if it cannot be used, or another process uses it."""
         try:
             database = cls(path)
+        except (apsw.CorruptError, apsw.NotADBError) as error:
+            raise Unavailable(f"{path} cannot be opened: {error}", hint="postroom restore BACKUP --replace") from None
         except (OSError, apsw.Error) as error:
             raise Unavailable(f"{path} cannot be opened: {error}", hint="choose another folder with --data") from None
         try:
@@ -123,7 +126,8 @@ class SQLite:
             self.fault = str(error)
             raise Unavailable(f"the database cannot be used now: {error}") from error
         except apsw.ConstraintError as error:
-            if error.extendedresult in (apsw.SQLITE_CONSTRAINT_UNIQUE, apsw.SQLITE_CONSTRAINT_PRIMARYKEY):
+            code = error.extendedresult  # type: ignore[attr-defined]
+            if code in (apsw.SQLITE_CONSTRAINT_UNIQUE, apsw.SQLITE_CONSTRAINT_PRIMARYKEY):
                 raise UniqueViolation(str(error)) from error
             raise
         except OverflowError as error:
@@ -196,6 +200,21 @@ def _open(path: Path) -> apsw.Connection:
         raise OSError("its file system cannot share memory, which SQLite needs")
     connection.execute(f"{DURABLE}; pragma foreign_keys = on")
     return connection
+
+
+def find_damage(path: Path) -> str | None:
+    """Return the first corruption that SQLite finds in a file, which is only read."""
+    try:
+        with closing(apsw.Connection(str(path), apsw.SQLITE_OPEN_READONLY)) as connection:
+            connection.set_busy_timeout(10_000)
+            verdict: str = connection.execute("pragma quick_check(1)").get
+    except (apsw.CorruptError, apsw.NotADBError) as error:
+        return str(error)
+    except apsw.ReadOnlyError:  # the journal of an interrupted restore, which the next writer rolls back
+        return None
+    except apsw.Error as error:
+        raise Unavailable(f"{path} cannot be read: {error}") from error
+    return None if verdict == "ok" else verdict.splitlines()[-1]
 
 
 def lock(path: Path) -> Any:

@@ -1,0 +1,94 @@
+"""PostgreSQL connections with TCP keepalives and a client-side deadline on every call.
+
+Keepalives detect a peer that has vanished. Only a deadline detects a proxy or a frozen server that still acknowledges
+packets. psycopg sends every round trip through `wait`, including commits, COPY and the pool's own calls.
+"""
+
+from typing import Any, TypeVar
+
+import psycopg
+from psycopg.abc import PQGen
+from psycopg.conninfo import conninfo_to_dict
+from psycopg.errors import _WaitTimeout
+
+from postroom.db.engine import Row
+from postroom.errors import Unavailable
+
+T = TypeVar("T")
+
+STATEMENT_TIMEOUT_S = 15
+REPLY_MARGIN_S = 2
+"""How much longer the client waits than the server, whose timeout keeps the connection usable."""
+PING_TIMEOUT_S = 5
+POLL_INTERVAL_S = 0.1
+
+TCP_DEFAULTS = {
+    "connect_timeout": 5,
+    "keepalives": 1,
+    "keepalives_idle": 5,
+    "keepalives_interval": 2,
+    "keepalives_count": 3,
+    "tcp_user_timeout": 15_000,
+}
+SERVER_KEEPALIVES = {"tcp_keepalives_idle": 10, "tcp_keepalives_interval": 5, "tcp_keepalives_count": 3}
+"""Settings that let the server free the connection slots and locks of a client that has vanished."""
+
+
+def connect_options(url: str) -> dict[str, Any]:
+    """Return the libpq parameters to use with a URL. The URL's own TCP parameters take precedence."""
+    try:
+        given = conninfo_to_dict(url)
+    except psycopg.ProgrammingError:  # its message may show the password
+        hint = "write postgresql://USER:PASSWORD@HOST/NAME or sqlite:///FILE"
+        raise Unavailable("the URL of the database cannot be read", hint=hint) from None
+    return {"client_encoding": "UTF8", **{name: given.get(name, value) for name, value in TCP_DEFAULTS.items()}}
+
+
+def set_sql(settings: dict[str, Any], *, local: bool) -> str:
+    """Return SQL that applies settings. Only `local` ones are safe behind a pooler: they end with the transaction."""
+    return ";".join(f"set {'local' if local else 'session'} {name} = '{value}'" for name, value in settings.items())
+
+
+class Connection(psycopg.AsyncConnection[Row]):
+    """A daemon's connection. It closes and raises OperationalError if a reply takes longer than `timeout_s`."""
+
+    timeout_s: float = STATEMENT_TIMEOUT_S + REPLY_MARGIN_S
+    used_at = 0.0
+
+    async def wait(self, gen: PQGen[T], interval: float = POLL_INTERVAL_S, timeout: float | None = None) -> T:
+        if timeout is not None:  # `notifies` handles its own timeout
+            return await super().wait(gen, interval, timeout)
+        try:
+            return await super().wait(gen, interval, self.timeout_s)
+        except _WaitTimeout:
+            raise _abandon(self) from None
+
+    async def ping(self) -> None:
+        """Raise OperationalError unless the server answers promptly."""
+        before, self.timeout_s = self.timeout_s, PING_TIMEOUT_S
+        try:
+            await self.execute("", prepare=False)
+        finally:
+            self.timeout_s = before
+
+
+class BlockingConnection(psycopg.Connection[Row]):
+    """The synchronous counterpart, for backup, restore and move."""
+
+    timeout_s: float = Connection.timeout_s
+
+    def wait(self, gen: PQGen[T], interval: float = POLL_INTERVAL_S, timeout: float | None = None) -> T:
+        try:
+            return super().wait(gen, interval, timeout or self.timeout_s)
+        except _WaitTimeout:
+            raise _abandon(self) from None
+
+
+def _abandon(connection: Connection | BlockingConnection) -> psycopg.OperationalError:
+    connection.pgconn.finish()
+    return psycopg.OperationalError(f"PostgreSQL did not answer within {connection.timeout_s:g} s")
+
+
+def is_pooled(connection: Connection | BlockingConnection, backend_pid: int) -> bool:
+    """Detect a pooler from the result of `pg_backend_pid()`: it announces an invented process id to its clients."""
+    return connection.info.backend_pid != backend_pid

@@ -1,0 +1,17 @@
+"""Wait for `/ready`, which changes only with the next tick."""
+
+import asyncio
+from contextlib import suppress
+
+from postroom.errors import Unavailable
+
+
+async def until_ready(agent, expected=True):
+    async with asyncio.timeout(40):
+        while True:
+            ready = False
+            with suppress(Unavailable):
+                ready = bool(await agent.request("GET", "/ready"))
+            if ready == expected:
+                return
+            await asyncio.sleep(0.1)
