@@ -8,6 +8,8 @@ COPY src src
 RUN /opt/postroom/bin/pip install --no-cache-dir --no-deps .
 
 FROM python:3.13-slim
+# Runners create a git worktree for each todo.
+RUN apt-get update && apt-get install --yes --no-install-recommends git && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/postroom /opt/postroom
 RUN useradd --uid 10001 --no-create-home postroom && install -d -o postroom -m 700 /data
 USER postroom

@@ -11,21 +11,22 @@ from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.serve import hide_password, load_settings
 from postroom.daemon import ADMIN_TOKEN
-from postroom.errors import Conflict, Invalid
+from postroom.errors import Conflict
+from postroom.files import read_text
 
 if TYPE_CHECKING:
     from postroom.settings import Settings
 
 
-REPLACE = click.option("--replace", is_flag=True, help="Delete what is there already.")
+REPLACE = click.option("--replace", is_flag=True, help="Overwrite existing data in the target.")
 
 
 @click.command(cls=Command)
 @click.argument("file", type=click.Path(path_type=Path))
 def backup(file: Path) -> None:
-    """Write everything into one new file, while the daemon runs or not.
+    """Write a consistent snapshot to a new FILE.
 
-    The file has the database, the settings and their secrets. Only you can read it.
+    The backup holds the database, the settings and their secrets. Only you can read it. Daemons may keep running.
     """
     from postroom.db.copy import copy, open_side, write
 
@@ -38,7 +39,7 @@ def backup(file: Path) -> None:
         with open_side(settings.database_url, shared=True) as source, open_side(_to_url(file), shared=True) as target:
             counts = copy(source, target)
             target.connection.execute("create table files (name text, content text)")
-            files = [(name, place.read_text()) for name, place in _list_files(settings).items() if place.exists()]
+            files = [(name, read_text(place)) for name, place in _list_files(settings).items() if place.exists()]
             write(target, "files", ["name", "content"], files)
     except BaseException:
         file.unlink()
@@ -50,25 +51,26 @@ def backup(file: Path) -> None:
 @click.argument("file", type=click.Path(path_type=Path, exists=True))
 @REPLACE
 def restore(file: Path, replace: bool) -> None:
-    """Bring back what a backup has, in the database of the settings.
+    """Restore a backup into the configured database.
 
-    Stop the daemon first.
+    Stop all daemons first. With --replace, a damaged SQLite database or settings file is moved to a damaged-* folder.
     """
-    import apsw
-
-    from postroom.db.copy import copy, open_side
+    from postroom.cli.salvage import salvage_settings, set_aside
+    from postroom.db.copy import clear_damaged_database, copy, open_side, read_files
     from postroom.settings import set_database, write
 
-    settings = load_settings({})
-    with open_side(_to_url(file), shared=True) as source:
-        try:
-            files: dict[str, str] = dict(source.connection.execute("select name, content from files"))
-        except apsw.Error:
-            raise Invalid(f"{file} is no backup of Postroom") from None
-        if settings.config.exists() and not replace:
-            raise Conflict(f"there are settings in {settings.config} already", hint="add --replace to delete them")
-        with open_side(settings.database_url) as target:
-            counts = copy(source, target, replace)
+    files = read_files(file)
+    try:
+        settings, damaged = load_settings({}), False
+    except click.UsageError:
+        settings, damaged = salvage_settings(), True
+    if settings.config.exists() and not replace:
+        raise Conflict(f"there are settings in {settings.config} already", hint="add --replace to overwrite them")
+    clear_damaged_database(settings.database_url, replace=replace, set_aside=set_aside)
+    with open_side(_to_url(file), shared=True) as source, open_side(settings.database_url) as target:
+        counts = copy(source, target, replace)
+    if damaged and settings.config.exists():
+        set_aside(settings.config)
     for name, place in _list_files(settings).items():
         if name in files:
             write(place, files[name])
@@ -80,9 +82,10 @@ def restore(file: Path, replace: bool) -> None:
 @click.argument("database")
 @REPLACE
 def move(database: str, replace: bool) -> None:
-    """Copy everything to another database, and use that one from now on.
+    """Copy all data to another database and switch the settings to it.
 
-    DATABASE is postgresql://USER:PASSWORD@HOST/NAME, or a file for SQLite. The old database stays as it is.
+    DATABASE is postgresql://USER:PASSWORD@HOST/NAME, or a SQLite file. Stop all daemons first. The old database is
+    left unchanged.
     """
     from postroom.db.copy import copy, open_side
     from postroom.settings import set_database

@@ -1,24 +1,19 @@
 """`postroom service`: run the daemon under systemd or launchd."""
 
 import os
-import re
 import shlex
 import subprocess
 import sys
 from collections.abc import Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
-from postroom.cli import output
+from postroom.cli import output, service_environment
 from postroom.cli.command import Group
 from postroom.cli.connect import call, call_until
 from postroom.cli.serve import load_settings
 from postroom.errors import Unavailable
-
-if TYPE_CHECKING:
-    from postroom.settings import Settings
 
 if sys.platform == "darwin":
     SERVICE = Path.home() / "Library/LaunchAgents/postroom.plist"
@@ -31,21 +26,29 @@ else:
 
 @click.group(cls=Group)
 def service() -> None:
-    """Start the daemon at login, and keep it running."""
+    """Run the daemon as a systemd or launchd user service."""
 
 
 @service.command()
-def install() -> None:
+@click.option(
+    "--env",
+    multiple=True,
+    metavar="NAME",
+    help="Also carry over this variable, or a pattern such as 'AWS_*'. Repeatable.",
+)
+def install(env: tuple[str, ...]) -> None:
     """Start the daemon now, at each login, and after a crash.
 
-    Run this again after an update, and after a change of the variables that Postroom reads.
+    The service gets this shell's PATH, Postroom settings, API keys, proxy and PG* variables. The output names the
+    variables that are left out. Run the command again after an upgrade, or after changing a variable.
     """
     from postroom.settings import write
 
     settings = load_settings({})
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
+    environment = service_environment.select(settings, extra=env)
     is_new = not SERVICE.exists()
-    write(SERVICE, _describe_service(command, _read_environment(settings)))
+    write(SERVICE, _describe_service(command, environment.carried))
     try:
         _run(START)
     except Unavailable as error:
@@ -53,14 +56,18 @@ def install() -> None:
             SERVICE.unlink()
         raise Unavailable(str(error), hint=f"let your system start this: {shlex.join(command)}") from None
     call_until(lambda _: call("GET", "/health"), 20, bool)
-    output.answer({"file": str(SERVICE)}, f"Postroom runs, and starts at each login, as {SERVICE} says.")
+    carried = sorted(environment.carried)
+    lines = [f"Installed {SERVICE}. Postroom is running and starts at each login.", f"Variables: {', '.join(carried)}"]
+    if environment.dropped:
+        lines.append(f"Not carried over (add with --env NAME): {', '.join(environment.dropped)}")
+    output.answer({"file": str(SERVICE), "carried": carried, "dropped": environment.dropped}, "\n".join(lines))
     if sys.platform == "linux":
         output.next_steps("loginctl enable-linger  # to start it with the machine, before you log in")
 
 
 @service.command()
 def uninstall() -> None:
-    """Stop the daemon, and start it no longer."""
+    """Stop the daemon and remove the service."""
     _run(STOP)
     SERVICE.unlink(missing_ok=True)
     output.answer({"removed": str(SERVICE)}, f"Removed {SERVICE}.")
@@ -70,14 +77,6 @@ def _run(command: str) -> None:
     ran = subprocess.run(command, shell=True, capture_output=True, text=True, timeout=60)
     if ran.returncode:
         raise Unavailable(ran.stderr.strip())
-
-
-def _read_environment(settings: "Settings") -> dict[str, str]:
-    """Return the variables that the daemon needs: settings, the secrets that they name, and where programs are."""
-    text = settings.config.read_text() if settings.config.exists() else ""
-    secrets = {name: os.environ[name] for name in re.findall(r"\benv:(\w+)", text) if name in os.environ}
-    variables = {variable: str(getattr(settings, key)) for key, variable in settings.origin.items()}
-    return {"PATH": os.environ["PATH"], **secrets, **variables}
 
 
 def _describe_service(command: list[str], environment: dict[str, str]) -> str:

@@ -1,0 +1,55 @@
+"""Select the environment variables that `postroom service install` writes into the service file."""
+
+import os
+import re
+from collections.abc import Collection, Iterable
+from fnmatch import fnmatchcase
+from typing import TYPE_CHECKING, NamedTuple
+
+from postroom.errors import Invalid
+from postroom.files import read_text
+
+if TYPE_CHECKING:
+    from postroom.settings import Settings
+
+CARRIED = (
+    # Programs, their files and the locale
+    "PATH", "XDG_*_HOME", "GITA_PROJECT_HOME", "TMUX_TMPDIR", "LANG", "LC_*", "TZ",
+    # The network and libpq
+    "*_PROXY", "*_proxy", "SSL_CERT_*", "*_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "PG*",
+    # The agent programs that runners start
+    "*_API_KEY", "ANTHROPIC_*", "OPENAI_*", "CLAUDE_CONFIG_DIR", "CLAUDE_CODE_OAUTH_TOKEN", "CLAUDE_CODE_USE_*",
+    "CODEX_HOME", "OPENCODE_CONFIG*",
+)  # fmt: skip
+UNREPORTED = (
+    "_", "HOME", "USER", "LOGNAME", "SHELL", "SHLVL", "PWD", "OLDPWD", "HOSTNAME", "PS1", "TERM*", "COLORTERM",
+    "LS_COLORS", "LESS*", "TMUX", "TMUX_PANE", "XDG_*", "DBUS_*", "SSH_CLIENT", "SSH_CONNECTION", "SSH_TTY",
+)  # fmt: skip
+"""Variables that describe the terminal, or that the service manager sets itself."""
+
+
+class Environment(NamedTuple):
+    """The service's variables, and the names of the shell's variables that it will lack."""
+
+    carried: dict[str, str]
+    dropped: list[str]
+
+
+def select(settings: "Settings", extra: Collection[str]) -> Environment:
+    """Keep settings, the secrets that they name, well-known variables and `extra`, which may hold glob patterns.
+
+    The rest is left out because the service file is stored on disk, and every run inherits its variables.
+    """
+    for pattern in extra:
+        if not any(fnmatchcase(name, pattern) for name in os.environ):
+            name = pattern.partition("=")[0]
+            raise Invalid(f"--env {name}: give the name of an exported variable", hint=f"export {name}=…")
+    secrets = re.findall(r"\benv:(\w+)", read_text(settings.config)) if settings.config.exists() else []
+    carried = {name: value for name, value in os.environ.items() if _matches(name, [*CARRIED, *secrets, *extra])}
+    carried |= {variable: str(getattr(settings, key)) for key, variable in settings.origin.items()}
+    dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
+    return Environment(carried=carried, dropped=dropped)
+
+
+def _matches(name: str, patterns: Iterable[str]) -> bool:
+    return any(fnmatchcase(name, pattern) for pattern in patterns)

@@ -1,0 +1,26 @@
+"""The daemon's log."""
+
+import json
+from pathlib import Path
+
+import apsw
+import pytest
+
+from commands import postroom
+from processes import serve, until
+
+
+async def test_the_log_can_be_json_lines(tmp_path: Path, capfd: pytest.CaptureFixture[str]) -> None:
+    log: list[str] = []
+
+    def has_traceback() -> bool:
+        log.append(capfd.readouterr().err)
+        return "traceback" in "".join(log) and log[-1].endswith("}\n")
+
+    with serve(tmp_path, POSTROOM_LOG="json"):
+        postroom(tmp_path, "status")
+        apsw.Connection(str(tmp_path / "postroom.db")).execute("drop table notices")
+        await until(has_traceback)
+    first, *_, last = map(json.loads, "".join(log).splitlines())
+    assert (first["level"], first["message"][:16]) == ("info", "Postroom listens")
+    assert (last["level"], last["traceback"].splitlines()[-1]) == ("error", "apsw.SQLError: no such table: notices")
