@@ -1,6 +1,7 @@
 """A storm: daemons, agents and a database under faults that a seed chooses, and proof that nothing is lost."""
 
 import asyncio
+import math
 import shutil
 import sqlite3
 import sys
@@ -16,19 +17,24 @@ from storm.check import Check, tell
 from storm.daemon import PLANTS
 from storm.faults import rage
 from storm.history import read
+from storm.recovery import RECOVERY_LIMIT_S, time_recoveries
 from storm.world import World
 
 ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
-SEEN = ("requests", "todos", "messages", "ended")
+SEEN = ("requests", "todos", "messages", "ended", "recovery", "recovery_s")
 """What is counted besides the faults."""
 
 
-def blow(seed: int, engine: str, seconds: float, plant: str = "") -> tuple[Counter[str], list[str]]:
+def blow(
+    seed: int, engine: str, seconds: float, plant: str = "", recovery_limit_s: float = RECOVERY_LIMIT_S
+) -> tuple[Counter[str], list[str]]:
     """Let a storm happen. Return what happened how often, and the shortest story of what went wrong."""
 
     async def run() -> Path:
-        async with World(folder, engine, seed, STORM_PLANT=plant).run() as world:
+        async with World(folder, engine, seed, proxied=True, STORM_PLANT=plant).run() as world:
             await rage(world, seconds)
+            if world.postgres and not plant:
+                await time_recoveries(world, recovery_limit_s)
             await world.settle()
             return world.save()
 
@@ -36,6 +42,8 @@ def blow(seed: int, engine: str, seconds: float, plant: str = "") -> tuple[Count
     end, events = asyncio.run(run()), read(folder / "history")
     counts = Counter(event["what"] for event in events if event["who"] == "storm")
     counts["requests"] = sum(event["what"] == "request" for event in events)
+    recoveries = [event["seconds"] for event in events if event["what"] == "recovery"]
+    counts["recovery_s"] = math.ceil(max(recoveries, default=0))
     for table in ("todos", "messages"):
         [(counts[table],)] = sqlite3.connect(end).execute(f"select count(*) from {table}")
     wrong = Check(events, end).run()
@@ -48,31 +56,38 @@ def blow(seed: int, engine: str, seconds: float, plant: str = "") -> tuple[Count
 
 
 def blow_all(engine: str, seeds: range, seconds: int) -> str:
-    """Let one storm happen after the other, and return a table. Tell the story if something goes wrong."""
+    """Let one storm happen after the other, and return the totals. Tell the story if something goes wrong."""
     total: Counter[str] = Counter()
-    rows = ["| seed | requests | todos | messages | faults |", "| --- | --- | --- | --- | --- |"]
+    slowest_s = 0
     for seed in seeds:
         counts, story = blow(seed, engine, seconds)
-        faults = sum(counts[what] for what in counts.keys() - SEEN)
-        rows.append(f"| {seed} | " + " | ".join(f"{counts[what]:,}" for what in SEEN[:3]) + f" | {faults} |")
-        print(rows[-1], flush=True)
+        slowest_s = max(slowest_s, counts["recovery_s"])
+        print(f"seed {seed}:", ", ".join(f"{counts[what]:,} {what}" for what in SEEN[:3]), flush=True)
         if story:
             print(*story, f"\nAgain: make storm ARGS='--engine {engine} --seed {seed} --seconds {seconds}'", sep="\n")
             sys.exit(1)
         total += counts
     kinds = ", ".join(f"{what} {total[what]}" for what in sorted(total.keys() - SEEN))
-    text = f"Storms of {seconds} s, one after the other. Nothing was lost, and nothing had two owners."
     faults = total.total() - sum(total[what] for what in SEEN)
-    return "\n".join([text, "", *rows, "", f"{faults} faults: {kinds}."])
+    figures = " | ".join(f"{total[what]:,}" for what in SEEN[:3])
+    lines = [
+        "| runs | requests | todos | messages | faults | violations |",
+        "| --: | --: | --: | --: | --: | --: |",
+        f"| {len(seeds)} of {seconds} s | {figures} | {faults} | 0 |",
+        f"\nFaults: {kinds}.",
+    ]
+    if slowest_s:
+        lines.append(f"The slowest recovery took {slowest_s} s.")
+    return "\n".join(lines)
 
 
 def plant_all(seconds: int) -> str:
     """Plant each fault on each engine, and return a table that says which seed made it known."""
-    rows = ["| planted fault | database | seed | the story begins with |", "| --- | --- | --- | --- |"]
+    rows = ["| planted fault | database | seed | reported violation |", "| --- | --- | --- | --- |"]
     for plant, engine in product(PLANTS, ENGINES):
         found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in (1, 2, 3))
         seed, story = next((each for each in found if each[1]), None) or sys.exit(f"Not found: {plant}, on {engine}")
-        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {story[0].rstrip(':')} |")
+        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {story[0].rstrip(':').partition(' ls_')[0]} |")
         print(rows[-1], flush=True)
     return "\n".join(rows)
 
@@ -80,12 +95,12 @@ def plant_all(seconds: int) -> str:
 @click.command()
 @click.option("--engine", type=click.Choice(list(ENGINES)), default="sqlite", show_default=True)
 @click.option("--seed", default=1, show_default=True)
-@click.option("--seeds", default=1, show_default=True, help="How many, one after the other.")
+@click.option("--seeds", default=1, show_default=True, help="Number of consecutive seeds to run.")
 @click.option("--seconds", default=120, show_default=True)
-@click.option("--plant", is_flag=True, help="Plant faults in the daemon instead, to see them found.")
+@click.option("--plant", is_flag=True, help="Plant known bugs in the daemon to verify that the checker finds them.")
 @click.option("--write", is_flag=True, help="Write the results into docs/reliability.md.")
 def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool, write: bool) -> None:
-    """Kill, freeze and cut off everything at random, and prove from the history that nothing is lost."""
+    """Inject random faults under load, and check the recorded history against the guarantees."""
     if plant:
         section, text = "Planted faults", plant_all(seconds)
     else:

@@ -201,6 +201,12 @@ class Check:
         for id, todo in self.end.execute("select id, todo_id from runs where ended_at is null"):
             yield Wrong(f"the run {id} has not ended", (todo,))
 
+    def find_failed_recoveries(self) -> Iterator[Wrong]:
+        """Every daemon recovers from an outage of the database in time."""
+        for event in self.events:
+            if event["what"] == "recovery" and event["failed"]:
+                yield Wrong(f"a daemon had not recovered {event['seconds']:.0f} s after {event['outage']}", ())
+
     def find_crashes(self) -> Iterator[Wrong]:
         """No program ends by itself, and no request meets a fault of the daemon."""
         for event in self.events:

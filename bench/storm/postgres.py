@@ -12,6 +12,7 @@ from typing import Any
 
 import psycopg
 
+from blackhole import Proxy
 from postgres import LIMIT_S, control, create, run
 
 
@@ -27,7 +28,15 @@ class Postgres:
         self.url = (
             f"postgresql://postgres@/postgres?host={','.join(map(str, self.folders))}&target_session_attrs=read-write"
         )
+        self.proxies = [Proxy(folder) for folder in self.folders]
+        hosts = ",".join(f"127.0.0.1:{proxy.port}" for proxy in self.proxies)
+        self.proxied_url = f"postgresql://postgres@{hosts}/postgres?target_session_attrs=read-write"
         self.start()
+
+    def black_hole(self) -> None:
+        """Silently drop every open connection that goes through the proxies."""
+        for proxy in self.proxies:
+            proxy.drop()
 
     def start(self) -> None:
         """Start the server, as soon as the processes of the one that was killed have ended."""
@@ -35,6 +44,8 @@ class Postgres:
 
     def stop(self) -> None:
         """End the server, whatever its clients do."""
+        for proxy in self.proxies:
+            proxy.server_close()
         control("stop", self.folders[0], "-m", "immediate")
 
     def restart(self) -> None:

@@ -62,7 +62,7 @@ class Program:
 class World:
     """The running programs. What happens to them is a part of the history."""
 
-    def __init__(self, folder: Path, engine: str, seed: int, **environment: str) -> None:
+    def __init__(self, folder: Path, engine: str, seed: int, *, proxied: bool = False, **environment: str) -> None:
         self.folder = folder
         self.dice = random.Random(seed)
         """Decides which faults come, and in which order."""
@@ -78,7 +78,7 @@ class World:
         self.programs: list[Program | Pane] = []
         self.shared = environment | {"POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", "STORM_CLOCK": f"{folder}/clock"}
         if self.postgres:
-            self.shared["POSTROOM_DATABASE"] = self.postgres.url
+            self.shared["POSTROOM_DATABASE"] = self.postgres.proxied_url if proxied else self.postgres.url
         self.opencode = Opencode(folder)
         (folder / "tmux").mkdir()
         self.terminal = Terminal(folder / "tmux")
@@ -159,11 +159,15 @@ class World:
             await asyncio.sleep(1)
         Log(self.folder / "history", "runs").note("end", left=find_processes(self.folder))
 
+    def connect(self, daemon: Program) -> Client:
+        """Return a client of one daemon. Its requests are not recorded in the history."""
+        data = self.folder / daemon.name
+        return Client(Daemon(f"unix:{data / SOCKET}", (data / ADMIN_TOKEN).read_text(), "judge"))
+
     async def _is_done(self) -> bool:
         """Say whether all todos, messages and runs have ended."""
-        data = self.folder / "daemon-0"
         try:
-            async with Client(Daemon(f"unix:{data / SOCKET}", (data / ADMIN_TOKEN).read_text(), "judge")) as judge:
+            async with self.connect(self.daemons[0]) as judge:
                 pages = [await judge.request("GET", f"/v1/todos?state={state}") for state in LIVE]
                 mail = (await judge.request("GET", "/v1/status"))["mail"]
         except Unavailable:

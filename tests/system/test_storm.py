@@ -9,7 +9,7 @@ pytestmark = pytest.mark.timeout(300)
 
 @pytest.mark.parametrize("engine", ["sqlite", "postgresql"])
 def test_a_storm_breaks_nothing(engine: str) -> None:
-    _, story = blow(1, engine, seconds=8)
+    _, story = blow(1, engine, seconds=8, recovery_limit_s=90)
     assert story == []
 
 
