@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -9,10 +10,22 @@ from pathlib import Path
 
 import pytest
 
+from requirements import require
 
-def start(folder: Path, *flags: str) -> subprocess.Popen[str]:
-    command = [sys.executable, "-m", "postroom", "demo", *flags]
-    environment = os.environ | {"TMPDIR": str(folder), "COLUMNS": "80", "HOME": str(folder / "home")}
+
+@pytest.fixture(params=["tmux", "bare"])
+def path(request, tmp_path):
+    """A PATH with tmux, and one without any program."""
+    require("ps")
+    if request.param == "bare":
+        return str(tmp_path)
+    require("tmux")
+    return os.environ["PATH"]
+
+
+def start(folder: Path, path: str) -> subprocess.Popen[str]:
+    command = [sys.executable, "-m", "postroom", "demo"]
+    environment = os.environ | {"TMPDIR": str(folder), "PATH": path, "COLUMNS": "80", "HOME": str(folder / "home")}
     return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
 
 
@@ -27,12 +40,13 @@ def short_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("d")
 
 
-def test_a_todo_survives_two_kills(short_path: Path) -> None:
-    demo = start(short_path)
+def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
+    demo = start(short_path, path)
     said, _ = demo.communicate(timeout=60)
     assert demo.returncode == 0
     trace = re.findall(r"^[\d:]{8}  (\w+) +(\S+)", said.partition("$ postroom trace")[2], re.MULTILINE)
-    assert ("notified", "carol") in trace
+    in_panes = bool(shutil.which("tmux", path=path))
+    assert (("notified", "carol") in trace) == in_panes
     assert [step for step in trace if step[0] != "notified"] == [
         ("received", "github"),
         ("created", "source:github"),
@@ -47,8 +61,8 @@ def test_a_todo_survives_two_kills(short_path: Path) -> None:
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP])
-def test_nothing_stays_of_a_demo_that_is_interrupted(short_path: Path, number: int) -> None:
-    demo = start(short_path)
+def test_nothing_stays_of_a_demo_that_is_interrupted(short_path: Path, path: str, number: int) -> None:
+    demo = start(short_path, path)
     assert demo.stdout
     while "claims" not in demo.stdout.readline():
         assert demo.poll() is None

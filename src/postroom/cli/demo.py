@@ -1,6 +1,7 @@
 """`postroom demo`: agents finish an issue from GitHub, although one of them and the daemon are killed.
 
-Everything is real: the daemon, the signed webhook, tmux, the commands and the kills. Only the agent is a short script.
+Everything is real: the daemon, the signed webhook, the commands and the kills. Only the agent is a short script.
+The agents run in tmux panes where tmux is installed, and as background processes elsewhere.
 """
 
 import json
@@ -13,7 +14,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -22,10 +23,10 @@ import click
 from postroom.caller import SESSIONS
 from postroom.cli.connect import call
 from postroom.cli.output import clean, short
-from postroom.errors import NotFound, TooSlow, Unavailable
+from postroom.errors import TooSlow, Unavailable
 
 AGENT = """
-import json, readline, subprocess, sys, time
+import json, subprocess, sys, time
 
 def postroom(*words):
     while True:
@@ -34,17 +35,24 @@ def postroom(*words):
             return json.loads(done.stdout or "null")
         time.sleep(0.2)
 
+def work(*flags):
+    while todo := postroom("claim-next", "inbox", *flags):
+        time.sleep(int(sys.argv[1]))  # a real agent would read the issue, write a fix and run the tests
+        others = "".join(f" {attempt['owner']} had begun." for attempt in todo["attempts"])
+        postroom("complete", todo["id"], "--result", f"The cart is fixed.{others}")
+
+if not sys.stdin.isatty():
+    sys.exit(work("--wait", "50s"))
+
+import readline
 readline.parse_and_bind("set enable-bracketed-paste on")  # so that several lines are one input
 while True:
     input("\\033[H\\033[J> ")
     print("\\033[H\\033[J  esc to interrupt", flush=True)
     time.sleep(1)
-    while todo := postroom("claim-next"):
-        time.sleep(4)  # a real agent would read the issue, write a fix and run the tests
-        others = "".join(f" {attempt['owner']} had begun." for attempt in todo["attempts"])
-        postroom("complete", todo["id"], "--result", f"The cart is fixed.{others}")
+    work()
 """
-"""It waits at a prompt until Postroom types something there, and then works while there are todos.
+"""The scripted agent. In a pane it waits at a prompt until Postroom types a notice; otherwise it long-polls.
 
 Its file is called claude and its screen looks alike, so that Postroom treats it as Claude Code.
 """
@@ -57,11 +65,9 @@ COLOURS = {"KILL": "red", "postroom": "cyan", "github": "magenta"}
 
 
 @click.command()
-@click.option("--keep", is_flag=True, help="Let all of it run at the end, to look around, until you press Ctrl-C.")
+@click.option("--keep", is_flag=True, help="Keep the demo running until Ctrl-C, to explore the web pages.")
 def demo(keep: bool) -> None:
-    """Watch how a todo survives a killed agent."""
-    if shutil.which("tmux") is None:
-        raise NotFound("the agents of the demo run in tmux, which is not installed", hint="apt-get install tmux")
+    """Watch a todo survive an agent crash and a daemon crash."""
     click.echo("An issue comes in from GitHub, and agents finish it, whatever we kill.\n")
     with _open_stage() as stage:
         _play(stage)
@@ -75,10 +81,64 @@ def demo(keep: bool) -> None:
 
 
 @dataclass
-class Stage:
-    """A daemon and a tmux server of the demo's own."""
+class PaneAgents:
+    """Agents in panes of a private tmux server, which Postroom notifies of work."""
 
     folder: Path
+    place = "in a tmux pane"
+    wakeup = "gets a message in its pane"
+
+    def start(self, name: str, command: list[str]) -> None:
+        stay = ["start-server", ";", "set", "-s", "exit-empty", "off", ";"]  # tmux ends with its last pane otherwise
+        self._tmux(*stay, "new-session", "-d", "-s", name, *POSTROOM, "run", "--name", name, "--", *command)
+
+    def kill(self, name: str) -> None:
+        os.killpg(int(self._tmux("display-message", "-p", "-t", name, "#{pane_pid}")), signal.SIGKILL)
+
+    def close(self) -> None:
+        self._tmux("kill-server")
+
+    def _tmux(self, *words: str) -> str:
+        command = ["tmux", "-u", "-f", "/dev/null", "-S", str(self.folder / "tmux"), *words]
+        return subprocess.run(command, cwd=self.folder, capture_output=True, text=True, timeout=20).stdout
+
+
+@dataclass
+class BackgroundAgents:
+    """Agents without a terminal, which long-poll for work."""
+
+    folder: Path
+    processes: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
+    place = "in the background (no tmux here)"
+    wakeup = "long-polls the queue"
+
+    def start(self, name: str, command: list[str]) -> None:
+        self.processes[name] = subprocess.Popen(
+            command,
+            cwd=self.folder,
+            env=os.environ | {"POSTROOM_AGENT": name},
+            stdin=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,  # the commands complain while the daemon is down
+            start_new_session=True,
+        )
+
+    def kill(self, name: str) -> None:
+        process = self.processes.pop(name)
+        if process.poll() is None:
+            os.killpg(process.pid, signal.SIGKILL)
+        process.wait(20)
+
+    def close(self) -> None:
+        for name in list(self.processes):
+            self.kill(name)
+
+
+@dataclass
+class Stage:
+    """The demo's own daemon and agents."""
+
+    folder: Path
+    agents: PaneAgents | BackgroundAgents
     daemon: subprocess.Popen[str] | None = None
 
     def say(self, who: str, what: str) -> None:
@@ -102,15 +162,9 @@ class Stage:
             self.daemon.kill()
             self.daemon.wait()
 
-    def start_agent(self, name: str) -> None:
-        """Start an agent in a pane of its own, as `postroom run -- claude` does."""
-        stay = ["start-server", ";", "set", "-s", "exit-empty", "off", ";"]  # tmux ends with its last pane otherwise
-        agent = [*POSTROOM, "run", "--name", name, "--", sys.executable, "claude"]
-        self.tmux(*stay, "new-session", "-d", "-s", name, *agent)
-
-    def tmux(self, *words: str) -> str:
-        command = ["tmux", "-u", "-f", "/dev/null", "-S", str(self.folder / "tmux"), *words]
-        return subprocess.run(command, cwd=self.folder, capture_output=True, text=True, timeout=20).stdout
+    def start_agent(self, name: str, *, work_s: int) -> None:
+        """Start the scripted agent, which takes `work_s` seconds for a todo."""
+        self.agents.start(name, [sys.executable, "claude", str(work_s)])
 
 
 @contextmanager
@@ -122,13 +176,14 @@ def _open_stage() -> Iterator[Stage]:
         signal.signal(number, lambda *_: sys.exit(1))
     with tempfile.TemporaryDirectory(prefix="postroom-demo-", ignore_cleanup_errors=True) as folder:
         os.environ |= {"POSTROOM_DATA": folder, "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0"}
-        stage = Stage(Path(folder))
+        agents = PaneAgents(Path(folder)) if shutil.which("tmux") else BackgroundAgents(Path(folder))
+        stage = Stage(folder=Path(folder), agents=agents)
         (stage.folder / "claude").write_text(AGENT)
         try:
             yield stage
         finally:
             signal.signal(signal.SIGINT, signal.SIG_IGN)
-            stage.tmux("kill-server")
+            stage.agents.close()
             stage.kill_daemon()
 
 
@@ -137,19 +192,19 @@ def _play(stage: Stage) -> None:
     stage.start_daemon()
     stage.say("postroom", "runs, with an empty database")
     stage.run("source", "add", "github")
-    stage.start_agent("robin")
-    stage.say("robin", "an agent, starts in a tmux pane")
+    stage.start_agent("robin", work_s=60)
+    stage.say("robin", f"an agent, starts {stage.agents.place}")
     event = stage.run("source", "test", "github")
     id = event["todos"][0]["id"]
     stage.say("github", f'sends a signed issue: "{event["title"]}"')
     stage.say("postroom", f"makes the todo {short(id)} of it")
 
     _wait_for(id, owner="robin")
-    stage.say("robin", "gets a message in its pane, claims the todo, and works on it")
+    stage.say("robin", f"{stage.agents.wakeup}, claims the todo, and works on it")
     time.sleep(1)
-    os.killpg(int(stage.tmux("display-message", "-p", "-t", "robin", "#{pane_pid}")), signal.SIGKILL)
+    stage.agents.kill("robin")
     stage.say("KILL", "robin is gone in the middle of its work (kill -9)")
-    stage.start_agent("carol")
+    stage.start_agent("carol", work_s=4)
     attempt = _wait_for(id, owner="carol")["attempts"][0]
     stage.say("carol", f'another agent, claims it and reads: "{attempt["note"]}"')
     stage.kill_daemon()
