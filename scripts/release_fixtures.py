@@ -1,0 +1,204 @@
+"""Write tests/release/VERSION/ with the Postroom that this Python has installed: `make release-fixtures`.
+
+A real daemon on each engine stores the sample data. Its responses are recorded as what later versions must return.
+"""
+
+import asyncio
+import json
+import os
+import platform
+import shutil
+import subprocess
+import sys
+import tarfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any
+
+import postgres
+from interface import list_interface
+from postroom.app import create_app
+from postroom.client import Client
+from postroom.settings import Settings
+from processes import client, serve
+
+ROOT = Path(__file__).resolve().parents[1]
+TEXT = 'Grüße, 日本語 🎉 it\'s "100%" \\ <b>'
+SETTINGS = """\
+[[source]]
+name = "github"
+provider = "github"
+secrets = ["fixture-secret"]
+
+[[runner]]
+name = "fixer"
+queues = ["automatic"]
+program = "sh"
+arguments = ["-c", "cat >/dev/null; echo fixed | tee fix.txt"]
+repository = "~/shop"
+"""
+
+
+async def store_todos(admin: Client, anna: Client) -> dict[str, str]:
+    """Store a todo in every state, and return their ids by label."""
+    ids = {}
+
+    async def create(label: str, queue: str = "builds", **fields: Any) -> None:
+        payload = {"text": f"{TEXT}\n", "numbers": [2**60, 0.1, None]}
+        ids[label] = (await admin.create(queue, f"{label}: {TEXT}", payload=payload, **fields))["id"]
+
+    async def attempt(label: str, verb: str = "", **fields: Any) -> None:
+        todo = await anna.request("POST", f"/v1/todos/{ids[label]}/claim", {"lease_s": 3600})
+        if verb:
+            await anna.request("POST", f"/v1/todos/{ids[label]}/{verb}", {"lease_id": todo["lease_id"], **fields})
+
+    await create("pending", idempotency_key="nightly", priority=5)
+    await create("assigned", assignee="bob")
+    await create("delayed", delay_s=86_400)
+    await create("exhausted", max_attempts=1)
+    await create("paused", "deploys")
+    await create("run", "automatic")
+    for label in ("claimed", "released", "retrying", "refused", "cancelled", "done"):
+        await create(label)
+    await attempt("claimed")
+    await create("following", follows=ids["claimed"])
+    await attempt("released", "release", note=TEXT)
+    await attempt("retrying", "fail", note="flaky", delay_s=3600)
+    await attempt("exhausted", "fail", note="broken")
+    await attempt("refused", "fail", note="impossible", retry=False)
+    await attempt("done", "complete", result={"text": TEXT})
+    await admin.request("POST", f"/v1/todos/{ids['cancelled']}/cancel", {"reason": "obsolete"})
+    await admin.request("PATCH", "/v1/queues/deploys", {"paused": True, "max_running": 2, "lease_s": 90})
+    return ids
+
+
+async def store_messages(anna: Client, bob: Client) -> dict[str, str]:
+    """Store messages that are queued, delivered, acknowledged and cancelled, and return their ids by label."""
+    ids = {}
+
+    async def send(label: str, sender: Client = anna, **fields: Any) -> None:
+        sent = await sender.request("POST", "/v1/messages", {"body": f"{label}: {TEXT}", **fields})
+        ids[label] = sent["message"]["id"]
+
+    await bob.request("POST", "/v1/agents", {"place": "inbox", "channels": ["team"]})
+    await send("acknowledged", recipient="bob", metadata={"text": TEXT}, idempotency_key="greeting")
+    await send("delivered", channel="team")
+    await bob.request("GET", "/v1/inbox")
+    await bob.request("POST", f"/v1/messages/{ids['acknowledged']}/ack")
+    await send("reply", bob, recipient="anna", reply_to=ids["acknowledged"])
+    await send("cancelled", recipient="bob")
+    await anna.request("POST", f"/v1/messages/{ids['cancelled']}/cancel")
+    await send("queued", recipient="bob", priority="urgent")
+    return ids
+
+
+async def wait_for_run(admin: Client) -> str:
+    """Return the id of the runner's run once it has ended."""
+    while True:
+        for run in await admin.request("GET", "/v1/runs"):
+            if run["ended_at"]:
+                return run["id"]
+        await asyncio.sleep(0.1)
+
+
+async def store_samples(data: Path) -> dict[str, Any]:
+    """Fill a running daemon, and return what the tests expect of its data."""
+    async with client(data, "admin") as admin, client(data, "anna") as anna, client(data, "bob") as bob:
+        todos, messages = await store_todos(admin, anna), await store_messages(anna, bob)
+        token = await admin.request("POST", "/v1/tokens", {"name": "builder", "queues": ["builds"]})
+        event = await admin.request("POST", "/v1/sources/github/sample")
+        todos["webhook"] = event["todos"][0]
+        await admin.http.post("/hooks/github", json={"unsigned": True})
+        run = await asyncio.wait_for(wait_for_run(admin), 120)
+        paths = [
+            *(f"/v1/{name}" for name in ("agents", "events", "queues", "refusals", "runs", "tokens")),
+            *(f"/v1/todos/{id}" for id in todos.values()),
+            *(f"/v1/messages/{id}" for id in messages.values()),
+            f"/v1/events/{event['event_id']}/body",
+        ]
+        return {
+            "written_at_ms": int(1000 * time.time()),
+            "token": token["token"],
+            "lease_id": (await anna.get(todos["claimed"]))["lease_id"],
+            "run": run,
+            "todos": todos,
+            "messages": messages,
+            "responses": {path: await admin.request("GET", path) for path in paths},
+        }
+
+
+async def write_interface(data: Path, file: Path) -> None:
+    async with client(data, "admin") as admin:
+        entries = await list_interface(create_app(Settings(data=data, config=data / "postroom.toml")), admin)
+    file.write_text("\n".join(entries) + "\n")
+
+
+def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
+    """Run a daemon, store the samples, and return its data folder."""
+    (data := home / engine).mkdir(0o700)
+    (data / "postroom.toml").write_text(SETTINGS)
+    with serve(data, **environment) as daemon:
+        if engine == "sqlite":
+            asyncio.run(write_interface(data, output / "interface.txt"))
+        expected = asyncio.run(store_samples(data))
+        daemon.terminate()
+        daemon.wait(60)
+    (output / f"{engine}.json").write_text(json.dumps(expected, indent=1, ensure_ascii=False) + "\n")
+    return data
+
+
+@contextmanager
+def neutral_home() -> Iterator[Path]:
+    """Give child processes the same home and host name on every machine: a runner stores both in its claim key."""
+    (home := Path("/tmp/postroom-fixture")).mkdir(0o700)
+    try:
+        (home / "sitecustomize.py").write_text("import platform\nplatform.node = lambda: 'example'\n")
+        path = os.environ["PATH"]
+        os.environ.clear()  # the caller's POSTROOM_DATABASE or agent identity must not apply
+        os.environ.update(HOME=str(home), PYTHONPATH=str(home), PYTHONDONTWRITEBYTECODE="1", PATH=path)
+        yield home
+    finally:
+        shutil.rmtree(home)
+
+
+def check_portable(output: Path) -> None:
+    """Refuse fixtures that contain a path or the host name of this machine."""
+    traces = [str(ROOT), sys.prefix, f":{platform.node()}:", f" on {platform.node()}"]
+    for file in output.iterdir():
+        content = file.read_bytes()
+        if tarfile.is_tarfile(file):
+            with tarfile.open(file) as archive:
+                content = b"".join(archive.extractfile(each).read() for each in archive if each.isfile())
+        if found := [trace for trace in traces if trace.encode() in content]:
+            sys.exit(f"{file.name} contains {found[0]}")
+
+
+def main() -> None:
+    target = ROOT / "tests/release" / version("postroom")
+    if target.exists():
+        sys.exit(f"{target} exists, and the fixtures of a release never change. Raise the version first.")
+    with neutral_home() as home, postgres.serve_postgres() as url:
+        (output := home / "output").mkdir()
+        git = "git init -q shop && git -C shop -c user.name=test -c user.email=test@example.com commit -qm first"
+        subprocess.run(f"{git} --allow-empty", shell=True, cwd=home, check=True, timeout=60)
+
+        data = record("sqlite", home, output)
+        with tarfile.open(output / "data.tar.gz", "w:gz") as archive:
+            archive.add(data, ".", filter=lambda member: member.replace(uid=0, gid=0, uname="", gname="", deep=False))
+        backup = [sys.executable, "-m", "postroom", "backup", output / "backup.db"]
+        subprocess.run(backup, env=os.environ | {"POSTROOM_DATA": str(data)}, check=True, timeout=60)
+
+        record("postgresql", home, output, POSTROOM_DATABASE=url)
+        dump = postgres.run("pg_dump", "--inserts", "--no-owner", url).splitlines(keepends=True)
+        version_specific = ("\\restrict", "\\unrestrict", "SET transaction_timeout")
+        (output / "postgresql.sql").write_text("".join(line for line in dump if not line.startswith(version_specific)))
+
+        check_portable(output)
+        shutil.copytree(output, target)
+
+
+if __name__ == "__main__":
+    main()
