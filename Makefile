@@ -3,31 +3,34 @@
 PYTHON ?= python3
 ARGS ?=
 BIN := .venv/bin
+RELEASE_PYTHON ?= $(BIN)/python
 # Containers often set this. Then each of the many processes would compile Postroom again, which an installed one does not.
 unexport PYTHONDONTWRITEBYTECODE
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' Makefile
 
-demo: .venv/ready tmux ## Watch how a todo survives a killed agent and a killed daemon
+demo: .venv/ready ## Take a signed webhook to a finished todo, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
-test: .venv/ready tmux postgresql tests/payloads/node_modules ## Run all tests, on SQLite and on a PostgreSQL that they start
+test: .venv/ready ## Run the tests on SQLite and PostgreSQL, installing system packages where permitted
+	@$(BIN)/python scripts/system_packages.py --optional
+	@$(MAKE) --silent tests/payloads/node_modules
 	$(BIN)/pytest -n 3 $(ARGS)
 
-test-agents: .venv/ready tmux ## Install the real agent programs (2 GB) and run the tests with them, without network
+test-agents: .venv/ready tmux npm ## Install the real agent programs (2 GB) and test against them offline
 	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests $(ARGS)
 
-check: lint test ## Check format, style, types and imports, then run all tests
+check: lint test ## Run lint, then test
 
-lint: .venv/ready ## Check format, style, types and imports
+lint: .venv/ready ## Check formatting, style, types, import layers and generated docs
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/mypy
 	$(BIN)/python scripts/reference.py --check
 	$(BIN)/lint-imports --no-logo
 
-bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everything is, beside other work queues (12 minutes)
+bench: .venv/ready tmux postgresql npm .cache/bench/ready ## Measure latency, and throughput against other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
@@ -36,28 +39,31 @@ bench: .venv/ready tmux postgresql .cache/bench/ready ## Measure how fast everyt
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
-scaling: .venv/ready postgresql ## Measure daemons on one PostgreSQL with up to 10,000,000 todos (5 minutes)
+scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (5 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
-storm: .venv/ready tmux postgresql ## Kill, freeze and cut off everything at random, and prove that nothing is lost
+storm: .venv/ready tmux postgresql ## Inject random crashes, pauses and network faults, and check the guarantees
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore -m storm $(ARGS)
 
-soak: .venv/ready tmux postgresql ## Do the work of six hours in twenty minutes, and measure whether anything grows
+soak: .venv/ready tmux postgresql ## Check for resource leaks under sustained load (20 minutes)
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore bench/soak.py $(ARGS)
 
-strangers: .venv/ready ## Let strangers write nonsense, drop connections and dawdle, and measure what an ordinary agent notices
+strangers: .venv/ready ## Measure latency under malformed requests and slow clients
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore bench/strangers.py $(ARGS)
 
-conformance: .venv/ready ## Run the official conformance suite for MCP servers; bench/conformance.yml says what has to fail
+conformance: .venv/ready npm ## Run the MCP conformance suite; bench/conformance.yml lists expected failures
 	@PYTHONPATH=tests $(BIN)/python bench/conformance.py $(ARGS)
 
-screenshots: .venv/ready ## Take pictures of all web pages, and the one for the README
+screenshots: .venv/ready chromium ## Take screenshots of the web pages
 	@PYTHONPATH=tests $(BIN)/python scripts/screenshots.py
 
-reference: .venv/ready ## Write the tables of docs/http.md again
+reference: .venv/ready ## Regenerate the HTTP, command and settings references
 	$(BIN)/python scripts/reference.py
 
-requirements: .venv/ready ## Pin the dependencies of pyproject.toml again
+release-fixtures: .venv/ready postgresql ## Record this version's interface and sample data in tests/release/
+	PYTHONPATH=tests $(RELEASE_PYTHON) scripts/release_fixtures.py
+
+requirements: .venv/ready ## Pin the dependencies of pyproject.toml
 	$(PIN) pyproject.toml -o requirements/runtime.txt
 	$(PIN) pyproject.toml --group dev -c requirements/runtime.txt -o requirements/dev.txt
 	echo uv | $(PIN) - -o requirements/uv.txt
@@ -69,6 +75,8 @@ PIN = $(UV) compile --universal --generate-hashes --python-version 3.11 --no-emi
 .venv/ready: pyproject.toml requirements/dev.txt
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Postroom needs Python 3.11 or newer." >&2; \
 	  echo "Install it, or name another one: make PYTHON=python3.12 …" >&2; exit 1; }
+	@$(PYTHON) -c 'import ensurepip' 2>/dev/null || \
+	  PYTHONPATH=scripts $(PYTHON) -c 'import system_packages; system_packages.install(["python3-venv"])'
 	@$(PYTHON) -m venv .venv || { echo "On Debian and Ubuntu: apt-get install python3-venv" >&2; exit 1; }
 	@echo "Installing what requirements/dev.txt pins into .venv"
 	@$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements/uv.txt
@@ -77,13 +85,12 @@ PIN = $(UV) compile --universal --generate-hashes --python-version 3.11 --no-emi
 	@touch $@
 
 tests/payloads/node_modules: tests/payloads/package-lock.json
-	@cd tests/payloads && npm ci --silent --ignore-scripts || echo "Without npm, GitHub's example payloads are not tested." >&2
+	@cd tests/payloads && command -v npm >/dev/null && npm ci --silent --ignore-scripts || \
+	  { echo "npm ci did not succeed: the browser and GitHub payload tests cannot run." >&2; \
+	    test -z "$(filter-out 0 false,$(CI))"; }
 
-tmux:
-	@command -v tmux >/dev/null || { echo "tmux is missing. On Debian and Ubuntu: apt-get install tmux" >&2; exit 1; }
+chromium npm postgresql tmux: .venv/ready
+	@$(BIN)/python scripts/system_packages.py $@
 
-postgresql:
-	@command -v initdb >/dev/null || test -n "$(wildcard /usr/lib/postgresql/*/bin/initdb)" || \
-	  { echo "PostgreSQL is missing. On Debian and Ubuntu: apt-get install postgresql" >&2; exit 1; }
-
-.PHONY: help demo test test-agents check lint bench scaling storm soak strangers conformance screenshots reference requirements tmux postgresql
+.PHONY: help demo test test-agents check lint bench scaling storm soak strangers conformance screenshots reference \
+	release-fixtures requirements chromium npm postgresql tmux

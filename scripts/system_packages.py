@@ -48,6 +48,10 @@ def lookup(name: str) -> Package:
     raise LookupError(f"add {name} to PACKAGES in scripts/system_packages.py")
 
 
+def in_ci() -> bool:
+    return os.environ.get("CI", "").lower() not in ("", "0", "false")
+
+
 def missing(packages: Iterable[Package]) -> list[str]:
     return [package.name for package in packages if not package.find()]
 
@@ -85,11 +89,13 @@ def _succeeds(command: list[str], *, quiet: bool = False) -> bool:
 def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser(description="Install missing system packages, where no password is needed.")
     parser.add_argument("packages", nargs="*", type=lookup, default=PACKAGES, help="default: all")
-    parser.add_argument("--optional", action="store_true", help="succeed even if packages are still missing")
+    parser.add_argument(
+        "--optional", action="store_true", help="succeed even if packages are still missing, except in CI"
+    )
     options = parser.parse_args(arguments)
     if names := missing(options.packages):
         install(names)
-    if (names := missing(options.packages)) and not options.optional:
+    if (names := missing(options.packages)) and (in_ci() or not options.optional):
         sys.exit(f"System packages are missing. On Debian and Ubuntu: {install_command(names)}")
 
 

@@ -1,5 +1,6 @@
 """PostgreSQL servers for tests and benchmarks, from the programs that are installed on this machine."""
 
+import errno
 import os
 import shutil
 import subprocess
@@ -19,7 +20,7 @@ def find_programs() -> Path:
     """Return the folder with the server's programs: the one on the PATH, or else Debian's newest."""
     found = shutil.which("initdb") or max(Path("/usr/lib/postgresql").glob("*/bin/initdb"), default=None)
     if found is None:
-        raise FileNotFoundError("PostgreSQL is missing. On Debian and Ubuntu: apt-get install postgresql")
+        raise FileNotFoundError(errno.ENOENT, "PostgreSQL is not installed", "initdb")
     return Path(found).resolve().parent
 
 

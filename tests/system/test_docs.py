@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from postgres import find_programs
+from requirements import require
 
 ROOT = Path(__file__).parents[2]
 PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) if "```console" in page.read_text()]
@@ -27,7 +28,8 @@ class Desk:
         (home / "agent/claude").symlink_to(ROOT / "tests/standins/agent_tui.py")
         (home / "bin/claude").symlink_to(ROOT / "tests/standins/claude.sh")
         (home / "bin/codex").symlink_to("/bin/true")
-        path = f"{home / 'bin'}:{Path(sys.executable).parent}:{find_programs()}:{os.environ['PATH']}"
+        self.programs = f"{home / 'bin'}:{Path(sys.executable).parent}"
+        path = f"{self.programs}:{os.environ['PATH']}"
         self.environment = {"HOME": str(home), "PATH": path, "LC_ALL": "C.UTF-8", "TERM": "screen", "PAGER": "cat"}
         commit = "git init -q; git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m first"
         subprocess.run(commit, shell=True, cwd=home / "shop", env=self.environment, check=True)
@@ -77,6 +79,8 @@ def test_a_page_shows_what_happens(
     page: Path, tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest
 ) -> None:
     text = page.read_text().replace("sleep 8h", "until postroom runner runs | grep -q done; do sleep 0.1; done")
+    for program in ("tmux", "git", *(["curl"] if "$ curl" in text else [])):
+        require(program)
     home = tmp_path_factory.mktemp("home")
     desk = Desk(home)
     for port, setting in {"7373": "POSTROOM_PORT", "7374": "POSTROOM_HOOKS_PORT"}.items():
@@ -86,6 +90,7 @@ def test_a_page_shows_what_happens(
     if "postgresql:///" in text:
         server = request.getfixturevalue("postgres")
         desk.environment |= {"PGHOST": server.partition("host=")[2], "PGUSER": "postgres"}
+        desk.environment["PATH"] = f"{desk.programs}:{find_programs()}:{os.environ['PATH']}"
     try:
         if "$ postroom serve" not in text:
             desk.type("postroom serve", "Postroom listens")
