@@ -16,9 +16,9 @@ NEWEST = "td_01a29e23-8654-73a9-89ef-100001000000"
 PAGES = ["/", "/todos", *(f"/todos?state={state}" for state in ("waiting", "running", "failed", "dead", "done"))]
 PAGES += ["/todos?queue=q7", "/todos?agent=agent3", f"/todos/{NEWEST}"]
 MEASURED = {
-    "the slowest page without a search, with 1,000,000 finished and 100,000 live todos (95 %)": PAGES,
-    "a search there for a word that one todo has (95 %)": ["/todos?q=rare"],
-    "a search there for a word that all have (95 %)": ["/todos?q=todo"],
+    "slowest page except search, with 1,000,000 finished and 100,000 live todos (p95)": PAGES,
+    "search matching one of those todos (p95)": ["/todos?q=rare"],
+    "search matching all of those todos (p95)": ["/todos?q=todo"],
 }
 GOALS_MS = dict.fromkeys(MEASURED, 80)
 PAYLOAD = {"text": "x" * 400}

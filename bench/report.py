@@ -29,5 +29,5 @@ def write(page: str, section: str, command: str, text: str) -> None:
     file = DOCS / f"{page}.md"
     before, _, after = file.read_text().partition(f"\n## {section}\n")
     _, next_heading, rest = after.partition("\n## ")
-    made = f"`{command}` wrote this on {date.today()}, on {describe_machine()}."
+    made = f"Measured with `{command}` on {date.today()}, on {describe_machine()}."
     file.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")

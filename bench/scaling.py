@@ -106,14 +106,14 @@ def fill(url: str, first: int, last: int) -> str:
 
 
 @click.command()
-@click.option("--most", default=10_000_000, show_default=True, help="How many todos there are at last.")
+@click.option("--most", default=10_000_000, show_default=True, help="Largest number of finished todos.")
 def main(most: int) -> None:
     """Write docs/scaling.md: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
 
     It takes 5 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
     """
-    work = [["finished todos", "daemons", "created a second", "claimed and completed a second", "95 % of claims"]]
-    table = [["finished todos", "on disk", "a daemon starts in", "1,000 old ones are deleted in"]]
+    work = [["finished todos", "daemons", "creates/s", "claims and completions/s", "claim latency, p95"]]
+    table = [["finished todos", "on disk", "daemon startup", "deleting 1,000 expired todos"]]
     with TemporaryDirectory(prefix="scaling-") as folder, serve_postgres() as url:
         count = 0
         asyncio.run(measure_clean_up(url))  # this also creates the tables
@@ -133,7 +133,7 @@ def main(most: int) -> None:
             table.append([f"{count:,}", size, f"{median(started_s):.1f} s", asyncio.run(measure_clean_up(url))])
             print("\t".join(table[-1]), *("\t".join(row) for row in work[-3:]), sep="\n", flush=True)
     tables = f"{to_markdown(work)}\n\n{to_markdown(table)}"
-    report.write("scaling", "What one PostgreSQL holds", "make scaling", tables)
+    report.write("scaling", "Measurements", "make scaling", tables)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from storm.world import World
 
 MIB = 2**20
 PARTS = 12
-"""How many rows the table has."""
+"""The number of samples."""
 
 
 class Sample(NamedTuple):
@@ -76,13 +76,15 @@ async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
 @click.option("--seconds", default=1200, show_default=True)
 @click.option("--write", is_flag=True, help="Write the results into docs/reliability.md.")
 def main(engine: str, seconds: int, write: bool) -> None:
-    """Let everybody of a storm work without its faults, keep what is finished for a minute, and measure what grows."""
+    """Run the storm's workload without faults and with one-minute retention, and check that resource use is flat."""
     with TemporaryDirectory(prefix="soak-") as folder:
         samples = asyncio.run(soak(Path(folder), engine, seconds))
-    rows = [f"| {' | '.join(f'{value:,.0f}' for value in sample)} |" for sample in samples]
-    head = "| minute | requests | memory (MiB) | descriptors | database (MiB) | write-ahead log (MiB) |"
+    _, requests, *sizes = zip(*samples, strict=True)
+    totals = (seconds / 60, sum(requests), *map(max, sizes))
+    row = f"| {' | '.join(f'{value:,.0f}' for value in totals)} |"
+    head = "| minutes | requests | memory (MiB) | descriptors | database (MiB) | write-ahead log (MiB) |"
     grown = ", ".join(find_growth(samples))
-    text = "\n".join([head, "| --: " * len(Sample._fields) + "|", *rows, "", f"What has grown: {grown or 'nothing'}."])
+    text = "\n".join([head, "| --: " * len(Sample._fields) + "|", row, "", f"Sizes are peaks. Growth: {grown or 'none'}."])
     print(text)
     if write:
         report.write("reliability", f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)

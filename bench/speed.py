@@ -34,18 +34,18 @@ SYSTEMS: dict[str, tuple[str, Open | None, int]] = {
     "huey": ("sqlite", peers.huey, 5),
 }
 """Where each one keeps its jobs, how it is opened, and its share of the jobs: a tenth for the slowest."""
-MANY = "create 1,000 at once"
+MANY = "create, batches of 1,000"
 LONG = {"drain a long queue": 1, "drain a long queue of large todos": page_latency.PAYLOAD}
 """The payload of each. The finished todos that they are also measured beside are large."""
-FULL = " beside 1,000,000 finished ones"
+FULL = " with 1,000,000 retained"
 GOALS = [
-    (("create, 16 at a time", "Postroom"), ("create, 16 at a time", "pgqueuer"), 4),
+    (("create, concurrency 16", "Postroom"), ("create, concurrency 16", "pgqueuer"), 4),
     *(
         ((work, "Postroom"), (work, peer), least)
         for peer, least in (("graphile-worker", 1.3), ("pgqueuer", 4))
-        for work in ("drain, 4 at a time", "drain, 16 at a time")
+        for work in ("drain, concurrency 4", "drain, concurrency 16")
     ),
-    (("drain, 4 at a time", "Postroom, SQLite"), ("drain, 4 at a time", "huey"), 8),
+    (("drain, concurrency 4", "Postroom, SQLite"), ("drain, concurrency 4", "huey"), 8),
     *(((work + FULL, "Postroom"), (work, "Postroom"), 0.9) for work in LONG),
 ]
 """How many times as fast one cell of the table should be as another one."""
@@ -81,10 +81,10 @@ class Rates:
                 if open_system:
                     async with open_system(self.database(engine)) as system:
                         for slots in (4, CONNECTIONS):
-                            await self.drain(f"drain, {slots} at a time", name, system, slots, self.jobs // share)
+                            await self.drain(f"drain, concurrency {slots}", name, system, slots, self.jobs // share)
                         for callers in (1, CONNECTIONS):
                             rate = await latency.measure_rate(system.create, callers, self.jobs / 10_000)
-                            self.found[f"create, {callers} at a time"][name].append(rate)
+                            self.found[f"create, concurrency {callers}"][name].append(rate)
                 else:
                     self.measure_graphile(name)
             for work, payload in LONG.items():
@@ -110,20 +110,20 @@ class Rates:
             command = ["node", "graphile.js", self.database("postgresql"), str(slots), str(self.jobs)]
             best = json.loads(subprocess.run(command, cwd=peers.CACHE, stdout=subprocess.PIPE, check=True).stdout)
             self.found[MANY][name].append(best["create"])
-            self.found[f"drain, {slots} at a time"][name].append(best["drain"])
+            self.found[f"drain, concurrency {slots}"][name].append(best["drain"])
 
     def describe(self) -> str:
         """Return the medians, and whether the goals were reached."""
-        rates = [["jobs a second", *SYSTEMS]]
+        rates = [["jobs/s", *SYSTEMS]]
         for work, found in sorted(self.found.items()):
             rates.append([work, *(f"{median(found[name]):,.0f}" if name in found else "" for name in SYSTEMS)])
-        goals = [["how many times as fast", "as", "at least", "measured", "reached"]]
+        goals = [["throughput ratio", "baseline", "target (min)", "measured", "met"]]
         for (work, name), (other_work, other), least in GOALS:
             rounds = zip(self.found[work][name], self.found[other_work][other], strict=True)
             times = median(rate / other_rate for rate, other_rate in rounds)
             than = other_work if other == name else other
             goals.append([f"{work}: {name}", than, str(least), f"{times:.2f}", REACHED[times >= least]])
-        return f"{to_markdown(rates)}\n\n![The same as a picture](performance.svg)\n\n{to_markdown(goals)}"
+        return f"{to_markdown(rates)}\n\n![Throughput by system](performance.svg)\n\n{to_markdown(goals)}"
 
     def draw(self, file: Path) -> None:
         """Draw the medians, in a grey that can be read on light and dark pages."""
@@ -133,12 +133,12 @@ class Rates:
         grey = "#808080"
         rcParams.update({"svg.fonttype": "none", "svg.hashsalt": "", "text.color": grey, "ytick.color": grey})
         figure = Figure(figsize=(9, 5), layout="constrained")
-        works = (MANY, "create, 1 at a time", "create, 16 at a time", "drain, 16 at a time")
+        works = (MANY, "create, concurrency 1", "create, concurrency 16", "drain, concurrency 16")
         for axes, work in zip(figure.subplots(2, 2).flat, works, strict=True):
             rates = {name: median(found) for name, found in reversed(self.found[work].items())}
             colours = ["#2f81f7" if "Postroom" in name else grey for name in rates]
             axes.bar_label(axes.barh(list(rates), list(rates.values()), color=colours), fmt=" {:,.0f}")
-            axes.set(title=f"{work}: jobs a second", xticks=[], frame_on=False)
+            axes.set(title=f"{work}: jobs/s", xticks=[], frame_on=False)
             axes.margins(x=0.2)
         figure.savefig(file, transparent=True, metadata={"Date": None})
 
@@ -151,7 +151,7 @@ def measure_waits(rates: Rates) -> str:
         folder.mkdir()
         for measure in (latency.measure, page_latency.measure):
             times |= asyncio.run(measure(folder, rates.database(engine.lower())))
-    rows = [["milliseconds, if nothing else is said", *found, "at most", "reached"]]
+    rows = [["median in ms, unless stated", *found, "target (max)", "met"]]
     for name, most in (latency.GOALS_MS | page_latency.GOALS_MS).items():
         values = [times[name] for times in found.values()]
         goal = [str(most), REACHED[max(values) <= most]] if most else ["", ""]
@@ -166,10 +166,10 @@ def to_markdown(rows: Sequence[Sequence[str]]) -> str:
 
 
 @click.command()
-@click.option("--write", is_flag=True, help="Write the results into docs/performance.md, with a picture.")
-@click.option("--rounds", default=3, show_default=True, help="How often the work queues take turns.")
-@click.option("--jobs", default=20_000, show_default=True, help="How many are done at once: some thousands.")
-@click.option("--queues", is_flag=True, help="Measure only the work queues.")
+@click.option("--write", is_flag=True, help="Write the results into docs/performance.md, with a chart.")
+@click.option("--rounds", default=3, show_default=True, help="Number of interleaved rounds.")
+@click.option("--jobs", default=20_000, show_default=True, help="Jobs per measurement; use several thousand.")
+@click.option("--queues", is_flag=True, help="Measure throughput only.")
 def main(write: bool, rounds: int, jobs: int, queues: bool) -> None:
     """Measure everything, in 12 minutes on a machine with two cores that does nothing else.
 
@@ -178,9 +178,9 @@ def main(write: bool, rounds: int, jobs: int, queues: bool) -> None:
     logging.disable(logging.WARNING)
     with TemporaryDirectory(prefix="bench-") as folder, serve_postgres() as server:
         rates = Rates(server, Path(folder), jobs)
-        texts = {} if queues else {"How long you wait": measure_waits(rates)}
+        texts = {} if queues else {"Latency": measure_waits(rates)}
         uvloop.run(rates.measure(rounds))
-    texts["Beside other work queues"] = rates.describe()
+    texts["Throughput"] = rates.describe()
     for section, text in texts.items():
         print(f"\n{section}\n\n{text}")
         if write:

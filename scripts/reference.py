@@ -1,58 +1,33 @@
-"""Write the tables of docs/http.md from the daemon's OpenAPI document. With --check, fail if they are old."""
+"""Regenerate the reference pages in docs/ from the code. With --check, fail if any is out of date."""
 
-import re
 import sys
 from pathlib import Path
-from typing import Any
 
-from postroom.app import create_app
-from postroom.settings import Settings
+import reference_commands
+import reference_http
+import reference_settings
 
-PAGE = Path(__file__).parent.parent / "docs/http.md"
-NOWHERE = Path("/nonexistent")
-document = create_app(Settings(data=NOWHERE, config=NOWHERE)).openapi()
-schemas: dict[str, Any] = document["components"]["schemas"]
+DOCS = Path(__file__).parent.parent / "docs"
 MARK = "<!-- `make reference` writes what follows. -->\n\n"
+PAGES = {
+    "commands.md": reference_commands.render,
+    "http.md": reference_http.render,
+    "settings.md": reference_settings.render,
+}
 
 
-def find_schemas(part: Any) -> list[str]:
-    """Return the names of the schemas that a part of the document refers to."""
-    return re.findall(r"schemas/([\w-]+)'", str(part))
+def main() -> None:
+    stale = []
+    for name, render in PAGES.items():
+        old = (DOCS / name).read_text()
+        new = old.partition(MARK)[0] + MARK + render()
+        if "--check" not in sys.argv:
+            (DOCS / name).write_text(new)
+        elif new != old:
+            stale.append(f"docs/{name}")
+    if stale:
+        sys.exit(f"Out of date: {', '.join(stale)}. Run: make reference")
 
 
-def list_fields(schema: dict[str, Any]) -> str:
-    """Return the fields of an object, the required ones first and in bold."""
-    required = schema.get("required", [])
-    names = sorted(schema["properties"], key=lambda name: name not in required)
-    return ", ".join(f"**{name}**" if name in required else name for name in names)
-
-
-def describe(method: str, path: str, operation: dict[str, Any]) -> str:
-    """Return one request as a row of a table."""
-    query = [each["name"] for each in operation.get("parameters", []) if each["in"] == "query"]
-    body = [list_fields(schemas[name]) for name in find_schemas(operation.get("requestBody"))]
-    answer = next(answer for status, answer in operation["responses"].items() if status.startswith("2"))
-    kind = "".join(f"{'list of ' if 'array' in str(answer) else ''}{name}" for name in find_schemas(answer))
-    return f"| `{method.upper()} {path}` | {operation['description']} | {', '.join(query + body)} | {kind} |"
-
-
-def write() -> str:
-    """Return the tables."""
-    parts: dict[str, list[str]] = {}
-    for path, operations in document["paths"].items():
-        for method, operation in operations.items():
-            row = describe(method, path, operation)
-            parts.setdefault(operation.get("tags", ["state"])[0], []).append(row)
-    head = "| request | what it does | fields | answer |\n| --- | --- | --- | --- |"
-    tables = ["\n".join([f"## {name.capitalize()}\n", head, *rows]) for name, rows in parts.items()]
-    named = [name for name in schemas if not re.search("^Body_|-|ValidationError", name)]
-    objects = [f"| {name} | {', '.join(schemas[name]['properties'])} |" for name in named]
-    last = "\n".join(["## Objects\n", "| object | fields |\n| --- | --- |", *objects])
-    return "\n\n".join([*tables, last]) + "\n"
-
-
-text, _, old = PAGE.read_text().partition(MARK)
-if "--check" not in sys.argv:
-    PAGE.write_text(text + MARK + write())
-elif old != write():
-    sys.exit("docs/http.md is old. Write it again: make reference")
+if __name__ == "__main__":
+    main()
