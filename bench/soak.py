@@ -84,7 +84,9 @@ def main(engine: str, seconds: int, write: bool) -> None:
     row = f"| {' | '.join(f'{value:,.0f}' for value in totals)} |"
     head = "| minutes | requests | memory (MiB) | descriptors | database (MiB) | write-ahead log (MiB) |"
     grown = ", ".join(find_growth(samples))
-    text = "\n".join([head, "| --: " * len(Sample._fields) + "|", row, "", f"Sizes are peaks. Growth: {grown or 'none'}."])
+    text = "\n".join(
+        [head, "| --: " * len(Sample._fields) + "|", row, "", f"Sizes are peaks. Growth: {grown or 'none'}."]
+    )
     print(text)
     if write:
         report.write("reliability", f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)

@@ -85,11 +85,11 @@ async def test_released_data_opens_whole(post, anna, bob, expected, origin):
             assert known_fields(await admin.request("GET", path), released) == known_fields(released, released), path
         if origin == "folder":
             assert "fixed" in (await admin.http.get(f"/v1/runs/{expected['run']}/log")).text
-        await check_todos_continue(admin, anna, expected)
+        await check_todos_continue(post, admin, anna, expected)
     await check_mail_continues(anna, bob, expected)
 
 
-async def check_todos_continue(admin, anna, expected):
+async def check_todos_continue(post, admin, anna, expected):
     todos = expected["todos"]
     listed = await admin.request("GET", "/v1/todos")
     assert {todo["id"] for todo in listed["todos"]} == set(todos.values())
@@ -99,6 +99,7 @@ async def check_todos_continue(admin, anna, expected):
     assert (await admin.request("POST", "/v1/sources/github/sample"))["todos"] == [todos["webhook"]]
     await anna.request("POST", f"/v1/todos/{todos['claimed']}/complete", {"lease_id": expected["lease_id"]})
     await admin.request("POST", f"/v1/todos/{todos['exhausted']}/retry")
+    await post.let_pass(0)  # the tick unblocks the follower of the completed todo
     async with Client(admin.daemon._replace(token=expected["token"], agent="builder")) as builder:
         claimed = {todo["id"] for todo in await builder.claim_next(["builds"], limit=20)}
         assert claimed == {todos[label] for label in ("pending", "released", "exhausted", "following")}
