@@ -10,7 +10,7 @@ unexport PYTHONDONTWRITEBYTECODE
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' Makefile
 
-demo: .venv/ready ## Take a signed webhook to a finished todo, despite an agent crash and a daemon crash
+demo: .venv/runtime ## Take a signed webhook to a finished todo, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
 test: .venv/ready ## Run the tests on SQLite and PostgreSQL, installing system packages where permitted
@@ -72,16 +72,22 @@ UV = VIRTUAL_ENV=.venv UV_SYSTEM_CERTS=true $(BIN)/uv pip --quiet
 PIN = $(UV) compile --universal --generate-hashes --python-version 3.11 --no-emit-index-url \
 	--no-emit-find-links --no-annotate --custom-compile-command "make requirements" $(ARGS)
 
-.venv/ready: pyproject.toml requirements/dev.txt
+.venv/ready: .venv/runtime requirements/dev.txt
+	@echo "Installing what requirements/dev.txt pins into .venv"
+	@$(UV) install --compile-bytecode --require-hashes -r requirements/dev.txt
+	@touch $@
+
+# Enough for the demo, which should not wait for the development tools.
+.venv/runtime: pyproject.toml requirements/runtime.txt
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Postroom needs Python 3.11 or newer." >&2; \
 	  echo "Install it, or name another one: make PYTHON=python3.12 …" >&2; exit 1; }
 	@$(PYTHON) -c 'import ensurepip' 2>/dev/null || \
 	  PYTHONPATH=scripts $(PYTHON) -c 'import system_packages; system_packages.install(["python3-venv"])'
 	@$(PYTHON) -m venv .venv || { echo "On Debian and Ubuntu: apt-get install python3-venv" >&2; exit 1; }
-	@echo "Installing what requirements/dev.txt pins into .venv"
+	@echo "Installing what requirements/runtime.txt pins into .venv"
 	@$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements/uv.txt
-	@$(UV) install --compile-bytecode --require-hashes -r requirements/dev.txt
-	@$(UV) install --no-deps --no-build-isolation --editable .
+	@$(UV) install --require-hashes -r requirements/runtime.txt
+	@$(UV) install --no-deps --build-constraints requirements/dev.txt --editable .
 	@touch $@
 
 tests/payloads/node_modules: tests/payloads/package-lock.json
