@@ -162,8 +162,7 @@ class Check:
 
     def find_lost_messages(self) -> Iterator[Wrong]:
         """What counts as delivered has arrived once, or more often if that is in doubt, and the rest has not."""
-        doubt = "last_error like '%it may have arrived already'"
-        deliveries = self.end.execute(f"select message_id, agent, state, {doubt} from deliveries").fetchall()
+        deliveries = self.end.execute("select message_id, agent, state, in_doubt from deliveries").fetchall()
         for id in self.sent.keys() - {id for id, *_ in deliveries}:
             yield Wrong("an accepted message is lost", (id,))
         for id, agent, state, is_in_doubt in deliveries:
