@@ -22,7 +22,7 @@ async def test_replay_applies_the_current_rules_once(post, anna, browser):
     for _ in range(2):
         page = await browser.post("/webhooks", data={"replay": id}, headers=OWN, follow_redirects=True)
     [todo] = await anna.claim_next(limit=2)
-    assert re.search(f"Replayed The cart is empty.*/todos/{todo['id']}", page.text)
+    assert re.search(f"Replayed “The cart is empty.*/todos/{todo['id']}", page.text)
 
 
 async def test_paging_reaches_every_event_and_refusal(post, anna, browser):
