@@ -60,6 +60,8 @@ class Webhooks:
         """When the file was changed that was read last."""
         self.large_body = asyncio.Lock()
         """Held while a large incoming body is in memory."""
+        self.stored_body = asyncio.Lock()
+        """Held while a stored body, which may be large, is loaded and parsed."""
         self.record = Batch(self._record)
         self.refused_at = deque([0.0] * MAX_REFUSALS_PER_S, MAX_REFUSALS_PER_S)
 
@@ -89,7 +91,7 @@ class Webhooks:
         caller.check_admin()
         event = await self.get(caller, id)
         source = self.source(event.source)
-        facts, decision = await _read(source, await self.store.request(event.id), event.key)
+        facts, decision = await self._read_stored(event)
         await self.todos.add_queues([new.queue for _, new in decision.todos])
 
         async def decide_again(tx: Transaction) -> list[EventTodo]:
@@ -103,8 +105,7 @@ class Webhooks:
     async def explain(self, caller: Caller, id: str) -> Explained:
         """Return an event, and what today's rules would make of it. Nothing changes."""
         event = await self.get(caller, id)
-        request = await self.store.request(event.id)
-        facts, decision = await _read(self.source(event.source), request, event.key)
+        facts, decision = await self._read_stored(event)
         return Explained(event, facts, decision.steps, [new for _, new in decision.todos])
 
     async def try_rules(self, caller: Caller, name: str, request: WebhookRequest) -> Explained:
@@ -132,11 +133,12 @@ class Webhooks:
 
     async def read_body(self, caller: Caller, id: str) -> Body:
         """Return what was posted as a JSON object."""
-        raw = await self.get_body(caller, id)
-        try:
-            return await asyncio.to_thread(parse, raw)
-        except ValueError:
-            return {"text": raw.decode(errors="replace")}
+        async with self.stored_body:
+            raw = await self.get_body(caller, id)
+            try:
+                return await asyncio.to_thread(parse, raw)
+            except ValueError:
+                return {"text": raw.decode(errors="replace")}
 
     async def find(self, caller: Caller, source: str | None, cursor: str | None, limit: int) -> list[Event]:
         """Return events, newest first."""
@@ -229,6 +231,10 @@ class Webhooks:
                 self.problem = str(error)
                 logger.warning("the sources stay as they were: %s", error)
         await self.store.delete_old(KEEP_EVENTS_MS)
+
+    async def _read_stored(self, event: Event) -> tuple[Facts, Decision]:
+        async with self.stored_body:
+            return await _read(self.source(event.source), await self.store.request(event.id), event.key)
 
     async def _record(self, arrivals: Sequence[Arrival]) -> list[tuple[str, list[EventTodo]]]:
         """Store requests that came at the same moment in one transaction, with the todos of those that are new."""
