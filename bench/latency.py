@@ -34,15 +34,15 @@ SAMPLE = "/v1/sources/github/sample"
 ABOUT = {"protocolVersion": "2025-11-25", "capabilities": {}, "clientInfo": {"name": "bench", "version": "1"}}
 INITIALIZE = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": ABOUT}).encode() + b"\n"
 
-COMMAND = "one command: `postroom todo list`"
-BRIDGE = "`postroom mcp`, until its first answer"
-HOOK = "the hook of an agent program, with nothing waiting (95 %)"
-CLAIM = "from the answer of a create to that of a claim that waits"
-RUN = "from a new todo until its runner's program runs"
-PROMPT = "from a webhook to a prompt in opencode"
-NEXT_TURN = "from the end of an opencode turn to the next queued message (95 %)"
-PANE = "from a webhook to text in a tmux pane"
-WEBHOOKS = "webhooks stored in a second, each with its todo"
+COMMAND = "command: `postroom todo list`"
+BRIDGE = "`postroom mcp` startup to first response"
+HOOK = "agent hook with an empty inbox (p95)"
+CLAIM = "create response to long-poll claim response"
+RUN = "new todo to runner program start"
+PROMPT = "webhook to opencode prompt"
+NEXT_TURN = "End of an opencode turn to the next queued prompt (p95)"
+PANE = "webhook to tmux pane"
+WEBHOOKS = "webhooks/s, each creating a todo"
 GOALS_MS = {
     COMMAND: 120,
     BRIDGE: 200,
@@ -104,7 +104,7 @@ async def measure(data: Path, url: str) -> dict[str, float]:
                     found[WEBHOOKS].append(rate)
     finally:
         pane.tmux("kill-server")
-    return {name: sorted(all)[len(all) * (95 if "95 %" in name else 50) // 100] for name, all in found.items()}
+    return {name: sorted(all)[len(all) * (95 if "p95" in name else 50) // 100] for name, all in found.items()}
 
 
 def measure_programs(data: Path) -> None:

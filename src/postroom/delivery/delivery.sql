@@ -100,8 +100,7 @@ set held_by = null, held_until = null, waiting_for = :waiting_for, status = coal
           and coalesce(deliveries.endpoint_id, agents.endpoint_id) = agents.endpoint_id
       ) as times
     )
-where name = :name and held_by = :dispatcher
-returning look_at <= {now};
+where name = :name and held_by = :dispatcher;
 
 -- name: unacknowledged
 -- What was not acknowledged in time is written again, under the same id, unless the clock was set since the last tick.

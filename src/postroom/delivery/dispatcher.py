@@ -121,8 +121,8 @@ class Dispatcher:
                     await self._detach(agent, error)
             look_every_s = adapter.look_every_s if adapter else None
             status = status if look_every_s else None  # nobody can see a webhook work
-            if await self.store.release(name, status, waiting_for, pause_s, 0 if handed_over else look_every_s):
-                self.changed.set()
+            await self.store.release(name, status, waiting_for, pause_s, 0 if handed_over else look_every_s)
+            self.changed.set()  # a signal that came while this task ran has skipped its agent
         except Unavailable:
             pass  # the agent is taken again as soon as the database answers
         except Exception:

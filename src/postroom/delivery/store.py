@@ -108,9 +108,9 @@ class DeliveryStore:
 
     async def release(
         self, name: str, status: str | None, waiting_for: str | None, pause_s: float, look_every_s: float | None
-    ) -> bool:
-        """Release an agent and schedule its next check. Return whether that is due already."""
-        rows = await self.db.run(
+    ) -> None:
+        """Release an agent and schedule its next check."""
+        await self.db.run(
             "delivery.release",
             name=name,
             dispatcher=self.dispatcher,
@@ -119,4 +119,3 @@ class DeliveryStore:
             pause_ms=int(1000 * pause_s),
             look_every_ms=look_every_s and int(1000 * look_every_s),
         )
-        return any(is_due for (is_due,) in rows)
