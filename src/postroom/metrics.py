@@ -6,7 +6,7 @@ REGISTRY = CollectorRegistry()
 WORK_BUCKETS_S = (0.01, 0.1, 0.5, 1, 5, 15, 60, 300, 900, 1800, 3600, 14_400, 86_400)
 
 LABEL_VALUES = {
-    "outcome": ("done", "failed", "released", "expired"),
+    "outcome": ("done", "failed", "released", "asked", "expired"),
     "interface": ("api", "mcp", "webhook", "page"),
     "status": ("2xx", "3xx", "4xx", "5xx"),
 }

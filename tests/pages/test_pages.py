@@ -404,3 +404,20 @@ async def test_buttons_pause_a_queue_run_a_todo_now_and_dismiss_it(browser, anna
     await fail(anna)
     await press(browser, "/todos", dismiss=id)
     assert "dismissed by admin" in await read(browser, f"/todos/{id}")
+
+
+async def test_a_todo_is_approved_answered_and_followed_up(post, browser, anna):
+    id = (await anna.create("q", "From a stranger", trusted=False))["id"]
+    path = f"/todos/{id}"
+    await post.app.state.blocking.require_approval({"q"})
+    assert f'href="{path}">Review' in await read(browser, "/")
+    await press(browser, path, approve="")
+    [todo] = await anna.claim_next()
+    await anna.request("POST", f"/v1{path}/ask", {"lease_id": todo["lease_id"], "question": EVIL})
+    assert "&lt;script&gt;" in await read(browser, path)
+    assert "Waits for an answer" in await read(browser, "/todos")
+    await press(browser, path, answer="Blue")
+    [todo] = await anna.claim_next()
+    assert (todo["trusted"], todo["questions"][0]["answer"]) == (True, "Blue")
+    page = await browser.post(path, data={"follow_up": "Add a test"}, headers=OWN, follow_redirects=True)
+    assert "<h1>Add a test</h1>" in page.text

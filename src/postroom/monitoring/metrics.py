@@ -44,7 +44,7 @@ class Scrape:
         oldest = GaugeMetricFamily("postroom_oldest_todo_seconds", "Age of the oldest waiting todo.", labels=["queue"])
         messages = GaugeMetricFamily("postroom_messages", "Messages that are queued or failed.", labels=["state"])
         for queue in status.queues:
-            for state in ("waiting", "delayed", "running", "failed", "dead"):
+            for state in ("waiting", "delayed", "blocked", "running", "failed", "dead"):
                 todos.add_metric([queue.queue, state], getattr(queue, state))
             oldest.add_metric([queue.queue], (status.now - queue.oldest_at) / 1000 if queue.oldest_at else 0)
         for state in ("queued", "failed"):

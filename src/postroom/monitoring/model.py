@@ -15,7 +15,7 @@ class Step:
     at: Time
     what: str
     """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, waiting,
-    running, due; for messages sent, queued, delivered, acknowledged, answered, failed."""
+    asked, answered, approved, running, due; for messages sent, queued, delivered, acknowledged, answered, failed."""
     id: str
     """The event, todo or message to which it happened."""
     who: str | None
@@ -41,6 +41,8 @@ class QueueStatus:
     waiting: int = 0
     """They can be claimed now."""
     delayed: int = 0
+    blocked: int = 0
+    """They wait for approval, an answer or another todo."""
     running: int = 0
     failed: int = 0
     """They wait for their next attempt."""
@@ -65,7 +67,7 @@ class MailStatus:
 class Problem:
     """Something that does not go on by itself."""
 
-    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings"]
+    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer"]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str
     """The queue, agent or source."""
@@ -77,7 +79,9 @@ class Problem:
     agent: str | None = None
     """Who could take the work, if nobody listens to its queue."""
     count: Annotated[int, Field(exclude=True)] = 0
-    """How many dead letters there are."""
+    """How many todos it concerns."""
+    todo_id: str | None = None
+    """The oldest of the todos that wait for approval or an answer."""
 
 
 @dataclass

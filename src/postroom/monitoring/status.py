@@ -39,7 +39,7 @@ class Monitor:
                 queues[name].oldest_at = oldest_at or queues[name].oldest_at
         mail = [MailStatus(*row) for row in await self.db.run("status.mail")]
         mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
-        problems = [*await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
+        problems = [*await self._blocked(queues), *await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
         if caller.role == "admin":
             for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
@@ -56,6 +56,22 @@ class Monitor:
     async def find_dead(self, queue: str) -> list[str]:
         """Return the ids of the dead letters that `status` names as a queue's problem, newest first."""
         return [id for (id,) in await self.db.run("status.dead_in", queue=queue)]
+
+    async def _blocked(self, queues: dict[str, QueueStatus]) -> list[Problem]:
+        return [
+            Problem(
+                kind=kind,
+                name=queue,
+                what=f"{_count(count, 'todo')} waiting for {'an answer' if kind == 'answer' else kind} in {queue}",
+                why=note.partition("\n")[0][:200] if kind == "answer" else title,
+                since=since,
+                fix=f"postroom todo show {id}",
+                count=count,
+                todo_id=id,
+            )
+            for kind, queue, count, id, title, note, since in await self.db.run("status.blocked")
+            if queue in queues
+        ]
 
     async def _stuck_queues(self, queues: dict[str, QueueStatus], now: int) -> list[Problem]:
         unheard: dict[str, str | None] = dict(await self.db.run("status.unheard"))

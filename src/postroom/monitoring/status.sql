@@ -8,9 +8,11 @@ select todos.queue, 'waiting', number, created_at from (
 ) as waiting
 join todos on id = oldest
 union all
-select queue, case state when 'pending' then 'delayed' else 'failed' end, count(*), null from todos
+select queue, case when available_at = 253370764800000 then 'blocked' when state = 'pending' then 'delayed' else 'failed' end,
+       count(*), null
+from todos
 where available_at is not null
-group by queue, state
+group by 1, 2
 union all
 select queue, 'running', count(*), null from todos
 where state = 'claimed'
@@ -32,6 +34,16 @@ select queue, number, oldest_at, (
   group by queue
 ) as dead
 order by queue;
+
+-- name: blocked
+-- The todos that wait for a person, by reason and queue, with the oldest one.
+select todos.blocked, todos.queue, number, id, title, note, updated_at from (
+  select count(*) as number, min(id) as oldest from todos
+  where blocked is not null and blocked in ('approval', 'answer')
+  group by blocked, queue
+) as found
+join todos on id = oldest
+order by 1, 2;
 
 -- name: dead_in
 select id from todos

@@ -60,6 +60,11 @@ class Tracer:
     async def _todo_steps(self, caller: model.Caller, todo: Todo) -> list[Step]:
         """Return what happened to a todo, and what it waits for."""
         steps = [Step(todo.created_at, "created", todo.id, todo.created_by, f"in {todo.queue}: {todo.title}")]
+        if todo.approved_at:
+            steps.append(Step(todo.approved_at, "approved", todo.id, todo.approved_by))
+        for each in todo.questions:
+            if each.answered_at:
+                steps.append(Step(each.answered_at, "answered", todo.id, each.answered_by, each.answer or ""))
         for attempt in todo.attempts:
             steps.append(Step(attempt.claimed_at, "claimed", todo.id, attempt.owner))
             steps.append(Step(attempt.ended_at, attempt.outcome, todo.id, attempt.owner, attempt.note))
@@ -94,8 +99,8 @@ class Tracer:
 
     async def _why_waiting(self, todo: Todo) -> str:
         """Say why nobody works on a todo."""
-        if todo.follows:
-            return f"for the end of {todo.follows}"
+        if todo.blocked:
+            return f"for {todo.waits_for}"
         if (await self.todos.queues.get(todo.queue)).paused:
             return f"{todo.queue} is paused"
         if not await self.todos.has_room(todo.queue):

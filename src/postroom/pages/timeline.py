@@ -22,6 +22,9 @@ WORDS = {
     "released": ("event", "", "gave it back"),
     "done": ("done", "", "finished it"),
     "cancelled": ("dead", "Todo", "cancelled"),
+    "asked": ("blocked", "", "asked"),
+    "answered": ("event", "", "answered"),
+    "approved": ("event", "", "approved it"),
     "dismissed": ("dead", "Todo", "dismissed"),
     "waiting": ("waiting", "Now", "it waits"),
     "due": ("waiting", "Then", "it can be claimed"),
@@ -113,7 +116,7 @@ def _connect(moments: list[Moment]) -> list[Moment]:
         moment.gap = following.at - moment.at
         moment.line = "wait" if is_created else ""
         if moment.icon == "running":
-            moment.line = {"done": "good", "running": "run"}.get(following.icon, "lost")
+            moment.line = {"done": "good", "blocked": "good", "running": "run"}.get(following.icon, "lost")
     return moments
 
 

@@ -5,7 +5,8 @@ from collections import Counter
 from typing import Annotated
 
 from fastapi import Query
-from fastapi.responses import Response
+from fastapi.responses import RedirectResponse, Response
+from pydantic import TypeAdapter
 from pydantic_core import from_json
 
 from postroom.errors import PostroomError
@@ -14,9 +15,10 @@ from postroom.monitoring.model import Status
 from postroom.pages.timeline import describe, draw_strip, fold
 from postroom.pages.view import HEADERS, Form, Visit, router
 from postroom.text import printable
-from postroom.todos.model import Search, Todo
+from postroom.todos.model import Search, Text, Todo
 
 STATES = ("waiting", "running", "failed", "dead", "done")
+TEXT = TypeAdapter(Text)
 MAX_SHOWN_JSON = 64 * 1024
 """A longer payload is shown as its beginning."""
 
@@ -88,6 +90,13 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
             await todos.take_back(view.caller, id)
         case {"retry": _}:
             await todos.retry(view.caller, id)
+        case {"approve": event_id}:
+            await view.services.blocking.approve(view.caller, id, event_id or None)
+        case {"answer": text}:
+            await view.services.blocking.answer(view.caller, id, TEXT.validate_python(text))
+        case {"follow_up": text}:
+            new = await view.services.blocking.follow_up(view.caller, id, TEXT.validate_python(text))
+            return RedirectResponse(f"/todos/{new.id}", 303, HEADERS)
         case {"run_now": _}:
             await todos.run_now(view.caller, id)
         case {"dismiss": _}:
@@ -112,7 +121,7 @@ async def show_log(view: Visit, id: str) -> Response:
 
 
 def _count(status: Status) -> dict[str, int]:
-    counts = {"waiting": sum(queue.waiting + queue.delayed for queue in status.queues)}
+    counts = {"waiting": sum(queue.waiting + queue.delayed + queue.blocked for queue in status.queues)}
     return counts | {state: sum(getattr(queue, state) for queue in status.queues) for state in STATES[1:4]}
 
 

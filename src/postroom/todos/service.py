@@ -1,6 +1,6 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TypeVar
@@ -8,7 +8,7 @@ from typing import TypeVar
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import MOST_CHANGES, Batch, Change, Database, Row, Transaction, UniqueViolation
-from postroom.errors import Conflict, Forbidden, NotFound, PostroomError
+from postroom.errors import Conflict, Forbidden, NotFound, PostroomError, Unavailable
 from postroom.ids import new_id
 from postroom.messages.model import NewMessage
 from postroom.messages.store import MessageStore
@@ -18,6 +18,8 @@ from postroom.todos.model import Changes, Claim, Created, Held, Lease, NewTodo, 
 from postroom.todos.store import TodoStore
 
 HeldT = TypeVar("HeldT", Lease, Outcome)
+Refusals = list[PostroomError | None]
+"""For each item of a request None, or why it was refused."""
 
 DAY_MS = 86_400_000
 KEEP_DONE_MS = 14 * DAY_MS
@@ -37,6 +39,8 @@ class Todos:
         self.store = TodoStore(db)
         self.queues = Queues(db)
         self.create_one = Batch(self.store.create)
+        self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
+        """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
 
     async def create(
         self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
@@ -53,7 +57,9 @@ class Todos:
         else:
             created = await self.db.transaction(lambda tx: TodoStore(tx).create(rows))
         metrics.created(each.todo.queue for each in created if each.created)
-        self._publish([_changed(each.todo) for each in created if each.created])
+        self.publish([_changed(each.todo) for each in created if each.created])
+        if active := await self.advance(todo.subject for todo in new):
+            created = [replace(each, todo=active.get(each.todo.id, each.todo)) for each in created]
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
 
     async def claim_next(self, caller: Caller, wanted: Claim) -> list[Todo]:
@@ -68,22 +74,15 @@ class Todos:
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
-            if not any(map(self.queues.has_limit, names)):
-                return await self._with_attempts(await self.store.claim(names, caller.name, wanted.limit, wanted))
-
-            async def claim_within_limits(tx: Transaction) -> list[Todo]:
-                store = TodoStore(tx)
-                return await store.claim(await store.queues_with_room(names), caller.name, 1, wanted)
-
-            return await self._with_attempts(await self.db.transaction(claim_within_limits))
+            return await self._with_attempts(await self._claim_from(names, caller.name, wanted))
 
         async def give_back(claimed: list[Todo]) -> None:
-            self._publish(await self.db.transaction(lambda tx: TodoStore(tx).undo_claim(claimed)))
+            self.publish(await self.db.transaction(lambda tx: TodoStore(tx).undo_claim(claimed)))
 
         topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, give_back)
         metrics.claimed(claimed)
-        self._publish([_changed(todo) for todo in claimed])
+        self.publish([_changed(todo) for todo in claimed])
         return claimed
 
     async def held(self, caller: Caller) -> list[Held]:
@@ -96,21 +95,16 @@ class Todos:
         id = todo.id
         if todo.owner == caller.name and await self.store.change("confirm_claim", id, lease_id=todo.lease_id):
             return todo
-
-        async def claim(tx: Transaction) -> Todo | None:
-            store = TodoStore(tx)
-            if not await store.queues_with_room([todo.queue]):
-                raise Conflict(f"todo {id} cannot be claimed: its queue gives out no work now")
-            return await store.claim_one(id, caller.name, lease_s)
-
-        claimed = await self.db.transaction(claim)
+        claimed = await self._claim_one(id, todo.queue, caller.name, Claim(lease_s=lease_s))
+        if claimed is None and not await self.has_room(todo.queue):
+            raise Conflict(f"todo {id} cannot be claimed: its queue gives out no work now")
         if claimed is None:
             raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
         metrics.claimed([claimed])
-        self._publish([_changed(claimed)])
-        return replace(claimed, attempts=todo.attempts)
+        self.publish([_changed(claimed)])
+        return replace(claimed, attempts=todo.attempts, questions=todo.questions)
 
-    async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> list[PostroomError | None]:
+    async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""
         held = await self.store.heartbeat(leases)
         return [None if lease.id in held else await self._refusal(caller, lease) for lease in leases]
@@ -121,26 +115,30 @@ class Todos:
         _check(await self.heartbeat(caller, [lease]))
         return await self.get(caller, lease.id)
 
-    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> list[PostroomError | None]:
+    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
         """End attempts, and answer for each one: None, or why it was refused."""
+        if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
+            return refusals
         first: dict[str, Outcome] = {}
         for outcome in outcomes:
             first.setdefault(outcome.id, outcome)
-        done, failed, released = (
+        done, failed, released, asked = (
             [outcome for outcome in first.values() if outcome.outcome == kind]
-            for kind in ("done", "failed", "released")
+            for kind in ("done", "failed", "released", "asked")
         )
 
         async def end(tx: Transaction) -> list[Row]:
-            return await TodoStore(tx).fail(failed) + await TodoStore(tx).release(released)
+            store = TodoStore(tx)
+            return await store.fail(failed) + await store.release(released) + await store.ask(asked)
 
         completed = await self.store.complete(done) if done else []
-        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms in completed)
+        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in completed)
         changed = [row[:4] for row in completed]
-        if failed or released:
+        if failed or released or asked:
             changed += await self.db.transaction(end)
-        self._publish(changed)
+        self.publish(changed)
         metrics.ended((queue, first[id].outcome) for id, queue, _, _ in changed)
+        await self.advance(row[-1] for row in completed)
         ended = {row[0] for row in changed}
         return [
             None if outcome.id in ended and outcome is first[outcome.id] else await self._refusal(caller, outcome)
@@ -155,19 +153,20 @@ class Todos:
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
-        id = await self._check_creator(caller, id)
+        id = await self.check_creator(caller, id)
         if await self._retry([id]):
-            return await self.get(caller, id)
+            todo = await self.get(caller, id)
+            return await self.get(caller, id) if await self.advance([todo.subject]) else todo
         if successor := await self.store.successor(id):
             raise Conflict(f"todo {id} cannot be retried: {successor} has taken its idempotency key")
-        return await self._answer(caller, id, False, "be retried", lambda todo: todo.state == "pending")
+        return await self.after_change(caller, id, False, "be retried", lambda todo: todo.state == "pending")
 
     async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
         """End a todo for good. Its owner learns so at the next heartbeat."""
-        id = await self._check_creator(caller, id)
+        id = await self.check_creator(caller, id)
         note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
         changed = await self.store.change("cancel", id, note=note)
-        return await self._answer(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
+        return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
 
     async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:
         """Let failed todos start again. Those that cannot stay as they are."""
@@ -177,35 +176,39 @@ class Todos:
 
     async def run_now(self, caller: Caller, id: str) -> Todo:
         """Skip the rest of a todo's delay or retry backoff."""
-        id = await self._check_creator(caller, id)
+        id = await self.check_creator(caller, id)
         changed = await self.store.change("run_now", id)
-        return await self._answer(
-            caller, id, changed, "run now", lambda todo: todo.state == "pending" and not todo.available_at
+        return await self.after_change(
+            caller,
+            id,
+            changed,
+            "run now",
+            lambda todo: todo.state == "pending" and not (todo.available_at or todo.blocked),
         )
 
     async def dismiss(self, caller: Caller, id: str) -> Todo:
         """Take a dead letter off the list of problems. It keeps its attempts, and can still be retried."""
-        id = await self._check_creator(caller, id)
+        id = await self.check_creator(caller, id)
         changed = await self.store.change("dismiss", id, note=f"dismissed by {caller.name}")
-        return await self._answer(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
+        return await self.after_change(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
 
     async def take_back(self, caller: Caller, id: str) -> Todo:
         """Release a todo in the place of its owner, who learns so at the next heartbeat."""
-        id = await self._check_creator(caller, id)
+        id = await self.check_creator(caller, id)
         [todo] = await self.store.get(id, caller.name)
         lease_id = (todo.state == "claimed" and todo.lease_id) or ""
         outcome = Outcome(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
-        return await self._answer(caller, id, await self.finish(caller, [outcome]) == [None], "be released")
+        return await self.after_change(caller, id, await self.finish(caller, [outcome]) == [None], "be released")
 
     async def assign(self, caller: Caller, id: str, agent: str) -> Todo:
         """Let only this agent claim an unfinished todo from now on, or anybody if it is empty."""
-        id = await self._check_creator(caller, id)
-        return await self._answer(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
+        id = await self.check_creator(caller, id)
+        return await self.after_change(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
 
     async def update(self, caller: Caller, id: str, changes: Changes) -> Todo:
         """Update a pending todo."""
-        id = await self._check_creator(caller, id)
-        return await self._answer(caller, id, await self.store.update(id, changes), "be updated")
+        id = await self.check_creator(caller, id)
+        return await self.after_change(caller, id, await self.store.update(id, changes), "be updated")
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
@@ -217,7 +220,9 @@ class Todos:
         if len(found) > 1:
             raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
         [todo] = found
-        return replace(_hide_lease(todo, caller), attempts=tuple(await self.store.attempts([todo.id])))
+        attempts = await self.store.attempts([todo.id])
+        questions = await self.store.questions([todo.id]) if attempts else []
+        return replace(_hide_lease(todo, caller), attempts=tuple(attempts), questions=tuple(questions))
 
     async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
         """Return todos without payload and result, newest first."""
@@ -237,16 +242,55 @@ class Todos:
         """Do what time does: end delays and leases, and delete what is old. Called every second, by every daemon."""
         await self.queues.refresh()
         while available := await self.store.make_available():
-            self._publish(available)
+            self.publish(available)
         gone = set(self.agents.gone)
         released, expired, reminders = await self.db.transaction(lambda tx: _end_leases(tx, gone))
         self.agents.gone -= gone
         metrics.ended((queue, "released") for _, queue, _, _ in released)
         metrics.ended((queue, "expired") for _, queue, _, _ in expired)
-        self._publish(released + expired)
+        self.publish(released + expired)
         self.db.signals.publish(reminders)
-        self._publish(await self.store.release_followers())
+        self.publish(await self.store.release_followers())
+        await self.advance(await self.store.idle_subjects())
         await self.store.delete_old(KEEP_DONE_MS, KEEP_DEAD_MS)
+
+    async def advance(self, subjects: Iterable[str | None]) -> dict[str, Todo]:
+        """Activate the next todo of each idle subject, and return those by id. The tick repeats what fails here."""
+        active: list[Todo] = []
+        if names := {subject for subject in subjects if subject}:
+            with suppress(UniqueViolation, Unavailable):
+                active = await self.store.advance(names)
+            self.publish([_changed(todo) for todo in active])
+        return {todo.id: todo for todo in active}
+
+    async def _claim_from(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
+        """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
+
+        async def claim_within_limits(tx: Transaction) -> list[Todo]:
+            store = TodoStore(tx)
+            return await store.claim(await store.queues_with_room(queues), owner, 1, wanted)
+
+        if any(map(self.queues.has_limit, queues)):
+            claimed = await self.db.transaction(claim_within_limits)
+        else:
+            claimed = await self.store.claim(queues, owner, wanted.limit, wanted)
+        if not claimed and not wanted.trusted_only:
+            for id, queue in await self.store.next_unapproved(queues, owner):
+                if todo := await self._claim_one(id, queue, owner, wanted):
+                    return [todo]
+        return claimed
+
+    async def _claim_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
+        async def claim(tx: Transaction) -> Todo | None:
+            store = TodoStore(tx)
+            if not await store.queues_with_room([queue]):
+                return None
+            return await store.claim_one(id, owner, wanted.lease_s, wanted.claim_key)
+
+        try:
+            return await self.db.transaction(claim)
+        except UniqueViolation:  # another todo of its subject is active
+            return None
 
     async def _retry(self, ids: Sequence[str]) -> bool:
         """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
@@ -257,7 +301,7 @@ class Todos:
         while True:
             with suppress(UniqueViolation):  # a concurrent create took a key; the next round sees that todo
                 changed = await self.db.transaction(retry)
-                self._publish(changed)
+                self.publish(changed)
                 return bool(changed)
 
     async def _with_attempts(self, todos: list[Todo]) -> list[Todo]:
@@ -265,8 +309,15 @@ class Todos:
         tried = [todo.id for todo in todos if todo.note is not None]
         if not tried:
             return todos
-        attempts = await self.store.attempts(tried)
-        return [replace(todo, attempts=tuple(old for old in attempts if old.todo_id == todo.id)) for todo in todos]
+        attempts, questions = await self.store.attempts(tried), await self.store.questions(tried)
+        return [
+            replace(
+                todo,
+                attempts=tuple(each for each in attempts if each.todo_id == todo.id),
+                questions=tuple(each for each in questions if each.todo_id == todo.id),
+            )
+            for todo in todos
+        ]
 
     async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
         """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
@@ -288,25 +339,27 @@ class Todos:
         hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
         return Conflict(f"todo {held.id} is not yours: {_standing(todo)}", hint=hint)
 
-    async def _check_creator(self, caller: Caller, id: str) -> str:
+    async def check_creator(self, caller: Caller, id: str) -> str:
         """Return the whole id; raise Forbidden if the todo was created by somebody else."""
         todo = await self.get(caller, id)
         if caller.role != "admin" and caller.name != todo.created_by:
             raise Forbidden(f"only {todo.created_by} and admins may do this to todo {todo.id}")
         return todo.id
 
-    async def _answer(
+    async def after_change(
         self, caller: Caller, id: str, changed: bool, verb: str, is_repeated: Callable[[Todo], bool] = lambda _: False
     ) -> Todo:
         """Return the todo after a change or a repeated one; raise Conflict if its state did not allow it."""
         todo = await self.get(caller, id)
         if changed:
-            self._publish([_changed(todo)])
+            self.publish([_changed(todo)])
+            if id in await self.advance([todo.subject]):
+                todo.blocked = None
         elif not is_repeated(todo):
             raise Conflict(f"todo {id} cannot {verb}: {_standing(todo)}")
         return todo
 
-    def _publish(self, changed: Collection[Row]) -> None:
+    def publish(self, changed: Collection[Row]) -> None:
         """Say which todos have changed: id, queue, state and owner. Of many at once only the queues are named."""
         if len(changed) > MOST_CHANGES:
             changed = {("", queue, state, None) for _, queue, state, _ in changed}
@@ -361,8 +414,8 @@ def _standing(todo: Todo) -> str:
             return f"it failed for good ({todo.note})"
         case "failed":
             return "it waits for its next attempt"
-        case "pending" if todo.follows:
-            return f"it waits for the end of {todo.follows}"
+        case "pending" if todo.blocked:
+            return f"it waits for {todo.waits_for}"
         case "pending" if todo.available_at:
             return "it waits for its time"
         case "pending" if todo.assignee:
