@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from processes import client, serve
+from requirements import require
 
 POSTROOM = Path(sys.executable).with_name("postroom")
 SETTINGS = """
@@ -57,6 +58,7 @@ def examine(home: Path, *command: str, path: str = os.environ["PATH"]) -> tuple[
 
 
 async def test_nothing_is_wrong(home: Path) -> None:
+    require("tmux")
     with serve(home):
         code, found = examine(home)
         async with client(home, "boss") as boss:
@@ -96,6 +98,7 @@ async def test_each_fault_has_a_fix(home: Path) -> None:
 
 
 def test_a_daemon_that_hangs_or_is_away_stops_no_other_check(home: Path) -> None:
+    require("tmux")
     with serve(home) as daemon:
         daemon.send_signal(signal.SIGSTOP)
         hanging = examine(home)
