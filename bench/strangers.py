@@ -1,4 +1,4 @@
-"""Let strangers do their worst to a running daemon while an ordinary agent works: `make strangers`."""
+"""Measure latency under large requests, malformed requests and slow clients: `make strangers`."""
 
 import asyncio
 import json
@@ -20,6 +20,7 @@ from typing import Any, NamedTuple
 
 import click
 
+import large_requests
 import report
 from postroom.client import Client
 from postroom.daemon import SOCKET, TERMINAL_SOCKET
@@ -222,12 +223,18 @@ async def run(plan: Plan) -> list[dict[str, float]]:
 
 
 @click.command()
-@click.option("--seconds", default=60, show_default=True, help="How long the slow ones stay.")
+@click.option("--seconds", default=60, show_default=True, help="Duration of the load.")
 @click.option("--drops", default=10_000, show_default=True, help="How many MCP connections are opened and dropped.")
-@click.option("--slow", default=1000, show_default=True, help="How many send or read byte by byte.")
-@click.option("--write", is_flag=True, help="Write the table into docs/reliability.md.")
-def main(seconds: int, drops: int, slow: int, write: bool) -> None:
-    """Print what an ordinary agent and the daemon's process notice of strangers, and fail if something is left."""
+@click.option("--slow", default=1000, show_default=True, help="How many clients send or read byte by byte.")
+@click.option("--only-large", is_flag=True, help="Measure only the large requests.")
+@click.option("--write", is_flag=True, help="Write the tables into docs/reliability.md.")
+def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> None:
+    """Print an ordinary client's latency and the daemon's resource use, and fail if resources leak."""
+    table = asyncio.run(large_requests.measure())
+    if write:
+        report.write("reliability", "Large requests", "make strangers", f"{large_requests.ABOUT}\n{table}")
+    if only_large:
+        return
     with TemporaryDirectory(prefix="postroom-") as folder:
         figures = asyncio.run(run(Plan(seconds, drops, slow, Path(folder), free_port(), free_port())))
         log = (Path(folder) / "log").read_text()

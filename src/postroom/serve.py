@@ -1,11 +1,13 @@
 """Run the daemon on two loopback ports and a Unix socket."""
 
+import gc
 import json
 import logging
 import os
 import resource
 import signal
 import socket
+import sys
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import UTC, datetime
@@ -16,8 +18,10 @@ from typing import Any
 import uvicorn
 import uvloop
 from fastapi import FastAPI
+from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from postroom.app import create_app
+from postroom.edges.limits import MAX_HEAD
 from postroom.errors import Invalid, Unavailable
 from postroom.settings import Settings
 from postroom.terminal.socket import listen
@@ -40,6 +44,33 @@ class JSONFormatter(logging.Formatter):
         if record.exc_info:
             entry["traceback"] = self.formatException(record.exc_info)
         return json.dumps(entry)
+
+
+class HeadLimitProtocol(HttpToolsProtocol):
+    """Limits the request line and headers, which httptools would buffer without bound."""
+
+    head_room: int | None = MAX_HEAD
+    """How many more bytes the current head may have. None while a body is read."""
+
+    def data_received(self, data: bytes) -> None:
+        while data and not self.transport.is_closing():
+            size = len(data)
+            if self.head_room == 0:
+                self.send_400_response(f"The request line and headers are over {MAX_HEAD} bytes.")
+                return
+            if self.head_room is not None:
+                size = min(size, self.head_room)
+                self.head_room -= size
+            super().data_received(data[:size])
+            data = data[size:]
+
+    def on_headers_complete(self) -> None:
+        self.head_room = None
+        super().on_headers_complete()
+
+    def on_message_complete(self) -> None:
+        self.head_room = MAX_HEAD
+        super().on_message_complete()
 
 
 class Server(uvicorn.Server):
@@ -95,12 +126,22 @@ def run(settings: Settings) -> None:
     except ValueError as error:
         raise Invalid(str(error)) from None
     say = logger.info if settings.log == "json" else partial(print, flush=True)
+    # While a thread parses a large body, the event loop waits for the GIL after each system call and during each
+    # garbage collection. Keep both waits short.
+    sys.setswitchinterval(0.001)
+    gc.freeze()
     uvloop.run(_serve(app, [pages, hooks, unix], say))
 
 
 async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str], None]) -> None:
     config = uvicorn.Config(
-        app, lifespan="off", ws="none", log_config=None, log_level="error", timeout_graceful_shutdown=3
+        app,
+        http=HeadLimitProtocol,
+        lifespan="off",
+        ws="none",
+        log_config=None,
+        log_level="error",
+        timeout_graceful_shutdown=3,
     )
     port, hooks_port = (listener.getsockname()[1] for listener in sockets[:2])
     async with app.router.lifespan_context(app):

@@ -28,7 +28,7 @@ from postroom.app import create_app
 from postroom.cli import connect
 from postroom.client import Client
 from postroom.daemon import SOCKET, TERMINAL_SOCKET, Daemon
-from postroom.edges import http
+from postroom.edges import limits
 from postroom.errors import Unavailable
 from postroom.settings import Settings
 from processes import client, free_port, serve, until
@@ -268,10 +268,10 @@ async def test_a_body_that_does_not_arrive_whole_stores_nothing(
         return answer[9:]
 
     with monkeypatch.context() as impatient:
-        impatient.setattr(http, "MAX_BODY_S", 0.2)
+        impatient.setattr("postroom.edges.body.MAX_BODY_S", 0.2)
         assert await send(todo, 1000) == b"408"
     assert await send(todo, 1000, leave=True) == b""
-    assert await send(todo + b" " * http.MAX_BODY, len(todo) + http.MAX_BODY) == b"413"
+    assert await send(todo, limits.PAYLOAD.bytes + 1) == b"413"
     assert await send(b" " * (4 * 2**20 + 1), 4 * 2**20 + 1, path="/mcp") == b"413"
     assert (await anna.request("GET", "/v1/todos"))["todos"] == []
 

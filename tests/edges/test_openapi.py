@@ -18,12 +18,16 @@ from processes import free_port, serve
 
 NOT_TRIED = {"/v1/stream", "/v1/tokens", "/v1/tokens/{name}"}
 """The first one has no end, and the others could take away the token that the test uses."""
-RULES = "no provider|no adapter|name one recipient|either to or channel|cannot be the name|cannot hold|can hold"
+RULES = "no provider|no adapter|name one recipient|either to or channel|cannot be the name|cannot hold|can hold|9999"
 """What no JSON schema can say."""
 LOOSE = '"type": ["number", "boolean", "string"]'
 """A body may also have "5" or true for a number, and "no" or 0 for a boolean."""
 EXAMPLES = int(os.environ.get("POSTROOM_TEST_EXAMPLES", 5))
 """How many requests each operation gets. With more than usual, SQLite is also tried, and each run has others."""
+
+
+def without_nulls(fields):
+    return {key: value for key, value in fields.items() if value is not None}
 
 
 @pytest.mark.timeout(120 + 10 * EXAMPLES)
@@ -50,7 +54,8 @@ def test_the_document_is_true(database_url: str, tmp_path: Path) -> None:
                 assert answer.status_code != 400 or re.search(RULES, answer.text), answer.text
             elif modes.get("body") is GenerationMode.NEGATIVE and answer.status_code < 400:
                 content = loose["paths"][case.operation.path][case.operation.method]["requestBody"]["content"]
-                assert is_valid({**loose, **content["application/json"]["schema"]}, case.body), (case.body, answer.text)
+                body = json.loads(json.dumps(case.body), object_hook=without_nulls)
+                assert is_valid({**loose, **content["application/json"]["schema"]}, body), (case.body, answer.text)
 
         for operation in operations:
             if operation.path not in NOT_TRIED:

@@ -246,7 +246,7 @@ async def test_a_capture_is_replayed_once(post: Post, gita: Gita, tmp_path: Path
     await register(post, "bob")  # now the capture has to say who was meant
     code, outcomes = await replay(post, capture)
     assert [outcome for outcome, _ in outcomes] == [
-        *("refused", "skipped", "sent", "deduplicated", "skipped", "skipped", "refused")
+        *("refused", "skipped", "sent", "deduplicated", "skipped", "refused", "refused")
     ]
     assert code == 1
     again = await replay(post, capture)

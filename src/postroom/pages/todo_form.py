@@ -1,5 +1,6 @@
 """The form that creates or edits a todo."""
 
+import asyncio
 import json
 from typing import Any
 
@@ -25,7 +26,9 @@ async def create(view: Visit, form: Form) -> Response:
     """Create the todo, or show the form again with the error."""
     try:
         place = {"id": form["id"], "queue": form["queue"].strip(), "assignee": form["assignee"] or None}
-        [created] = await view.services.todos.create(view.caller, [NewTodo.model_validate(_read(form) | place)])
+        [created] = await view.services.todos.create(
+            view.caller, [NewTodo.model_validate((await asyncio.to_thread(_read, form)) | place)]
+        )
     except (ValidationError, Invalid, Conflict) as error:
         return await _show(view, "New todo", form | {"id": new_id("td")}, error)
     return RedirectResponse(f"/todos/{created.todo.id}", 303, HEADERS)
@@ -50,7 +53,7 @@ async def update(view: Visit, id: Id, form: Form) -> Response:
     """Update the todo, or show the form again with the error."""
     todo = await view.services.todos.get(view.caller, id)
     try:
-        changes = Changes.model_validate(_read(form) | {"assignee": form["assignee"]})
+        changes = Changes.model_validate((await asyncio.to_thread(_read, form)) | {"assignee": form["assignee"]})
         if changes.payload is None and todo.payload not in (None, "null"):
             changes.payload = ""  # None would keep the old payload
         await view.services.todos.update(view.caller, todo.id, changes)

@@ -9,7 +9,7 @@ from datetime import datetime
 from importlib.metadata import version
 from pathlib import Path
 from typing import Annotated, Any
-from urllib.parse import parse_qsl, urlencode
+from urllib.parse import urlencode
 
 import jinja2
 from fastapi import APIRouter, Depends, Request
@@ -18,7 +18,9 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from starlette.routing import Match
 
 from postroom.edges import http
+from postroom.edges.body import read_form
 from postroom.errors import Forbidden, Invalid
+from postroom.fields import to_datetime
 from postroom.monitoring.model import Status
 from postroom.text import printable
 
@@ -29,7 +31,6 @@ HEADERS = {
     "x-content-type-options": "nosniff",
     "cache-control": "no-store",
 }
-MAX_FORM = 1024 * 1024
 CHANGES = ("queue", "todos", "agent", "message")
 """The kinds of topics whose changes pages show."""
 REFRESH_S = 30
@@ -48,7 +49,7 @@ def duration(milliseconds: float, exact: bool = False) -> str:
 
 def clock(milliseconds: int, form: str = "") -> str:
     """Return a local time of day, with the date if that is not today's."""
-    local = datetime.fromtimestamp(milliseconds / 1000)
+    local = to_datetime(milliseconds).astimezone()
     return f"{local:{form or ('%H:%M' if local.date() == datetime.now().date() else '%d %b %H:%M')}}"
 
 
@@ -139,9 +140,8 @@ async def _check_origin(request: Request) -> None:
 
 
 async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
-    body = await http.read_body(request, MAX_FORM)
     try:
-        yield dict(parse_qsl(body.decode().replace("%0D%0A", "%0A"), keep_blank_values=True))
+        yield await read_form(request)
     except (LookupError, ValueError) as error:
         raise Invalid("this form lacks something, or has what cannot be used, so nothing was done") from error
 

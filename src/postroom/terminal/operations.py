@@ -17,6 +17,7 @@ from postroom.agents.model import Attachment, Place
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.coordination import CAPABILITIES, PROTOCOL
+from postroom.edges import limits
 from postroom.errors import AmbiguousEndpoint, Invalid, PostroomError, TooLarge, Unavailable, UnsupportedProtocol
 from postroom.fields import AgentName, Key
 from postroom.messages.model import NewMessage
@@ -270,6 +271,6 @@ def refuse(error: PostroomError) -> Answer:
 
 def _read(line: bytes) -> dict[str, Any]:
     try:
-        return {**read_json(line)}
+        return {**read_json(line, max_values=limits.DEFAULT.values)}
     except (ValueError, TypeError) as error:
         raise Invalid(f"the line is no usable JSON object: {error}") from None
