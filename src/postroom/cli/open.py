@@ -2,23 +2,30 @@
 
 import os
 import sys
+from urllib.parse import urlsplit
 
 import click
 
 from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.connect import call
+from postroom.daemon import find_daemon
 
 
 @click.command(cls=Command)
 def open() -> None:
     """Open the web pages.
 
-    It prints a link that signs in one browser, once, within a minute.
+    Prints a single-use sign-in link, valid for one minute. With a remote POSTROOM_URL, the link uses that URL.
     """
     link = call("POST", "/v1/links", {})
+    base, local = find_daemon().url.rstrip("/"), urlsplit(link["other_url"])
+    is_local = base.startswith("unix:") or base in (f"http://{local.netloc}", f"http://localhost:{local.port}")
+    if not is_local:  # the daemon does not know the address of its proxy or tunnel
+        link = dict.fromkeys(link, f"{base}{local.path}?{local.query}")
     output.answer(link, link["url"])
-    output.next_steps(f"{link['other_url']}  # if your browser does not find that")
+    if is_local:
+        output.next_steps(f"{link['other_url']}  # if your browser does not find that")
     if sys.platform == "darwin" or os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
         import webbrowser
 

@@ -19,7 +19,7 @@ COLUMNS = [
 
 @click.group(cls=Group)
 def token() -> None:
-    """Give people and agents access, and take it away."""
+    """Create, list and revoke access tokens."""
 
 
 @token.command("list")
@@ -30,10 +30,10 @@ def list_tokens() -> None:
 
 @token.command()
 @click.argument("name")
-@click.option("--admin", "role", flag_value="admin", default="agent", help="It may do everything.")
-@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Only this queue; may be repeated.")
+@click.option("--admin", "role", flag_value="admin", default="agent", help="Grant the admin role.")
+@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Restrict to this queue; repeatable.")
 def create(queues: tuple[str, ...], **new: Any) -> None:
-    """Create a token, and show it once."""
+    """Create a token and print its secret once."""
     made = call("POST", "/v1/tokens", {**new, "queues": queues or None})
     output.answer(made, made["token"])
     output.next_steps("export POSTROOM_TOKEN=…  # it is shown only now")
@@ -42,6 +42,6 @@ def create(queues: tuple[str, ...], **new: Any) -> None:
 @token.command()
 @click.argument("name", type=Name("/v1/tokens"))
 def revoke(name: str) -> None:
-    """Revoke a token. What was claimed with it goes back."""
+    """Revoke a token and release the todos claimed with it."""
     call("DELETE", f"/v1/tokens/{name}")
     output.answer({"revoked": name}, f"Revoked {name}.")
