@@ -36,9 +36,7 @@ class LimitedRequest(Request):
 
     async def admit_large_body(self) -> None:
         """Wait until there is room to buffer a large body."""
-        is_raw = self.url.path.startswith(("/hooks/", "/v1/sources/"))
-        slots = self.admission.buffering_webhooks if is_raw else self.admission.buffering
-        await self.slots.enter_async_context(limits.slot(slots))
+        await self.slots.enter_async_context(limits.slot(self.admission.buffering))
 
     async def read_json_body(self, limit: limits.Limit) -> bytes:
         """Return the unparsed body once there is room to parse it; raise TooLarge if it is over the limit."""

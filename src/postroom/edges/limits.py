@@ -60,8 +60,6 @@ class Admission:
     def __init__(self) -> None:
         self.buffering = asyncio.Semaphore(2)
         """Held by API requests with over `LARGE_BYTES` of body."""
-        self.buffering_webhooks = asyncio.Semaphore(4)
-        """The same for webhooks, which are read before they are authenticated and must not starve the API."""
         self.parsing = asyncio.Semaphore(1)
         """Held from parsing to response by requests over `LARGE_BYTES` or `LARGE_VALUES`."""
 
