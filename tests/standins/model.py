@@ -18,6 +18,32 @@ class Turn(NamedTuple):
     text: str
 
 
+class Refusal(NamedTuple):
+    """An HTTP error that the model returns instead of an answer."""
+
+    status: int
+    error: Event
+    headers: dict[str, str]
+
+
+def usage_limit(resets_at: int) -> Refusal:
+    """Return a 429 for an exhausted plan, with the reset time in Anthropic's headers and in OpenAI's body."""
+    error = {"type": "usage_limit_reached", "message": "The usage limit has been reached", "resets_at": resets_at}
+    headers = {
+        "anthropic-ratelimit-unified-status": "rejected",
+        "anthropic-ratelimit-unified-reset": str(resets_at),
+        "anthropic-ratelimit-unified-representative-claim": "five_hour",
+        "retry-after": str(resets_at - int(time.time())),
+    }
+    return Refusal(429, error, headers)
+
+
+RATE_LIMIT = Refusal(429, {"type": "rate_limit_error", "message": "Too many requests"}, {})
+BAD_LOGIN = Refusal(401, {"type": "authentication_error", "message": "Invalid API key"}, {})
+OUTAGE = Refusal(503, {"type": "api_error", "message": "Service unavailable"}, {})
+BAD_REQUEST = Refusal(400, {"type": "invalid_request_error", "message": "The image is too large"}, {})
+
+
 class Model:
     """Speaks as Anthropic's messages, OpenAI's responses and chat completions do."""
 
@@ -29,6 +55,10 @@ class Model:
         """
         self.asked: list[list[Turn]] = []
         """The whole conversation, each time that an answer was wanted."""
+        self.tools: list[str] = []
+        """The tools that the last request offered."""
+        self.refusal: Refusal | None = None
+        """While set, every request gets this error."""
         self.think_s = 0.0
         self.at_once = self.most_at_once = 0
         model = self
@@ -49,13 +79,18 @@ class Model:
                 speak = DIALECTS.get(self.path.partition("?")[0].removeprefix("/v1/"))
                 if speak is None:  # Claude Code also asks how many tokens a text has
                     return self.answer(b'{"input_tokens": 1}', "application/json")
+                if refusal := model.refusal:
+                    body = json.dumps({"type": "error", "error": refusal.error}).encode()
+                    return self.answer(body, "application/json", refusal.status, **refusal.headers)
                 turns, tools, as_events = speak(wanted)
                 events = as_events(model.next_step(turns, tools), f"{time.time_ns()}", wanted.get("model"))
                 lines = [f"event: {event.get('type', 'message')}\ndata: {json.dumps(event)}\n\n" for event in events]
                 return self.answer("".join(lines).encode(), "text/event-stream")
 
-            def answer(self, body: bytes, kind: str) -> None:
-                self.send_response(200)
+            def answer(self, body: bytes, kind: str, status: int = 200, **headers: str) -> None:
+                self.send_response(status)
+                for name, value in headers.items():
+                    self.send_header(name, value)
                 self.send_header("content-type", kind)
                 self.send_header("content-length", str(len(body)))
                 self.end_headers()
@@ -70,6 +105,7 @@ class Model:
         if not tools:  # a title for the conversation, or the like
             return "ok"
         self.asked.append(turns)
+        self.tools = tools
         self.at_once += 1
         self.most_at_once = max(self.at_once, self.most_at_once)
         time.sleep(self.think_s)

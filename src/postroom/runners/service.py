@@ -6,7 +6,6 @@ import json
 import logging
 import os
 import re
-import shlex
 import shutil
 import subprocess
 import sys
@@ -22,7 +21,7 @@ from postroom.db import Change, Database
 from postroom.errors import NotFound, Unavailable
 from postroom.ids import new_id
 from postroom.runners.model import Report, Run, RunnerView
-from postroom.runners.programs import PERMISSIONS
+from postroom.runners.programs import program_for
 from postroom.runners.supervisor import Job
 from postroom.settings import Runner
 from postroom.todos.model import Claim, Lease, Outcome, Todo
@@ -76,8 +75,7 @@ class Runners:
                 state = f"cannot start: there is no program {runner.program} on its PATH"
             elif not (runner.repository / ".git").exists():
                 state = f"cannot start: {runner.repository} is no git repository"
-            known = PERMISSIONS.get(Path(runner.program).name)
-            allowed = f"{known}; {shlex.join(runner.arguments)}".rstrip("; ") if known else "all that you may do"
+            allowed = program_for(runner.program, runner.arguments).permissions()
             views.append(RunnerView(agent, runner.program, runner.queues, state, allowed))
         return views
 

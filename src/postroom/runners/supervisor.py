@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from postroom.cli.connect import call
 from postroom.errors import PostroomError, Unavailable
 from postroom.runners.model import Report
-from postroom.runners.programs import build_command, judge
+from postroom.runners.programs import program_for
 
 MAX_LOG = 64 * 1024 * 1024
 BEAT_S = 5.0
@@ -72,9 +72,10 @@ def _run(job: Job) -> Report:
         if not _git(settings["repository"], "branch", "--list", job.branch):
             _git(settings["repository"], "branch", "--no-track", job.branch, settings["base"])
         _git(settings["repository"], "worktree", "add", "--quiet", job.worktree, job.branch)
-    command = build_command(settings["program"], settings["arguments"], job.data, job.agent)
-    own = {"PWD": job.worktree, "POSTROOM_AGENT": job.agent, "POSTROOM_RUN": job.id}
-    environment = {**os.environ, **settings["environment"], **own}
+    adapter = program_for(settings["program"], settings["arguments"])
+    own = {"PWD": job.worktree, "POSTROOM_AGENT": job.agent, "POSTROOM_RUN": job.id, "POSTROOM_DATA": job.data}
+    invocation = adapter.invocation(environment={**os.environ, **settings["environment"], **own})
+    command, environment = invocation.command, invocation.environment
     with tempfile.TemporaryFile() as task:
         task.write(job.task.encode())
         task.seek(0)
@@ -84,8 +85,17 @@ def _run(job: Job) -> Report:
     finally:
         with suppress(ProcessLookupError, PermissionError):
             os.killpg(program.pid, signal.SIGTERM)  # also those that were given another environment
-    output = Path(job.data, "runs", f"{job.id}.log").read_text(errors="replace")
-    return judge(settings["program"], output, program.returncode)
+    parser = adapter.parser()
+    with Path(job.data, "runs", f"{job.id}.log").open(errors="replace") as log:
+        for line in log:
+            parser.feed(line)
+    result = parser.finish(program.returncode)
+    return Report(
+        outcome="done" if result.succeeded and not result.denials else "failed",
+        note=f"{result.advice}\n{result.note}".strip(),
+        session=result.session,
+        retry=not result.denials,
+    )
 
 
 def _watch(job: Job, program: subprocess.Popen[bytes]) -> None:

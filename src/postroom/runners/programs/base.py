@@ -1,0 +1,152 @@
+"""The interface of a program adapter, and the parsing that all adapters share."""
+
+import re
+import shlex
+import sys
+from abc import ABC, abstractmethod
+from collections.abc import Mapping, Sequence
+from typing import ClassVar
+
+from postroom.runners.programs.events import Event
+from postroom.runners.programs.model import NO_USAGE, Denial, Entry, EntryKind, Invocation, Result, Trouble, Usage
+
+MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
+"""Postroom's MCP server. `-P` keeps the worktree's Python files from shadowing its imports."""
+MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN")
+"""The variables that the MCP server inherits from the program."""
+MAX_TAIL = 2000
+MAX_DENIALS = 20
+COLOR = re.compile(r"\x1b\[[0-9;]*m")
+SESSION_ID = re.compile(r"\w[\w.-]{0,199}", re.ASCII)
+
+
+class Parser:
+    """Follows the stdout and stderr of one invocation, holding no more than a few lines in memory."""
+
+    def __init__(self, *, spent: Usage) -> None:
+        self.session: str | None = None
+        """The conversation's id, as soon as the program prints it."""
+        self.trouble: Trouble | None = None
+        """Set as soon as it is pointless to wait for the program."""
+        self.usage = NO_USAGE
+        """The usage of this invocation so far."""
+        self._spent = spent
+        self._suspected: Trouble | None = None
+        """Trouble that the program may overcome by retrying. It counts if no answer from the model follows."""
+        self._turn_ended = False
+        self._session_lost = False
+        self._message = ""
+        self._error = ""
+        self._tail = ""
+        self._denials: list[Denial] = []
+
+    def feed(self, line: str) -> None:
+        """Read one line of output, in any format."""
+        if not ((event := Event.parse(line)) and self._read_event(event)):
+            line = COLOR.sub("", line).rstrip("\r\n")
+            self._tail = f"{self._tail}\n{line[-MAX_TAIL:]}"[-MAX_TAIL:]
+            self._read_plain(line[:MAX_TAIL])
+
+    def finish(self, exit_code: int) -> Result:
+        """Return the result after the program has exited or was killed."""
+        succeeded = self._has_succeeded(exit_code)
+        note = self._success_note() if succeeded else f"{self._failure_note()}\nexit code {exit_code}"
+        session_lost = self._session_lost and not succeeded
+        denied = ", ".join(map(str, self._denials))
+        return Result(
+            succeeded=succeeded,
+            note=note.strip(),
+            session=None if session_lost else self.session,
+            usage=self.usage,
+            session_lost=session_lost,
+            trouble=None if succeeded or session_lost else self.trouble or self._suspected,
+            denials=tuple(self._denials),
+            advice=f"permission denied for {denied}. To allow it, add: {self._allowing_setting()}" if denied else "",
+        )
+
+    def _read_event(self, event: Event) -> bool:
+        """Update the state from an event, and return whether its type is known."""
+        return False
+
+    def _read_plain(self, line: str) -> None:
+        """Update the state from a line that is not an event."""
+
+    def _allowing_setting(self) -> str:
+        """Return the runner setting that allows the denied calls."""
+        return ""
+
+    def _has_succeeded(self, exit_code: int) -> bool:
+        """Go by the closing event: Claude Code exits with 0 when interrupted, Codex when a hook drops its prompt."""
+        return self._turn_ended
+
+    def _success_note(self) -> str:
+        return self._message
+
+    def _failure_note(self) -> str:
+        return self._error or f"the program ended without a recognizable result\n{self._message}{self._tail}".strip()
+
+    def _set_session(self, id: Event) -> None:
+        if self.session is None and SESSION_ID.fullmatch(id.text):  # the id becomes a command-line argument
+            self.session = id.text
+
+    def _deny(self, denial: Denial) -> None:
+        if denial not in self._denials and len(self._denials) < MAX_DENIALS:
+            self._denials.append(denial)
+
+
+class Program(ABC):
+    """An agent program with a runner's arguments."""
+
+    is_known: ClassVar[bool] = True
+    """Whether the program gets Postroom's MCP tools, reports its progress and can resume a conversation."""
+    parser_class: ClassVar[type[Parser]]
+
+    def __init__(self, executable: str, arguments: Sequence[str]) -> None:
+        self.executable = executable
+        self.arguments = list(arguments)
+
+    @abstractmethod
+    def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
+        """Return how to start a conversation, or to resume `session`; raise ValueError for invalid settings.
+
+        `environment` is the run's whole environment, including POSTROOM_TOKEN and POSTROOM_URL.
+        """
+
+    @abstractmethod
+    def permissions(self) -> str:
+        """Describe what the program may do without asking."""
+
+    def resume_command(self, session: str) -> str | None:
+        """Return the shell command with which a person continues a conversation."""
+        return None
+
+    def parser(self, *, spent: Usage = NO_USAGE) -> Parser:
+        """Return a parser for one invocation. `spent` is the sum of the resumed conversation's earlier usage."""
+        return self.parser_class(spent=spent)
+
+    def transcript(self, line: str) -> list[Entry]:
+        """Return the readable entries for one log line: none for bookkeeping, the line itself if it is unknown."""
+        event = Event.parse(line)
+        entries = self._entries(event) if event else None
+        if entries is None:
+            return [Entry(EntryKind.PLAIN, COLOR.sub("", line).rstrip("\r\n"))]
+        return [entry for entry in entries if entry.text or entry.tool]
+
+    def _entries(self, event: Event) -> list[Entry] | None:
+        """Return an event's transcript entries, or None if the event is unknown."""
+        return None
+
+    def _with_arguments(self, permissions: str) -> str:
+        return f"{permissions}; {shlex.join(self.arguments)}" if self.arguments else permissions
+
+
+def take_option(arguments: Sequence[str], *names: str) -> tuple[str | None, list[str]]:
+    """Return the last value of an option, given as `--name value` or `--name=value`, and the other arguments."""
+    value, others, words = None, [], iter(arguments)
+    for word in words:
+        name, equals, attached = word.partition("=")
+        if name in names:
+            value = attached if equals else next(words, "")
+        else:
+            others.append(word)
+    return value, others

@@ -1,0 +1,191 @@
+"""Claude Code, run as `claude -p --output-format stream-json`."""
+
+import json
+import re
+from collections.abc import Mapping
+
+from postroom.runners.programs.base import MCP_COMMAND, Parser, Program, take_option
+from postroom.runners.programs.events import Event, describe_arguments, describe_content
+from postroom.runners.programs.model import NO_USAGE, Denial, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
+from postroom.runners.programs.trouble import classify
+
+EDIT_TOOLS = ("Edit", "Write", "MultiEdit", "NotebookEdit")
+LOGIN_RETRIES = 3
+"""Claude Code retries a 401 for minutes. Only the first retries can help, by refreshing the token."""
+
+
+class ClaudeParser(Parser):
+    """Reads Claude Code's `stream-json` events."""
+
+    def __init__(self, *, spent: Usage) -> None:
+        super().__init__(spent=spent)
+        self._reported = NO_USAGE
+        """The sum over the result events. Until one arrives, `usage` is estimated from the messages."""
+        self._message_id = ""
+        self._resets_at: float | None = None
+        self._folder = ""
+
+    def _read_event(self, event: Event) -> bool:
+        match event["type"].text, event["subtype"].text:
+            case "system", "init":
+                self._folder, self._suspected = event["cwd"].text, None
+            case "system", "api_retry":
+                self._read_retry(event)
+            case "rate_limit_event", _:
+                limit = event["rate_limit_info"]
+                # A rejected limit alone is no trouble: the account may continue on extra usage.
+                self._resets_at = limit["resetsAt"].number if limit["status"].text == "rejected" else None
+            case "assistant", _:
+                self._read_message(event)
+            case "result", _:
+                self._read_result(event)
+            case "system" | "user", _:
+                pass
+            case _:
+                return False
+        self._set_session(event["session_id"])
+        return True
+
+    def _read_plain(self, line: str) -> None:
+        self._session_lost |= line.startswith("No conversation found with session ID")
+        if self.session is None:
+            self._suspected = classify(line) or self._suspected
+
+    def _read_retry(self, event: Event) -> None:
+        self._suspected = trouble = classify(_describe_retry(event), resets_at=self._resets_at)
+        if trouble and trouble.kind is TroubleKind.LOGIN and event["attempt"].count >= LOGIN_RETRIES:
+            self.trouble = trouble
+
+    def _read_message(self, event: Event) -> None:
+        message = event["message"]
+        text = "".join(block["text"].text for block in message["content"].items)
+        if event["error"]:
+            found = classify(f"HTTP {event['api_error_status'].count} {event['error'].text} {text}")
+            self._suspected = found and Trouble(kind=found.kind, detail=text, resets_at=self._resets_at)
+            return
+        self._suspected = self.trouble = None
+        self._message = text or self._message
+        if message["id"].text != self._message_id:  # each content block repeats its message's usage
+            self._message_id = message["id"].text
+            self.usage += _api_usage(message["usage"])
+
+    def _read_result(self, event: Event) -> None:
+        self._turn_ended = event["is_error"].value is False
+        if self._turn_ended:
+            self._message = event["result"].text or self._message
+        else:
+            errors = "\n".join(error.text for error in event["errors"].items)
+            self._error = event["result"].text or errors or event["subtype"].text
+            self.trouble = self._suspected
+        self._reported += self._result_usage(event)
+        self.usage = self._reported
+        for denied in event["permission_denials"].items:
+            tool = denied["tool_name"].text
+            for denial in self._narrow(tool, denied["tool_input"]) if tool else ():
+                self._deny(denial)
+
+    def _result_usage(self, event: Event) -> Usage:
+        """Return the usage since the last result. `total_cost_usd` and `modelUsage` cover the whole conversation."""
+        if (recent := event["model_usage_since_last_result"]).value is not None:
+            return sum(map(_model_usage, recent.items), NO_USAGE)
+        # Older versions lack that field, and not all of them carry the totals over on resume.
+        usage, cost, earlier = _api_usage(event["usage"]), event["total_cost_usd"].number, self._spent + self._reported
+        total = sum(map(_model_usage, event["modelUsage"].items), NO_USAGE)
+        if cost is not None and total.input_tokens >= earlier.input_tokens + usage.input_tokens:
+            cost = max(0, cost - (earlier.cost_usd or 0))
+        return usage + Usage(cost_usd=cost)
+
+    def _narrow(self, tool: str, arguments: Event) -> list[Denial]:
+        """Return the narrowest permission rules that cover a denied call."""
+        if tool == "Bash":
+            return [Denial(tool=tool, target=arguments["command"].text or "COMMAND")]
+        if host := re.match(r"https?://([\w.-]+)", arguments["url"].text if tool == "WebFetch" else ""):
+            return [Denial(tool=tool, target=f"domain:{host[1]}")]
+        path = arguments["file_path"].text or arguments["notebook_path"].text or arguments["path"].text
+        if path and tool in (*EDIT_TOOLS, "Read", "Glob", "Grep"):
+            is_outside = path.startswith("/") and not (self._folder and path.startswith(f"{self._folder}/"))
+            return [Denial(tool="Edit" if tool in EDIT_TOOLS else "Read", target=f"/{path}" if is_outside else "./**")]
+        return [Denial(tool=tool)]
+
+    def _allowing_setting(self) -> str:
+        return f"arguments = {json.dumps(['--allowedTools', *map(str, self._denials)], ensure_ascii=False)}"
+
+
+class ClaudeCode(Program):
+    """Claude Code."""
+
+    parser_class = ClaudeParser
+
+    def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
+        """Add the MCP server, and disable the plugin from `postroom setup`, which would offer each tool again."""
+        server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
+        settings = {"permissions": {"allow": ["mcp__postroom"]}, "enabledPlugins": {"postroom@postroom": False}}
+        command = [
+            *(self.executable, "-p"),
+            *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
+            *("--settings", json.dumps(settings)),
+            *("--output-format", "stream-json", "--verbose"),
+            *(("--resume", session) if session else ()),
+            *self.arguments,
+        ]
+        return Invocation(command=command, environment=dict(environment))
+
+    def permissions(self) -> str:
+        """Describe the permission mode."""
+        mode, _ = take_option(self.arguments, "--permission-mode")
+        if mode == "bypassPermissions" or "--dangerously-skip-permissions" in self.arguments:
+            return self._with_arguments("all that you may do")
+        granted = {"acceptEdits": "reading, editing the worktree", "auto": "what its classifier approves"}
+        return self._with_arguments(f"{granted.get(mode or '', 'reading')}, and what its own settings allow")
+
+    def resume_command(self, session: str) -> str:
+        """Return the command that opens the conversation in a terminal."""
+        return f"claude --resume {session}"
+
+    def _entries(self, event: Event) -> list[Entry] | None:
+        match event["type"].text:
+            case "assistant" if event["error"]:
+                return [Entry(EntryKind.ERROR, describe_content(event["message"]["content"]))]
+            case "assistant" | "user":
+                return [_block_entry(block) for block in event["message"]["content"].items]
+            case "system" if event["subtype"].text == "api_retry":
+                return [Entry(EntryKind.ERROR, f"{_describe_retry(event)}; retry {event['attempt'].count}")]
+            case "result":
+                return [Entry(EntryKind.ERROR, error.text) for error in event["errors"].items]
+            case "system" | "rate_limit_event" | "stream_event" | "tool_progress":
+                return []
+        return None
+
+
+def _block_entry(block: Event) -> Entry:
+    match block["type"].text:
+        case "tool_use":
+            return Entry(EntryKind.TOOL_CALL, describe_arguments(block["input"]), tool=block["name"].text)
+        case "tool_result":
+            kind = EntryKind.ERROR if block["is_error"] else EntryKind.TOOL_RESULT
+            return Entry(kind, describe_content(block["content"]))
+    return Entry(EntryKind.TEXT, block["text"].text)
+
+
+def _describe_retry(event: Event) -> str:
+    status = event["error_status"].count
+    return f"HTTP {status} ({event['error'].text})" if status else "connection error"
+
+
+def _api_usage(usage: Event) -> Usage:
+    cached = usage["cache_read_input_tokens"].count
+    return Usage(
+        input_tokens=usage["input_tokens"].count + usage["cache_creation_input_tokens"].count + cached,
+        cached_tokens=cached,
+        output_tokens=usage["output_tokens"].count,
+    )
+
+
+def _model_usage(usage: Event) -> Usage:
+    cached = usage["cacheReadInputTokens"].count
+    return Usage(
+        input_tokens=usage["inputTokens"].count + usage["cacheCreationInputTokens"].count + cached,
+        cached_tokens=cached,
+        output_tokens=usage["outputTokens"].count,
+        cost_usd=usage["costUSD"].number,
+    )

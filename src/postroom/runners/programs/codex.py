@@ -1,0 +1,147 @@
+"""Codex, run as `codex exec --json`."""
+
+import json
+import re
+from collections.abc import Mapping
+from datetime import datetime
+
+from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, take_option
+from postroom.runners.programs.events import Event, describe_arguments, describe_content
+from postroom.runners.programs.model import Entry, EntryKind, Invocation, Usage
+from postroom.runners.programs.trouble import classify
+
+SANDBOXES = {
+    "read-only": "reading, and running commands that write nothing",
+    "workspace-write": "reading, editing the worktree, and running commands in its sandbox",
+    "danger-full-access": "all that you may do",
+}
+DEFAULT_SANDBOX = "reading, editing the worktree if Codex trusts the repository, and what its own settings allow"
+RESET_TIME = re.compile(r"[Tt]ry again at (?:(\w{3} \d+)\w\w, (\d{4}) )?(\d+:\d\d [AP]M)")
+
+
+class CodexParser(Parser):
+    """Reads Codex's thread, turn and item events."""
+
+    def _read_event(self, event: Event) -> bool:
+        match event["type"].text:
+            case "thread.started":
+                self._set_session(event["thread_id"])
+                self._suspected = None
+            case "item.started" | "item.updated" | "item.completed":
+                item = event["item"]
+                if item["type"].text != "error":
+                    self._suspected = None
+                if item["type"].text == "agent_message":
+                    self._message = item["text"].text
+            case "error":
+                self._suspected = classify(event["message"].text)
+            case "turn.failed":
+                self._turn_ended, self._error = False, event["error"]["message"].text
+                self._suspected = self.trouble = classify(self._error, resets_at=_reset_time(self._error))
+            case "turn.completed":
+                self._turn_ended = True
+                self._read_usage(event["usage"])
+            case other:
+                return other == "turn.started"
+        return True
+
+    def _read_plain(self, line: str) -> None:
+        if self.session is None and line.lower().startswith("error"):
+            self._session_lost |= "thread/resume failed" in line
+            self._suspected = classify(line) or self._suspected
+
+    def _read_usage(self, total: Event) -> None:
+        """Subtract the earlier invocations, because Codex reports the total of the conversation."""
+        self.usage = Usage(
+            input_tokens=max(0, total["input_tokens"].count - self._spent.input_tokens),
+            cached_tokens=max(0, total["cached_input_tokens"].count - self._spent.cached_tokens),
+            output_tokens=max(0, total["output_tokens"].count - self._spent.output_tokens),
+        )
+
+
+class Codex(Program):
+    """OpenAI's Codex CLI."""
+
+    parser_class = CodexParser
+
+    def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
+        """Add the MCP server, and disable the plugin from `postroom setup`."""
+        overrides = {
+            "mcp_servers.postroom.command": MCP_COMMAND[0],
+            "mcp_servers.postroom.args": MCP_COMMAND[1:],
+            "mcp_servers.postroom.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
+            "mcp_servers.postroom.default_tools_approval_mode": "approve",
+            "plugins.postroom@postroom.enabled": False,
+        }
+        command = [self.executable, "exec", *self.arguments, "--json"]
+        for key, value in overrides.items():
+            command += ["-c", f"{key}={json.dumps(value, ensure_ascii=False)}"]  # this JSON is also valid TOML
+        command += ["resume", session, "-"] if session else ["-"]
+        return Invocation(command=command, environment=dict(environment))
+
+    def permissions(self) -> str:
+        """Describe the sandbox. Without `--sandbox`, Codex writes in a repository that its user has trusted."""
+        sandbox, _ = take_option(self.arguments, "--sandbox", "-s")
+        if {"--dangerously-bypass-approvals-and-sandbox", "--yolo"} & set(self.arguments):
+            sandbox = "danger-full-access"
+        return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))
+
+    def resume_command(self, session: str) -> str:
+        """Return the command that opens the conversation in a terminal."""
+        return f"codex resume {session}"
+
+    def _entries(self, event: Event) -> list[Entry] | None:
+        match event["type"].text:
+            case "item.started":
+                return _started_entries(event["item"])
+            case "item.completed":
+                return _completed_entries(event["item"])
+            case "error":
+                return [Entry(EntryKind.ERROR, event["message"].text)]
+            case "thread.started" | "turn.started" | "item.updated" | "turn.completed" | "turn.failed":
+                return []  # an error event precedes `turn.failed` with the same message
+        return None
+
+
+def _started_entries(item: Event) -> list[Entry]:
+    match item["type"].text:
+        case "command_execution":
+            return [Entry(EntryKind.TOOL_CALL, item["command"].text, tool="shell")]
+        case "mcp_tool_call":
+            tool = f"{item['server'].text}.{item['tool'].text}"
+            return [Entry(EntryKind.TOOL_CALL, describe_arguments(item["arguments"]), tool=tool)]
+    return []
+
+
+def _completed_entries(item: Event) -> list[Entry] | None:
+    outcome = EntryKind.TOOL_RESULT if item["status"].text == "completed" else EntryKind.ERROR
+    match item["type"].text:
+        case "agent_message":
+            return [Entry(EntryKind.TEXT, item["text"].text)]
+        case "command_execution":
+            status = f"\nexit code {item['exit_code'].count}" if item["exit_code"].count else ""
+            return [Entry(outcome, (item["aggregated_output"].text.rstrip() + status).lstrip("\n"))]
+        case "mcp_tool_call":
+            return [Entry(outcome, item["error"]["message"].text or describe_content(item["result"]["content"]))]
+        case "file_change":
+            changes = "\n".join(f"{change['kind'].text} {change['path'].text}" for change in item["changes"].items)
+            failure = [Entry(outcome, "the patch was not applied")] if outcome is EntryKind.ERROR else []
+            return [Entry(EntryKind.TOOL_CALL, changes, tool="apply_patch"), *failure]
+        case "web_search":
+            return [Entry(EntryKind.TOOL_CALL, item["query"].text, tool="web_search")]
+        case "error":  # a warning: the turn continues
+            return [Entry(EntryKind.PLAIN, item["message"].text)]
+        case "reasoning" | "todo_list":
+            return []
+    return None
+
+
+def _reset_time(message: str) -> float | None:
+    """Return the end of the minute in "Try again at Jan 2nd, 2027 3:04 PM": local time, today if no date is given."""
+    if not (found := RESET_TIME.search(message)):
+        return None
+    date = f"{found[1]} {found[2]}" if found[1] else f"{datetime.now().astimezone():%b %d %Y}"
+    try:
+        return datetime.strptime(f"{date} {found[3]}", "%b %d %Y %I:%M %p").astimezone().timestamp() + 60
+    except (ValueError, OverflowError):
+        return None

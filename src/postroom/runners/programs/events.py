@@ -1,0 +1,66 @@
+"""Tolerant access to the JSON events that agent programs print, whose shapes change between versions."""
+
+import json
+
+MAX_NUMBER = 10**12
+MAIN_ARGUMENTS = ("command", "pattern", "file_path", "filePath", "url", "query")
+
+
+class Event:
+    """A JSON value. A missing key or a value of an unexpected type reads as empty."""
+
+    def __init__(self, value: object) -> None:
+        self.value = value
+
+    @classmethod
+    def parse(cls, line: str) -> "Event | None":
+        """Return the event in a line, or None if the line is not a JSON object with a `type`."""
+        if not line.startswith("{"):
+            return None
+        try:
+            event = cls(json.loads(line))
+        except (ValueError, RecursionError):
+            return None
+        return event if event["type"].text else None
+
+    def __getitem__(self, key: str) -> "Event":
+        """Return a member of an object."""
+        return Event(self.value.get(key) if isinstance(self.value, dict) else None)
+
+    def __bool__(self) -> bool:
+        """Return whether the value is present and not empty."""
+        return bool(self.value)
+
+    @property
+    def text(self) -> str:
+        """The string, without the lone surrogates that JSON allows and UTF-8 does not."""
+        return self.value.encode(errors="replace").decode() if isinstance(self.value, str) else ""
+
+    @property
+    def number(self) -> float | None:
+        """The number, if it is a plausible count, cost or time."""
+        return self.value if isinstance(self.value, int | float) and 0 <= self.value < MAX_NUMBER else None
+
+    @property
+    def count(self) -> int:
+        """The number as an integer, or 0."""
+        return int(self.number or 0)
+
+    @property
+    def items(self) -> list["Event"]:
+        """The elements of an array, or the values of an object."""
+        values = list(self.value.values()) if isinstance(self.value, dict) else self.value
+        return [Event(value) for value in values] if isinstance(values, list) else []
+
+
+def describe_arguments(arguments: Event) -> str:
+    """Return a tool call's main argument, such as the command or file, or else all arguments as JSON."""
+    for name in MAIN_ARGUMENTS:
+        if text := arguments[name].text:
+            return text
+    return Event(json.dumps(arguments.value, ensure_ascii=False)).text if arguments else ""
+
+
+def describe_content(content: Event) -> str:
+    """Return a tool result, which is a string or a list of content blocks, as text."""
+    return content.text or "\n".join(block["text"].text or f"[{block['type'].text}]" for block in content.items)

@@ -1,0 +1,127 @@
+"""The values that program adapters return."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+
+@dataclass(frozen=True, kw_only=True)
+class Invocation:
+    """A process to start. The prompt goes to its stdin, so that no word of it can become an option."""
+
+    command: list[str]
+    environment: dict[str, str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Usage:
+    """Tokens and money spent on the model."""
+
+    input_tokens: int = 0
+    """All input tokens, including the cached ones."""
+    cached_tokens: int = 0
+    """The input tokens that were read from the prompt cache."""
+    output_tokens: int = 0
+    """All output tokens, including reasoning."""
+    cost_usd: float | None = None
+    """None if the program reported no cost."""
+
+    def __add__(self, other: "Usage") -> "Usage":
+        """Return the sum, whose cost is None only if both costs are."""
+        costs = [cost for cost in (self.cost_usd, other.cost_usd) if cost is not None]
+        return Usage(
+            input_tokens=self.input_tokens + other.input_tokens,
+            cached_tokens=self.cached_tokens + other.cached_tokens,
+            output_tokens=self.output_tokens + other.output_tokens,
+            cost_usd=sum(costs) if costs else None,
+        )
+
+
+NO_USAGE = Usage()
+
+
+class TroubleKind(StrEnum):
+    """Why a program cannot work on any todo."""
+
+    USAGE_LIMIT = "usage_limit"
+    """A rate limit, an exhausted plan or an empty balance."""
+    LOGIN = "login"
+    OUTAGE = "outage"
+    """The model's provider is overloaded or unreachable."""
+    CONFIGURATION = "configuration"
+    """The program rejects its arguments, settings or model."""
+    DISK_FULL = "disk_full"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Trouble:
+    """A failure that is not the todo's fault."""
+
+    kind: TroubleKind
+    detail: str
+    """The program's own message."""
+    resets_at: float | None = None
+    """When the limit ends, in Unix seconds, if the program says so."""
+
+    @property
+    def reason(self) -> str:
+        """One line that tells the operator why the runner is paused."""
+        headline = {
+            TroubleKind.USAGE_LIMIT: "usage limit reached",
+            TroubleKind.LOGIN: "login missing or expired",
+            TroubleKind.OUTAGE: "model provider unavailable",
+            TroubleKind.CONFIGURATION: "invalid program configuration",
+            TroubleKind.DISK_FULL: "disk full",
+        }[self.kind]
+        return f"{headline}: {' '.join(self.detail.split())[:500]}"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Denial:
+    """A tool call that the program's permissions refused."""
+
+    tool: str
+    target: str = ""
+    """The command, path or domain. Empty if the tool can only be allowed as a whole."""
+
+    def __str__(self) -> str:
+        """Return the denial as `Tool(target)`."""
+        return f"{self.tool}({self.target})" if self.target else self.tool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Result:
+    """How one invocation of a program ended."""
+
+    succeeded: bool
+    """Whether the program ended its turn normally. That does not prove that the work is done."""
+    note: str
+    """The agent's last message, or the error and exit code."""
+    session: str | None
+    usage: Usage
+    """Of this invocation alone, also in a resumed conversation."""
+    session_lost: bool
+    """Whether the conversation to resume no longer exists, so that the program did nothing."""
+    trouble: Trouble | None
+    denials: tuple[Denial, ...]
+    advice: str
+    """Names the denials and the narrowest setting that allows them. Empty without denials."""
+
+
+class EntryKind(StrEnum):
+    """The kinds of transcript entries."""
+
+    TEXT = "text"
+    TOOL_CALL = "tool_call"
+    TOOL_RESULT = "tool_result"
+    ERROR = "error"
+    PLAIN = "plain"
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One item of a transcript. Its strings are untrusted: escape them for HTML and terminals."""
+
+    kind: EntryKind
+    text: str
+    tool: str = ""
+    """The tool's name, for a tool call."""

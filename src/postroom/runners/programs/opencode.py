@@ -1,0 +1,140 @@
+"""opencode, run as `opencode run --format json`."""
+
+import json
+import re
+from collections.abc import Mapping
+
+from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, Parser, Program
+from postroom.runners.programs.events import Event, describe_arguments
+from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Usage
+from postroom.runners.programs.trouble import classify
+
+CONFIG = "OPENCODE_CONFIG_CONTENT"
+REJECTED = re.compile(r"!\s+permission requested: ([\w-]+) \((.*)\); auto-rejecting")
+STREAM_ERROR = re.compile(
+    r'timestamp=\S+ level=ERROR \S+ message="stream error" .*? session\.id=(?P<session>\S+) small=false'
+    r' .*?error\.error="(?:AI_\w+: )?(?P<message>(?:[^"\\]|\\.)*)'
+)
+"""The log line for a failed model request. `small=true` marks side requests, such as for the title."""
+EXHAUSTED = re.compile(r"usage.limit|quota|credit", re.IGNORECASE)
+MAX_RETRIES = 5
+
+
+class OpencodeParser(Parser):
+    """Reads opencode's events and its error log."""
+
+    def __init__(self, *, spent: Usage) -> None:
+        super().__init__(spent=spent)
+        self._retries = 0
+
+    def _read_event(self, event: Event) -> bool:
+        part = event["part"]
+        match event["type"].text:
+            case "step_start":
+                self._turn_ended, self._error, self._retries = False, "", 0
+                self._suspected = self.trouble = None
+            case "text":
+                self._message = part["text"].text or self._message
+            case "step_finish":
+                self._turn_ended = part["reason"].text == "stop"
+                self.usage += _step_usage(part)
+            case "error":
+                self._turn_ended, self._error = False, _describe_error(event["error"])
+                self._suspected = self.trouble = classify(self._error)
+            case "tool_use" | "reasoning":
+                pass
+            case _:
+                return False
+        self._set_session(event["sessionID"])
+        return True
+
+    def _read_plain(self, line: str) -> None:
+        if rejected := REJECTED.match(line):
+            self._error = "opencode stopped at a tool call that needs approval"
+            for pattern in rejected[2].split(", "):
+                self._deny(Denial(tool=rejected[1], target=pattern))
+        elif failure := STREAM_ERROR.match(line):
+            self._set_session(Event(failure["session"]))
+            self._read_retry(failure["message"])
+        elif self.session is None:
+            self._session_lost |= "Session not found" in line
+
+    def _read_retry(self, message: str) -> None:
+        """Give up where opencode would not: it sleeps for as long as `Retry-After` says, without an event."""
+        self._retries += 1
+        self._error, self._suspected = message, classify(message)
+        if EXHAUSTED.search(message) or self._retries >= MAX_RETRIES:
+            self.trouble = self._suspected
+
+    def _allowing_setting(self) -> str:
+        rules: dict[str, dict[str, str]] = {}
+        for denial in self._denials:
+            rules.setdefault(denial.tool, {"*": "ask"})[denial.target] = "allow"
+        value = json.dumps(rules).replace("'", r"\u0027")  # a TOML literal string cannot hold an apostrophe
+        return f"environment = {{ OPENCODE_PERMISSION = '{value}' }}"
+
+
+class Opencode(Program):
+    """opencode."""
+
+    parser_class = OpencodeParser
+
+    def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
+        """Add the MCP server to the inline configuration, and print the log, the only sign of a retried error."""
+        try:
+            config = json.loads(environment.get(CONFIG) or "{}")
+            config.setdefault("mcp", {})["postroom"] = {"type": "local", "command": MCP_COMMAND, "enabled": True}
+        except (ValueError, AttributeError, TypeError) as error:
+            raise ValueError(f"{CONFIG} must be a JSON object: {error}") from error
+        command = [
+            *(self.executable, "run", "--format", "json", "--print-logs", "--log-level", "ERROR"),
+            *(("--session", session) if session else ()),
+            *self.arguments,
+        ]
+        return Invocation(command=command, environment={**environment, CONFIG: json.dumps(config)})
+
+    def permissions(self) -> str:
+        """Report that opencode allows every tool by default."""
+        return self._with_arguments("all that its own settings do not refuse")
+
+    def resume_command(self, session: str) -> str:
+        """Return the command that opens the conversation in a terminal."""
+        return f"opencode --session {session}"
+
+    def transcript(self, line: str) -> list[Entry]:
+        """Also show a failed model request from the log as an error."""
+        failure = STREAM_ERROR.match(line[:MAX_TAIL])
+        return [Entry(EntryKind.ERROR, failure["message"])] if failure else super().transcript(line)
+
+    def _entries(self, event: Event) -> list[Entry] | None:
+        part = event["part"]
+        match event["type"].text:
+            case "text":
+                return [Entry(EntryKind.TEXT, part["text"].text)]
+            case "tool_use":
+                return [
+                    Entry(EntryKind.TOOL_CALL, describe_arguments(part["state"]["input"]), tool=part["tool"].text),
+                    Entry(EntryKind.TOOL_RESULT, part["state"]["output"].text),
+                    Entry(EntryKind.ERROR, part["state"]["error"].text),
+                ]
+            case "error":
+                return [Entry(EntryKind.ERROR, _describe_error(event["error"]))]
+            case "step_start" | "step_finish" | "reasoning":
+                return []
+        return None
+
+
+def _describe_error(error: Event) -> str:
+    message, status = error["data"]["message"].text or error["name"].text, error["data"]["statusCode"].count
+    return f"HTTP {status}: {message}" if status else message
+
+
+def _step_usage(step: Event) -> Usage:
+    tokens = step["tokens"]
+    cached = tokens["cache"]["read"].count
+    return Usage(
+        input_tokens=tokens["input"].count + tokens["cache"]["write"].count + cached,
+        cached_tokens=cached,
+        output_tokens=tokens["output"].count + tokens["reasoning"].count,
+        cost_usd=step["cost"].number or None,  # 0 stands for a model without a known price
+    )

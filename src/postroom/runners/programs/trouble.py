@@ -1,0 +1,32 @@
+"""Classification of a program's own error messages. Never apply it to the output of the agent or its tools."""
+
+import re
+
+from postroom.runners.programs.model import Trouble, TroubleKind
+
+STATUS = r"(?:status|HTTP|API Error):? "
+PATTERNS = {
+    TroubleKind.DISK_FULL: r"ENOSPC|no space left on device|disk is full|disk quota",
+    TroubleKind.USAGE_LIMIT: (
+        rf"{STATUS}(402|429)\b|(usage|rate).limit|too many requests|quota|credit balance|out of credits|billing"
+    ),
+    TroubleKind.LOGIN: (
+        rf"{STATUS}401\b|unauthorized|authentication|api.key|not logged in|(log|sign) ?in again|/login|refresh token"
+    ),
+    TroubleKind.OUTAGE: (
+        rf"{STATUS}5\d\d\b|overloaded|at capacity|high demand|service unavailable|internal server error|bad gateway"
+        r"|stream disconnected|error sending request|connection (error|refused|failed)|(unable to|cannot) connect"
+    ),
+    TroubleKind.CONFIGURATION: (
+        r"^error: (unknown option|option '|unexpected argument|invalid value '|the argument '|a value is required)"
+        r"|error loading config|model.?not.?found"
+    ),
+}
+
+
+def classify(message: str, *, resets_at: float | None = None) -> Trouble | None:
+    """Return the trouble that an error message describes, or None if the todo may have caused the error."""
+    for kind, pattern in PATTERNS.items():
+        if re.search(pattern, message, re.IGNORECASE):
+            return Trouble(kind=kind, detail=message, resets_at=resets_at)
+    return None
