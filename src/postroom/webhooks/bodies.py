@@ -7,7 +7,7 @@ from urllib.parse import unquote_to_bytes
 from postroom.text import read_json
 from postroom.webhooks.providers.provider import Body
 
-MAX_VALUES = 500_000
+MAX_VALUES = 1_000_000
 """Parsing costs memory for each JSON value, so a limit in bytes is not enough."""
 MAX_FORM_FIELDS = 1000
 
@@ -25,9 +25,7 @@ def parse(raw: bytes) -> Body:
         if "payload" not in form:
             return {name: value.decode(errors="replace") for name, value in form.items()}
         data = form["payload"]
-    if sum(data.count(mark) for mark in b",[{") > MAX_VALUES:
-        raise ValueError(f"more than {MAX_VALUES} JSON values")
-    value = read_json(data.decode())
+    value = read_json(data, max_values=MAX_VALUES)
     return value if isinstance(value, dict) else {"items": value}
 
 
