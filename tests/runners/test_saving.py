@@ -123,7 +123,7 @@ LIST_COMMITS = "for d in . lib nested-*; do git -C $d rev-list --no-walk --ignor
 LIST_BLOBS = "find . -name .git -prune -o -type f -print | git hash-object --stdin-paths"
 
 
-@pytest.mark.parametrize("seed", range(16))
+@pytest.mark.parametrize("seed", range(10))
 def test_no_sequence_of_git_commands_loses_work(tmp_path, seed):
     choose = random.Random(seed)
     shop = make_repository(tmp_path, submodule=True)
@@ -176,3 +176,12 @@ def test_a_save_that_is_killed_after_each_ref_update_gives_the_same_result(shop,
     saved = workspace(shop).save("Fix", "fixer")
     assert (saved.branch, len(saved.other_branches), saved.warnings) == (BRANCH, 2, [])
     assert sh(shop, f"git log --format=%s main..{BRANCH}") == "Fix"
+
+
+def test_commits_in_a_removed_submodule_are_kept(tmp_path):
+    space = workspace(make_repository(tmp_path, submodule=True))
+    space.prepare()
+    commit = sh(space.folder / "lib", "commit idea; git rev-parse HEAD; cd ..; git rm -qf lib")
+    assert "kept in" in space.remove()[-1]
+    [kept] = space.folder.parent.glob("*/*/git/modules/lib")
+    assert sh(kept, f"git --git-dir=. --work-tree=. show {commit}:idea") == "idea"

@@ -135,6 +135,9 @@ def test_a_worktree_of_release_0_2_is_continued(tmp_path, vanished):
     sh(folder, "commit one; git switch --detach; commit two; echo x > draft; git submodule update; cd lib; commit new")
     if vanished:
         shutil.rmtree(folder)
+        assert "kept in" in workspace(shop).prepare().warnings[-1]
+        [submodule] = folder.parent.glob("*.kept-*/*/git/modules/lib")
+        shutil.rmtree(submodule.parents[3])
     assert attempt(shop, "ls one two" if vanished else "ls one two draft lib/new").branch == BRANCH
     assert "td_1" not in sh(shop, "git worktree list")
 

@@ -79,6 +79,7 @@ class Saver:
     scratch: Path
     complete: bool = True
     """False if the folder holds something that could not be saved."""
+    _recorded: set[Path] = field(default_factory=set)
     _conflicts: list[str] = field(default_factory=list)
 
     def save(self, *, advance: bool) -> Saved:
@@ -119,6 +120,7 @@ class Saver:
     def _record(self, clone: Clone, *, omit: list[str], since: list[str]) -> tuple[str, Snapshot]:
         """Return a commit of the clone's files on top of its HEAD, and note conflicts."""
         clone.reclaim()
+        self._recorded.add(clone.git_dir)
         head = clone.untrusted.resolve("HEAD")
         snapshot = Snapshot(clone.git, git_dir=clone.git_dir, scratch=Path(mkdtemp(dir=self.scratch)), omit=omit)
         for path in snapshot.submodules:
@@ -128,6 +130,9 @@ class Saver:
             self._save_inner(clone, path, is_submodule=False)
         for path in snapshot.worktrees:
             self._keep_folder(f"Uncommitted files in the worktree {path} are not saved.")
+        for reflog in clone.git_dir.glob("modules/**/logs/HEAD"):
+            if reflog.parents[1] not in self._recorded:
+                self._keep_folder(f"Commits in the removed submodule {reflog.parents[1].name} are not saved.")
         tree = snapshot.tree()
         place = clone.folder.relative_to(self.clone.folder)
         if paths := snapshot.conflicts(since=since or [head or tree]):
