@@ -93,19 +93,43 @@ class Runner(Table):
     arguments: list[str] = []
     """Extra command-line arguments, such as permission flags."""
     environment: dict[str, str] = {}
-    """Extra environment variables for the program."""
+    """Extra environment variables for setup, program and check. `env:NAME` is the daemon's variable NAME."""
     instructions: str = ""
     """Text added to every task's prompt."""
     repository: UserPath
-    """Git repository in which each todo gets its own worktree and branch."""
+    """Git repository in which each subject gets its own branch."""
+    serves: list[str] = []
+    """Repositories whose todos the runner takes, as `owner/name` or `*`. By default, those of its git remotes."""
     base: Annotated[str, Field(pattern="^[^-]")] = "HEAD"
     """Revision that each branch starts from."""
+    fetch: bool = True
+    """Whether to fetch the base and the branch before each run."""
+    copy_paths: Annotated[list[str], Field(alias="copy")] = []
+    """Ignored files or folders, such as `.env`, to copy into each workspace. They are never committed."""
+    setup: str = ""
+    """Shell command that prepares each workspace, such as `npm ci`."""
+    check: str = ""
+    """Shell command that must pass before a todo is done, such as `npm test`."""
+    check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
+    """Maximum number of turns that the agent gets in one attempt to pass the check."""
+    wrapper: list[str] = []
+    """Command prefix that runs setup, program and check in a sandbox or container."""
+    delegate_to: list[QueueName] = []
+    """Queues in which todos created by a run are trusted. In other queues, runners wait for approval."""
     at_once: Annotated[int, Field(ge=1, le=20)] = 1
     """Maximum number of concurrent runs."""
     time_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
-    """Timeout for one run, in seconds."""
+    """Timeout for the program, in seconds, over all turns of one run."""
+    command_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
+    """Timeout for each execution of `setup` or `check`, in seconds."""
+    silence_limit_s: Annotated[int, Field(ge=1, le=86_400)] | None = None
+    """How long the program may print nothing, in seconds. The default is 900, and no limit for a custom program."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
     """Rate limit: the maximum number of runs started per hour."""
+    daily_budget_usd: Annotated[float, Field(gt=0)] | None = None
+    """No run starts once the reported cost of the UTC day has reached this amount."""
+    daily_budget_tokens: Annotated[int, Field(gt=0)] | None = None
+    """The same for input plus output tokens, for programs that report no cost."""
 
 
 class Settings(Table):
@@ -136,7 +160,7 @@ class Settings(Table):
     webhook: Annotated[list[WebhookReceiver], UNIQUE_NAMES] = []
     """Remote agents that receive messages as outgoing webhooks."""
     runner: Annotated[list[Runner], UNIQUE_NAMES] = []
-    """Agent programs that are started automatically for todos."""
+    """Agent programs that are started automatically for todos. Reloaded when the file changes."""
 
     @property
     def database_url(self) -> str:

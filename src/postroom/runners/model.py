@@ -1,16 +1,26 @@
-"""The nouns of runners: who is started for a todo, and how that ended."""
+"""Runs, runners, their costs, and what supervisors report."""
 
+import json
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Annotated, Literal
 
 from pydantic import Field
 
 from postroom.fields import Input, Note, Time
 
+Phase = Literal["prepare", "setup", "agent", "check", "save"]
+RunnerStatus = Literal["idle", "running", "paused", "broken"]
+PauseCause = Literal[
+    "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget"
+]  # fmt: skip
+Count = Annotated[int, Field(ge=0, le=10**12)]
+
 
 @dataclass
 class Run:
-    """One row of the table `runs`, column by column."""
+    """One start of a runner for a todo. `summary` and `note` may quote the agent; Postroom observed the rest."""
 
     id: str
     runner: str
@@ -20,31 +30,150 @@ class Run:
     started_at: Time
     ended_at: Time | None
     outcome: str | None
+    """done, failed, released, asked, stopped or expired."""
     note: str
-    """What the agent said last, or why it failed."""
+    """The summary if the run is done, otherwise the reason or the question."""
     branch: str | None
-    """Where its changes are, if it made any."""
+    """The branch that has `commit`. None if the subject has no work beyond the base."""
     session: str | None
-    """With which its program can go on: `claude --resume SESSION`."""
+    """The program's conversation, as in `claude --resume SESSION`."""
+    subject: str | None = None
+    """Runs with the same subject share a branch and a conversation."""
+    program: str | None = None
+    repository: str | None = None
+    """The repository's path on the machine of the run."""
+    workspace: str | None = None
+    """The folder that the run works in. It is removed when the run ends."""
+    base: str | None = None
+    phase: Phase | None = None
+    """The current step, until the run ends."""
+    summary: str = ""
+    """What the agent said about its work."""
+    base_commit: str | None = None
+    commit: str | None = None
+    changed: bool = False
+    """Whether the agent added to the branch in this run."""
+    other_branches: Sequence[str] = ()
+    """Further branches with work of this run."""
+    check_command: str | None = None
+    check_exit_code: int | None = None
+    """None if no check has finished on `commit`."""
+    check_output: str | None = None
+    """The end of the last check's output."""
+    rounds: int = 0
+    """How many turns the agent has had."""
+    warnings: Sequence[str] = ()
+    input_tokens: int = 0
+    """Includes the cached tokens."""
+    cached_tokens: int = 0
+    output_tokens: int = 0
+    cost_usd: float | None = None
+    """None if the program reports no cost."""
+    stopped_by: str | None = None
+
+    def __post_init__(self) -> None:
+        self.changed = bool(self.changed)  # SQLite returns a number
+        self.other_branches, self.warnings = (
+            json.loads(stored) if isinstance(stored, str) else stored for stored in (self.other_branches, self.warnings)
+        )
+
+
+@dataclass(frozen=True, kw_only=True)
+class Pause:
+    """Why a runner starts nothing, and until when."""
+
+    cause: PauseCause
+    reason: str
+    started_at: Time | None
+    ends_at: Time
 
 
 @dataclass
 class RunnerView:
-    """What others see of an agent that starts when work comes."""
+    """One agent of a runner."""
 
     name: str
     program: str
     queues: list[str]
     state: str
-    """What it does, or why it starts nothing."""
+    """`status` and its reason, as a phrase that follows the name."""
     permissions: str
+    runner: str = ""
+    status: RunnerStatus = "idle"
+    run_id: str | None = None
+    pause: Pause | None = None
+    fault: str | None = None
+    """What a broken runner lacks, such as its program."""
 
 
-class Report(Input):
+@dataclass(frozen=True, kw_only=True)
+class DailyCost:
+    """What one runner used on one UTC day."""
+
+    runner: str
+    day: date
+    runs: int
+    input_tokens: int
+    cached_tokens: int
+    output_tokens: int
+    cost_usd: float | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Unroutable:
+    """Waiting todos about a repository that none of their queue's runners has."""
+
+    queue: str
+    repository: str
+    count: int
+    since: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartDecision:
+    """The answer of `Runners.before_start`."""
+
+    veto: str | None = None
+    """Why the run must not start. The todo is cancelled, unless `retry_in_s` is set."""
+    retry_in_s: float | None = None
+    """Releases a vetoed todo for this long, without using an attempt."""
+    merge: Sequence[str] = ()
+    """Revisions to merge into the branch first. The agent resolves conflicts."""
+
+
+class Progress(Input):
+    """What a supervisor has observed so far. The fields are those of a run."""
+
+    phase: Phase | None = None
+    session: Note | None = None
+    summary: Note = ""
+    branch: Note | None = None
+    base_commit: Note | None = None
+    commit: Note | None = None
+    changed: bool = False
+    other_branches: tuple[Note, ...] = ()
+    check_exit_code: Annotated[int, Field(ge=-255, le=255)] | None = None
+    check_output: Note | None = None
+    rounds: Annotated[int, Field(ge=0, le=1000)] = 0
+    warnings: tuple[Note, ...] = ()
+    input_tokens: Count = 0
+    cached_tokens: Count = 0
+    output_tokens: Count = 0
+    cost_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
+
+
+class PauseRequest(Input):
+    """Trouble that would hit any todo. `resets_at` is in Unix seconds."""
+
+    cause: PauseCause
+    reason: Note
+    resets_at: float | None = None
+
+
+class Report(Progress):
     """How a run ended. `retry` is false if another attempt would end in the same way."""
 
-    outcome: Literal["done", "failed"]
+    outcome: Literal["done", "failed", "released", "asked"]
     note: Note = ""
-    session: str | None = None
     retry: bool = True
-    branch: str | None = None
+    pause: PauseRequest | None = None

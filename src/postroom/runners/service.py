@@ -108,7 +108,9 @@ class Runners:
             await self.todos.finish(agent, [Outcome(id=run.todo_id, lease_id=run.lease_id, **how)])
         elif not report.retry:  # the agent has only called `fail`
             await self.todos.store.change("refuse", run.todo_id, note=report.note)
-        await self.db.run("runners.finish", id=run.id, **report.model_dump(exclude={"retry"}))
+        await self.db.run(
+            "runners.finish", id=run.id, **report.model_dump(include={"outcome", "note", "branch", "session"})
+        )
         self.db.signals.publish([Change(f"agent:{run.agent}", "", "ended", run.agent)])
         return "done"
 
