@@ -145,8 +145,16 @@ async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str]
     )
     port, hooks_port = (listener.getsockname()[1] for listener in sockets[:2])
     async with app.router.lifespan_context(app):
+        _shorten_pauses()
         say(f"Postroom listens at http://127.0.0.1:{port}, and for webhooks at port {hooks_port}.")
         await Server(config).serve(sockets)
+
+
+def _shorten_pauses() -> None:
+    """Keep the interpreter from stalling the event loop while a large body is parsed."""
+    gc.freeze()  # a full collection would traverse all that was imported
+    gc.set_threshold(20_000)
+    sys.setswitchinterval(0.001)  # a request takes the GIL back from a parser thread dozens of times
 
 
 def _listen_on_port(port: int, option: str) -> socket.socket:
