@@ -7,6 +7,9 @@ from pydantic import Field
 
 from postroom.fields import Input
 
+OUTBOX = "_outbox"
+"""The reserved queue of outside effects. No client can name it, since it is not a valid `QueueName`."""
+
 MaxAttempts = Annotated[int, Field(ge=1, le=100)]
 
 

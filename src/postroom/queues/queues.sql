@@ -15,6 +15,7 @@ select name, paused, max_running, lease_s, max_attempts, case when removed then 
   or exists (select 1 from todos where queue = name and reason is not null and reason <> 'cancelled')
 ) end
 from queues
+where name <> '_outbox'
 order by name;
 
 -- name: update

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from postroom.auth.model import Caller
 from postroom.db import Change, Database, Transaction
 from postroom.errors import Conflict, NotFound
-from postroom.queues.model import Queue, QueueChanges
+from postroom.queues.model import OUTBOX, Queue, QueueChanges
 from postroom.queues.store import QueueStore
 
 
@@ -61,7 +61,7 @@ class Queues:
 
         async def remove(tx: Transaction) -> None:
             store = QueueStore(tx)
-            if not await store.remove(name):
+            if name == OUTBOX or not await store.remove(name):
                 raise NotFound(f"there is no queue {name}", hint="postroom queue list")
             if not (await store.read())[name].removed:
                 hint = f"cancel or dismiss them first: postroom todo list --queue {name}"

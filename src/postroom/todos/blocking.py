@@ -3,11 +3,12 @@
 from pydantic_core import from_json
 
 from postroom.auth.model import Caller
-from postroom.db import Transaction
+from postroom.db import Row, Transaction
 from postroom.errors import Conflict
 from postroom.text import printable
 from postroom.todos.model import NewTodo, Todo
-from postroom.todos.service import Todos
+from postroom.todos.service import Todos, refuse_effect
+from postroom.todos.transitions import TodoTransaction
 
 INHERITED = ("repository", "number", "url")
 """The payload fields that say what a todo is about, and so what its follow-ups are about."""
@@ -19,17 +20,26 @@ class Blocking:
     def __init__(self, todos: Todos) -> None:
         self.db = todos.db
         self.todos = todos
+        self.transitions = todos.transitions
 
     async def require_approval(self, queues: set[str]) -> None:
         """Block the untrusted todos in queues that are served unattended."""
-        if queues:
-            self.todos.publish(await self.db.run("blocking.require_approval", queues=queues))
+        if queues and await self.db.run("blocking.needs_approval", queues=queues):
+            blocked = await self.transitions.apply(lambda tx: tx.run("blocking.require_approval", queues=queues))
+            self.transitions.publish(blocked)
 
     async def approve(self, caller: Caller, id: str, event_id: str | None = None) -> Todo:
         """Trust a todo's text. With `event_id`, refuse if a later event has replaced the text that the caller read."""
         caller.check_admin()
         id = (await self.todos.get(caller, id)).id
-        changed = bool(await self.db.run("blocking.approve", id=id, name=caller.name, event_id=event_id))
+
+        async def approve(tx: TodoTransaction) -> bool:
+            was_blocked = await tx.run("blocking.awaits_approval", id=id)
+            changed = await tx.run("blocking.approve", id=id, name=caller.name, event_id=event_id)
+            await self.transitions.report_rows(tx, changed if was_blocked else [])
+            return bool(changed)
+
+        changed = await self.todos.transaction(approve)
         todo = await self.todos.after_change(caller, id, changed, "be approved", lambda _: True)
         if not todo.trusted:
             raise Conflict(f"the text of todo {id} has changed since you read it", hint=f"postroom todo show {id}")
@@ -39,19 +49,21 @@ class Blocking:
         """Answer the question that blocks a todo, and make the todo claimable."""
         id = await self.todos.check_creator(caller, id)
 
-        async def resume(tx: Transaction) -> bool:
-            if changed := bool(await tx.run("blocking.resume", id=id)):
+        async def resume(tx: Transaction) -> list[Row]:
+            if changed := await tx.run("blocking.resume", id=id):
                 await tx.run("blocking.answer", id=id, name=caller.name, answer=answer)
             return changed
 
         def is_repeated(todo: Todo) -> bool:
             return bool(todo.questions) and todo.questions[-1].answer == answer
 
-        return await self.todos.after_change(caller, id, await self.db.transaction(resume), "be answered", is_repeated)
+        changed = bool(await self.transitions.apply(resume))
+        return await self.todos.after_change(caller, id, changed, "be answered", is_repeated)
 
     async def follow_up(self, caller: Caller, id: str, text: str, idempotency_key: str | None = None) -> Todo:
         """Create a todo that continues another one: same queue, subject and trust."""
         todo = await self.todos.get(caller, id)
+        refuse_effect(todo)
         payload = from_json(todo.payload or "null")
         about = {key: payload[key] for key in INHERITED if key in payload} if isinstance(payload, dict) else {}
         new = NewTodo(

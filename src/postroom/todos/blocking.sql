@@ -36,6 +36,11 @@ where id in (
 ) and coalesce(blocked, '') = 'subject'
 returning *;
 
+-- name: needs_approval
+select 1 from todos
+where not trusted and state = 'pending' and available_at is null and queue {in queues}
+limit 1;
+
 -- name: require_approval
 update todos set blocked = 'approval', available_at = 253370764800000, lease_id = null, updated_at = {now}
 where id in (
@@ -45,13 +50,18 @@ where id in (
 ) and not trusted and state = 'pending' and available_at is null
 returning id, queue, state, owner;
 
+-- name: awaits_approval
+select 1 from todos
+where id = :id and blocked = 'approval'
+{for update};
+
 -- name: approve
 update todos
 set trusted = true, approved_by = :name, approved_at = {now}, updated_at = {now},
     available_at = case when blocked = 'approval' and subject is null then null else available_at end,
     blocked = case when blocked = 'approval' then case when subject is not null then 'subject' end else blocked end
 where id = :id and not trusted and (event_id = :event_id or cast(:event_id as text) is null)
-returning id;
+returning id, queue;
 
 -- name: next_unapproved
 select id, queue from todos
@@ -85,7 +95,7 @@ join todos on todos.id = rows.id;
 -- name: resume
 update todos set blocked = null, available_at = null, updated_at = {now}
 where id = :id and blocked = 'answer'
-returning id;
+returning id, queue;
 
 -- name: answer
 update questions set answer = :answer, answered_by = :name, answered_at = {now}

@@ -74,7 +74,7 @@ from (
       left join tokens on tokens.name = agents.token
       where kind = 'channel' and topic = 'dead-letters'
     ) as listeners
-    where (assignee is not null or reason is not null) and updated_at > {now} - 600000 and case news
+    where (assignee is not null or reason is not null) and updated_at > {now} - 600000 and queue <> '_outbox' and case news
       when 'given' then state = 'pending' and blocked is null and assignee <> created_by
       when 'ended' then (state = 'done' or reason in ('exhausted', 'refused')) and assignee is not null
         and owner <> created_by and exists (select 1 from agents where name = created_by)

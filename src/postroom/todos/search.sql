@@ -3,22 +3,22 @@
 -- name: shown_waiting_new
 -- Those that wait are mostly among the newest 5,000 of all.
 select id from (
-  select id, state from todos
+  select id, state, queue from todos
   where id < coalesce(:cursor, 'te')
   order by id desc
   limit 5000
 ) as newest
-where state = 'pending'
+where state = 'pending' and queue <> '_outbox'
 limit :limit;
 
 -- name: shown_waiting
 -- In an expression, the id lets SQLite read only what waits, and not all todos from the newest on.
 select id from (
   select id from todos
-  where state = 'pending' and available_at is null
+  where state = 'pending' and available_at is null and queue <> '_outbox'
   union all
   select id from todos
-  where state = 'pending' and available_at is not null
+  where state = 'pending' and available_at is not null and queue <> '_outbox'
 ) as waiting
 where coalesce(id, '') < coalesce(:cursor, 'te')
 order by coalesce(id, '') desc
@@ -26,26 +26,26 @@ limit :limit;
 
 -- name: shown_running
 select id from todos
-where state = 'claimed' and coalesce(id, '') < coalesce(:cursor, 'te')
+where state = 'claimed' and queue <> '_outbox' and coalesce(id, '') < coalesce(:cursor, 'te')
 order by coalesce(id, '') desc
 limit :limit;
 
 -- name: shown_failed
 select id from todos
-where state = 'failed' and available_at is not null and coalesce(id, '') < coalesce(:cursor, 'te')
+where state = 'failed' and available_at is not null and queue <> '_outbox' and coalesce(id, '') < coalesce(:cursor, 'te')
 order by coalesce(id, '') desc
 limit :limit;
 
 -- name: shown_dead
 select id from todos
-where reason is not null and reason <> 'cancelled' and id < coalesce(:cursor, 'te')
+where reason is not null and reason <> 'cancelled' and queue <> '_outbox' and id < coalesce(:cursor, 'te')
 order by id desc
 limit :limit;
 
 -- name: shown_done
 -- The last finished first.
 select id from todos
-where state = 'done' and (completed_at, id) < (
+where state = 'done' and queue <> '_outbox' and (completed_at, id) < (
   coalesce((select completed_at from todos where id = :cursor), 9999999999999), coalesce(:cursor, 'te')
 )
 order by completed_at desc, id desc
@@ -81,7 +81,8 @@ select * from (
         limit 5000
       ) as finished
     ) as known
-    where (queue = :queue or cast(:queue as text) is null) and (agent = :agent or cast(:agent as text) is null)
+    where queue <> '_outbox'
+      and (queue = :queue or cast(:queue as text) is null) and (agent = :agent or cast(:agent as text) is null)
       and (cast(:text as text) is null or {title ilike text} or (note <> '' and {note ilike text}) or id like :id)
   ), page as (
     select place from found
@@ -96,8 +97,8 @@ select * from (
 order by place desc;
 
 -- name: count_done
-select count(*) from (select 1 from todos where state = 'done' limit 1000) as done;
+select count(*) from (select 1 from todos where state = 'done' and queue <> '_outbox' limit 1000) as done;
 
 -- name: count_alike
 select count(*) from todos
-where reason is not null and reason <> 'cancelled' and id <> :id and note = :note;
+where reason is not null and reason <> 'cancelled' and queue <> '_outbox' and id <> :id and note = :note;

@@ -1,22 +1,25 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
-from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TypeVar
 
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
-from postroom.db import MOST_CHANGES, Batch, Change, Database, Row, Transaction, UniqueViolation
-from postroom.errors import Conflict, Forbidden, NotFound, PostroomError, Unavailable
+from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
-from postroom.messages.model import NewMessage
-from postroom.messages.store import MessageStore
+from postroom.queues.model import OUTBOX
 from postroom.queues.service import Queues
 from postroom.todos import metrics
-from postroom.todos.model import Changes, Claim, Created, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
+from postroom.todos.claims import Claims
+from postroom.todos.model import Changes, Claim, Created, Draft, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
 from postroom.todos.store import TodoStore
+from postroom.todos.transitions import Observer, TodoTransaction, Transition, Transitions
+from postroom.todos.upkeep import Upkeep
 
+T = TypeVar("T")
 HeldT = TypeVar("HeldT", Lease, Outcome)
 Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
@@ -38,9 +41,30 @@ class Todos:
         self.agents = agents
         self.store = TodoStore(db)
         self.queues = Queues(db)
+        self.transitions = Transitions(db, self.queues)
+        self.claims = Claims(self.store, self.transitions)
+        self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self.store.create)
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
         """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
+
+    def observe(self, observer: Observer) -> None:
+        """Call an observer inside each transaction that makes one of its transitions."""
+        self.transitions.observers.append(observer)
+
+    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]]) -> T:
+        """Run another part's transaction, and announce the todos that it made with `create_in` after the commit."""
+        return await self.transitions.transaction(work)
+
+    async def create_in(self, tx: TodoTransaction, drafts: Sequence[Draft], *, replace: bool = False) -> list[Created]:
+        """Create todos in existing queues. With `replace`, a waiting todo with the same key gets the new content."""
+        store, rows = TodoStore(tx), [draft.row() for draft in drafts]
+        results = await (store.upsert(rows) if replace else store.create(rows))
+        created = [each.todo for each in results if each.is_inserted]
+        tx.created += created
+        tx.replaced += [each.todo for each in results if replace and not each.created]
+        await self.transitions.report(tx, [Transition("created", todo) for todo in created])
+        return results
 
     async def create(
         self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
@@ -49,17 +73,15 @@ class Todos:
         names = {todo.queue for todo in new}
         for name in names:
             _check_queue(caller, name)
+        if any(todo.subject and todo.subject.startswith(f"{OUTBOX}:") for todo in new):
+            raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
         await self.add_queues(names)
-        origin = {"created_by": caller.name, "source": source, "event_id": event_id}
-        rows = [{**vars(todo), "id": todo.id or new_id("td"), **origin} for todo in new]
-        if len(rows) == 1:
-            created = [await self.create_one(rows[0])]
+        drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
+        if len(drafts) == 1 and not self.transitions.is_observed("created", names):
+            created = [await self.create_one(drafts[0].row())]
+            await self.transitions.announce([each.todo for each in created if each.is_inserted])
         else:
-            created = await self.db.transaction(lambda tx: TodoStore(tx).create(rows))
-        metrics.created(each.todo.queue for each in created if each.created)
-        self.publish([_changed(each.todo) for each in created if each.created])
-        if active := await self.advance(todo.subject for todo in new):
-            created = [replace(each, todo=active.get(each.todo.id, each.todo)) for each in created]
+            created = await self.transaction(lambda tx: self.create_in(tx, drafts))
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
 
     async def claim_next(self, caller: Caller, wanted: Claim) -> list[Todo]:
@@ -70,43 +92,41 @@ class Todos:
         for name in wanted.queues:
             _check_queue(caller, name)
         if wanted.claim_key and (held := await self.store.repeat_claim(wanted.claim_key, caller.name)):
-            return await self._with_attempts(held)
+            return await self.claims.with_history(held)
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
-            return await self._with_attempts(await self._claim_from(names, caller.name, wanted))
-
-        async def give_back(claimed: list[Todo]) -> None:
-            self.publish(await self.db.transaction(lambda tx: TodoStore(tx).undo_claim(claimed)))
+            return await self.claims.take(names, caller.name, wanted)
 
         topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
-        claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, give_back)
+        claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, self.claims.undo)
         metrics.claimed(claimed)
-        self.publish([_changed(todo) for todo in claimed])
+        self.transitions.publish_todos(claimed)
         return claimed
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
         return await self.store.held(caller.name)
 
-    async def claim(self, caller: Caller, id: str, lease_s: int | None = None) -> Todo:
+    async def claim(self, caller: Caller, id: str, lease_s: int | None = None, *, claim_key: str | None = None) -> Todo:
         """Claim this todo, if it is pending and its queue gives out work. Who holds it already gets it again."""
         todo = await self.get(caller, id)
+        refuse_effect(todo)
         id = todo.id
         if todo.owner == caller.name and await self.store.change("confirm_claim", id, lease_id=todo.lease_id):
             return todo
-        claimed = await self._claim_one(id, todo.queue, caller.name, Claim(lease_s=lease_s))
+        claimed = await self.claims.take_one(id, todo.queue, caller.name, Claim(lease_s=lease_s, claim_key=claim_key))
         if claimed is None and not await self.has_room(todo.queue):
             raise Conflict(f"todo {id} cannot be claimed: its queue gives out no work now")
         if claimed is None:
             raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
         metrics.claimed([claimed])
-        self.publish([_changed(claimed)])
+        self.transitions.publish_todos([claimed])
         return replace(claimed, attempts=todo.attempts, questions=todo.questions)
 
     async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""
-        held = await self.store.heartbeat(leases)
+        held = await self.claims.renew(leases)
         return [None if lease.id in held else await self._refusal(caller, lease) for lease in leases]
 
     async def heartbeat_one(self, caller: Caller, lease: Lease) -> Todo:
@@ -122,24 +142,7 @@ class Todos:
         first: dict[str, Outcome] = {}
         for outcome in outcomes:
             first.setdefault(outcome.id, outcome)
-        done, failed, released, asked = (
-            [outcome for outcome in first.values() if outcome.outcome == kind]
-            for kind in ("done", "failed", "released", "asked")
-        )
-
-        async def end(tx: Transaction) -> list[Row]:
-            store = TodoStore(tx)
-            return await store.fail(failed) + await store.release(released) + await store.ask(asked)
-
-        completed = await self.store.complete(done) if done else []
-        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in completed)
-        changed = [row[:4] for row in completed]
-        if failed or released or asked:
-            changed += await self.db.transaction(end)
-        self.publish(changed)
-        metrics.ended((queue, first[id].outcome) for id, queue, _, _ in changed)
-        await self.advance(row[-1] for row in completed)
-        ended = {row[0] for row in changed}
+        ended = await self.claims.end(first.values())
         return [
             None if outcome.id in ended and outcome is first[outcome.id] else await self._refusal(caller, outcome)
             for outcome in outcomes
@@ -153,20 +156,24 @@ class Todos:
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
-        id = await self.check_creator(caller, id)
+        id = await self.check_creator(caller, id, allow_effect=True)
         if await self._retry([id]):
             todo = await self.get(caller, id)
-            return await self.get(caller, id) if await self.advance([todo.subject]) else todo
+            return await self.get(caller, id) if await self.transitions.advance([todo.subject]) else todo
         if successor := await self.store.successor(id):
             raise Conflict(f"todo {id} cannot be retried: {successor} has taken its idempotency key")
         return await self.after_change(caller, id, False, "be retried", lambda todo: todo.state == "pending")
 
     async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
         """End a todo for good. Its owner learns so at the next heartbeat."""
-        id = await self.check_creator(caller, id)
+        id = await self.check_creator(caller, id, allow_effect=True)
         note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
-        changed = await self.store.change("cancel", id, note=note)
+        changed = bool(await self.transitions.apply(lambda tx: tx.run("todos.cancel", id=id, note=note)))
         return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
+
+    async def refuse(self, id: str, note: str) -> None:
+        """Make a dead letter of a todo that waits for its next attempt."""
+        self.transitions.publish(await self.transitions.apply(lambda tx: tx.run("todos.refuse", id=id, note=note)))
 
     async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:
         """Let failed todos start again. Those that cannot stay as they are."""
@@ -176,7 +183,7 @@ class Todos:
 
     async def run_now(self, caller: Caller, id: str) -> Todo:
         """Skip the rest of a todo's delay or retry backoff."""
-        id = await self.check_creator(caller, id)
+        id = await self.check_creator(caller, id, allow_effect=True)
         changed = await self.store.change("run_now", id)
         return await self.after_change(
             caller,
@@ -188,7 +195,7 @@ class Todos:
 
     async def dismiss(self, caller: Caller, id: str) -> Todo:
         """Take a dead letter off the list of problems. It keeps its attempts, and can still be retried."""
-        id = await self.check_creator(caller, id)
+        id = await self.check_creator(caller, id, allow_effect=True)
         changed = await self.store.change("dismiss", id, note=f"dismissed by {caller.name}")
         return await self.after_change(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
 
@@ -212,7 +219,7 @@ class Todos:
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
-        found = [todo for todo in await self.store.get(id, caller.name) if caller.may_use(todo.queue)]
+        found = [todo for todo in await self.store.get(id, caller.name) if may_see(caller, todo.queue)]
         if len(found) > 1:
             found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
         if not found:
@@ -241,56 +248,10 @@ class Todos:
     async def tick(self) -> None:
         """Do what time does: end delays and leases, and delete what is old. Called every second, by every daemon."""
         await self.queues.refresh()
-        while available := await self.store.make_available():
-            self.publish(available)
-        gone = set(self.agents.gone)
-        released, expired, reminders = await self.db.transaction(lambda tx: _end_leases(tx, gone))
-        self.agents.gone -= gone
-        metrics.ended((queue, "released") for _, queue, _, _ in released)
-        metrics.ended((queue, "expired") for _, queue, _, _ in expired)
-        self.publish(released + expired)
-        self.db.signals.publish(reminders)
-        self.publish(await self.store.release_followers())
-        await self.advance(await self.store.idle_subjects())
+        await self.upkeep.end_delays()
+        await self.upkeep.end_leases(LONGEST_GAP_MS)
+        await self.upkeep.unblock()
         await self.store.delete_old(KEEP_DONE_MS, KEEP_DEAD_MS)
-
-    async def advance(self, subjects: Iterable[str | None]) -> dict[str, Todo]:
-        """Activate the next todo of each idle subject, and return those by id. The tick repeats what fails here."""
-        active: list[Todo] = []
-        if names := {subject for subject in subjects if subject}:
-            with suppress(UniqueViolation, Unavailable):
-                active = await self.store.advance(names)
-            self.publish([_changed(todo) for todo in active])
-        return {todo.id: todo for todo in active}
-
-    async def _claim_from(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
-        """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
-
-        async def claim_within_limits(tx: Transaction) -> list[Todo]:
-            store = TodoStore(tx)
-            return await store.claim(await store.queues_with_room(queues), owner, 1, wanted)
-
-        if any(map(self.queues.has_limit, queues)):
-            claimed = await self.db.transaction(claim_within_limits)
-        else:
-            claimed = await self.store.claim(queues, owner, wanted.limit, wanted)
-        if not claimed and not wanted.trusted_only:
-            for id, queue in await self.store.next_unapproved(queues, owner):
-                if todo := await self._claim_one(id, queue, owner, wanted):
-                    return [todo]
-        return claimed
-
-    async def _claim_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
-        async def claim(tx: Transaction) -> Todo | None:
-            store = TodoStore(tx)
-            if not await store.queues_with_room([queue]):
-                return None
-            return await store.claim_one(id, owner, wanted.lease_s, wanted.claim_key)
-
-        try:
-            return await self.db.transaction(claim)
-        except UniqueViolation:  # another todo of its subject is active
-            return None
 
     async def _retry(self, ids: Sequence[str]) -> bool:
         """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
@@ -300,24 +261,9 @@ class Todos:
 
         while True:
             with suppress(UniqueViolation):  # a concurrent create took a key; the next round sees that todo
-                changed = await self.db.transaction(retry)
-                self.publish(changed)
+                changed = await self.transitions.apply(retry)
+                self.transitions.publish(changed)
                 return bool(changed)
-
-    async def _with_attempts(self, todos: list[Todo]) -> list[Todo]:
-        """Add what earlier attempts left behind."""
-        tried = [todo.id for todo in todos if todo.note is not None]
-        if not tried:
-            return todos
-        attempts, questions = await self.store.attempts(tried), await self.store.questions(tried)
-        return [
-            replace(
-                todo,
-                attempts=tuple(each for each in attempts if each.todo_id == todo.id),
-                questions=tuple(each for each in questions if each.todo_id == todo.id),
-            )
-            for todo in todos
-        ]
 
     async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
         """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
@@ -339,9 +285,11 @@ class Todos:
         hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
         return Conflict(f"todo {held.id} is not yours: {_standing(todo)}", hint=hint)
 
-    async def check_creator(self, caller: Caller, id: str) -> str:
+    async def check_creator(self, caller: Caller, id: str, *, allow_effect: bool = False) -> str:
         """Return the whole id; raise Forbidden if the todo was created by somebody else."""
         todo = await self.get(caller, id)
+        if not allow_effect:
+            refuse_effect(todo)
         if caller.role != "admin" and caller.name != todo.created_by:
             raise Forbidden(f"only {todo.created_by} and admins may do this to todo {todo.id}")
         return todo.id
@@ -352,41 +300,23 @@ class Todos:
         """Return the todo after a change or a repeated one; raise Conflict if its state did not allow it."""
         todo = await self.get(caller, id)
         if changed:
-            self.publish([_changed(todo)])
-            if id in await self.advance([todo.subject]):
+            self.transitions.publish_todos([todo])
+            if id in await self.transitions.advance([todo.subject]):
                 todo.blocked = None
         elif not is_repeated(todo):
             raise Conflict(f"todo {id} cannot {verb}: {_standing(todo)}")
         return todo
 
-    def publish(self, changed: Collection[Row]) -> None:
-        """Say which todos have changed: id, queue, state and owner. Of many at once only the queues are named."""
-        if len(changed) > MOST_CHANGES:
-            changed = {("", queue, state, None) for _, queue, state, _ in changed}
-        changes = []
-        for id, queue, state, owner in changed:
-            makes_room = state != "claimed" and self.queues.has_limit(queue)
-            topic = "queue" if state == "pending" or makes_room else "todos"
-            changes.append(Change(f"{topic}:{queue}", id, state, owner))
-        self.db.signals.publish(changes)
+
+def may_see(caller: Caller, queue: str) -> bool:
+    """Only people see the outbox. Local agents have the admin token too, but use it under their own names."""
+    return caller.may_use(queue) and (queue != OUTBOX or (caller.role == "admin" and caller.name == caller.token))
 
 
-async def _end_leases(tx: Transaction, gone: Collection[str]) -> tuple[list[Row], list[Row], list[Change]]:
-    """End the leases of agents that have gone or do nothing; return released todos, expired todos and reminders."""
-    store, reminders = TodoStore(tx), []
-    await store.move_leases(LONGEST_GAP_MS)
-    await store.renew()
-    released = await store.give_back(gone)
-    for id, owner in await store.remind():
-        text = (
-            f"You hold todo {id}. Go on with it, complete it, or release it: in ten minutes it goes back to its queue."
-        )
-        reminders += await MessageStore(tx).send(NewMessage(recipient=owner, kind="reminder", body=text, ttl_s=600))
-    return released, await store.expire(), reminders
-
-
-def _changed(todo: Todo) -> Row:
-    return todo.id, todo.queue, todo.state, todo.owner
+def refuse_effect(todo: Todo) -> None:
+    """Raise Conflict if the todo is an effect in the outbox."""
+    if todo.queue == OUTBOX:
+        raise Conflict(f"{todo.id} is in the outbox, which only the daemon works on", hint="retry or cancel it")
 
 
 def _hide_lease(todo: Todo, caller: Caller) -> Todo:

@@ -1,0 +1,108 @@
+"""The start and the end of attempts. Callers have checked who may use which queue."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from postroom.db import Row, Transaction, UniqueViolation
+from postroom.todos import metrics
+from postroom.todos.model import Claim, Lease, Outcome, Todo
+from postroom.todos.store import TodoStore
+from postroom.todos.transitions import TodoTransaction, Transition, Transitions
+
+
+class Claims:
+    """Gives out leases, renews them and records their outcomes."""
+
+    def __init__(self, store: TodoStore, transitions: Transitions) -> None:
+        self.store = store
+        self.transitions = transitions
+
+    async def take(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
+        """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
+        has_limit = any(map(self.transitions.queues.has_limit, queues))
+
+        async def claim(tx: TodoTransaction) -> list[Todo]:
+            store = TodoStore(tx)
+            names, limit = (await store.queues_with_room(queues), 1) if has_limit else (queues, wanted.limit)
+            todos = await store.claim(names, owner, limit, wanted)
+            await self.transitions.report(tx, [Transition("claimed", todo) for todo in todos])
+            return todos
+
+        if has_limit or self.transitions.is_observed("claimed", queues):
+            claimed = await self.transitions.transaction(claim)
+        else:
+            claimed = await self.store.claim(queues, owner, wanted.limit, wanted)
+        if not claimed and not wanted.trusted_only:
+            for id, queue in await self.store.next_unapproved(queues, owner):
+                if todo := await self.take_one(id, queue, owner, wanted):
+                    return await self.with_history([todo])
+        return await self.with_history(claimed)
+
+    async def take_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
+        """Claim this todo, if its state, queue and subject allow it."""
+
+        async def claim(tx: TodoTransaction) -> Todo | None:
+            store = TodoStore(tx)
+            if not await store.queues_with_room([queue]):
+                return None
+            if todo := await store.claim_one(id, owner, wanted.lease_s, wanted.claim_key):
+                await self.transitions.report(tx, [Transition("claimed", todo)])
+            return todo
+
+        try:
+            return await self.transitions.transaction(claim)
+        except UniqueViolation:  # another todo of its subject is active
+            return None
+
+    async def undo(self, claimed: list[Todo]) -> None:
+        """Give back the todos of a claim whose caller has left."""
+        self.transitions.publish(await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(claimed)))
+
+    async def renew(self, leases: Sequence[Lease]) -> set[str]:
+        """Renew leases, and return the ids of the todos that are still held."""
+        return await self.store.heartbeat(leases)
+
+    async def end(self, outcomes: Collection[Outcome]) -> set[str]:
+        """Record at most one outcome a todo, and return the ids of the todos that were still held."""
+        done, failed, released, asked = (
+            [outcome for outcome in outcomes if outcome.outcome == kind]
+            for kind in ("done", "failed", "released", "asked")
+        )
+
+        async def end(tx: Transaction) -> list[Row]:
+            store = TodoStore(tx)
+            return await store.fail(failed) + await store.release(released) + await store.ask(asked)
+
+        completed = await self._complete(done) if done else []
+        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in completed)
+        changed = [row[:4] for row in completed]
+        if failed or released or asked:
+            changed += await self.transitions.apply(end)
+        self.transitions.publish(changed)
+        kinds = {outcome.id: outcome.outcome for outcome in outcomes}
+        metrics.ended((queue, kinds[id]) for id, queue, _, _ in changed)
+        await self.transitions.advance(row[-1] for row in completed)
+        return {row[0] for row in changed}
+
+    async def with_history(self, todos: list[Todo]) -> list[Todo]:
+        """Add earlier attempts and questions."""
+        tried = [todo.id for todo in todos if todo.note is not None]
+        if not tried:
+            return todos
+        attempts, questions = await self.store.attempts(tried), await self.store.questions(tried)
+        return [
+            replace(
+                todo,
+                attempts=tuple(each for each in attempts if each.todo_id == todo.id),
+                questions=tuple(each for each in questions if each.todo_id == todo.id),
+            )
+            for todo in todos
+        ]
+
+    async def _complete(self, outcomes: Sequence[Outcome]) -> list[Row]:
+        """An outcome does not name its queue, so one statement takes the unobserved, and a transaction the rest."""
+        observed = self.transitions.observed_queues("done")
+        completed = [] if observed is None else await self.store.complete(outcomes, skip_queues=observed)
+        if observed != set() and len(completed) < len(outcomes):
+            completed += await self.transitions.apply(lambda tx: TodoStore(tx).complete(outcomes))
+        return completed
