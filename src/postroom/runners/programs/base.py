@@ -15,7 +15,8 @@ MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
 MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN")
 """The variables that the MCP server inherits from the program."""
 MAX_TAIL = 2000
-MAX_DENIALS = 20
+MAX_DENIALS = 10
+MAX_TARGET = 200
 COLOR = re.compile(r"\x1b\[[0-9;]*m")
 SESSION_ID = re.compile(r"\w[\w.-]{0,199}", re.ASCII)
 
@@ -39,6 +40,7 @@ class Parser:
         self._error = ""
         self._tail = ""
         self._denials: list[Denial] = []
+        self._has_more_denials = False
 
     def feed(self, line: str) -> None:
         """Read one line of output, in any format."""
@@ -52,7 +54,7 @@ class Parser:
         succeeded = self._has_succeeded(exit_code)
         note = self._success_note() if succeeded else f"{self._failure_note()}\nexit code {exit_code}"
         session_lost = self._session_lost and not succeeded
-        denied = ", ".join(map(str, self._denials))
+        denied = ", ".join(map(str, self._denials)) + (" and more (see the log)" if self._has_more_denials else "")
         return Result(
             succeeded=succeeded,
             note=note.strip(),
@@ -90,8 +92,14 @@ class Parser:
             self.session = id.text
 
     def _deny(self, denial: Denial) -> None:
-        if denial not in self._denials and len(self._denials) < MAX_DENIALS:
+        if len(denial.target) > MAX_TARGET:
+            denial = Denial(tool=denial.tool, target=f"{denial.target[:MAX_TARGET]}…")
+        if denial in self._denials:
+            return
+        if len(self._denials) < MAX_DENIALS:
             self._denials.append(denial)
+        else:
+            self._has_more_denials = True
 
 
 class Program(ABC):
@@ -140,13 +148,11 @@ class Program(ABC):
         return f"{permissions}; {shlex.join(self.arguments)}" if self.arguments else permissions
 
 
-def take_option(arguments: Sequence[str], *names: str) -> tuple[str | None, list[str]]:
-    """Return the last value of an option, given as `--name value` or `--name=value`, and the other arguments."""
-    value, others, words = None, [], iter(arguments)
+def option_value(arguments: Sequence[str], *names: str) -> str | None:
+    """Return the last value of an option, given as `--name value` or `--name=value`."""
+    value, words = None, iter(arguments)
     for word in words:
         name, equals, attached = word.partition("=")
         if name in names:
             value = attached if equals else next(words, "")
-        else:
-            others.append(word)
-    return value, others
+    return value

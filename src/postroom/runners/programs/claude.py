@@ -1,15 +1,14 @@
 """Claude Code, run as `claude -p --output-format stream-json`."""
 
 import json
-import re
 from collections.abc import Mapping
 
-from postroom.runners.programs.base import MCP_COMMAND, Parser, Program, take_option
+from postroom.runners.programs.base import MAX_DENIALS, MAX_TAIL, MCP_COMMAND, Parser, Program, option_value
+from postroom.runners.programs.claude_rules import narrowest_rules
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
-from postroom.runners.programs.model import NO_USAGE, Denial, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
+from postroom.runners.programs.model import NO_USAGE, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
 from postroom.runners.programs.trouble import classify
 
-EDIT_TOOLS = ("Edit", "Write", "MultiEdit", "NotebookEdit")
 LOGIN_RETRIES = 3
 """Claude Code retries a 401 for minutes. Only the first retries can help, by refreshing the token."""
 
@@ -24,6 +23,8 @@ class ClaudeParser(Parser):
         self._message_id = ""
         self._resets_at: float | None = None
         self._folder = ""
+        self._explanations: dict[str, str] = {}
+        """Why each denied call was denied, by the call's id."""
 
     def _read_event(self, event: Event) -> bool:
         match event["type"].text, event["subtype"].text:
@@ -31,6 +32,8 @@ class ClaudeParser(Parser):
                 self._folder, self._suspected = event["cwd"].text, None
             case "system", "api_retry":
                 self._read_retry(event)
+            case "system", "permission_denied" if len(self._explanations) < MAX_DENIALS:
+                self._explanations[event["tool_use_id"].text] = event["message"].text[:MAX_TAIL]
             case "rate_limit_event", _:
                 limit = event["rate_limit_info"]
                 # A rejected limit alone is no trouble: the account may continue on extra usage.
@@ -80,8 +83,8 @@ class ClaudeParser(Parser):
         self._reported += self._result_usage(event)
         self.usage = self._reported
         for denied in event["permission_denials"].items:
-            tool = denied["tool_name"].text
-            for denial in self._narrow(tool, denied["tool_input"]) if tool else ():
+            explanation = self._explanations.get(denied["tool_use_id"].text, "")
+            for denial in narrowest_rules(denied, explanation=explanation, worktree=self._folder):
                 self._deny(denial)
 
     def _result_usage(self, event: Event) -> Usage:
@@ -95,20 +98,12 @@ class ClaudeParser(Parser):
             cost = max(0, cost - (earlier.cost_usd or 0))
         return usage + Usage(cost_usd=cost)
 
-    def _narrow(self, tool: str, arguments: Event) -> list[Denial]:
-        """Return the narrowest permission rules that cover a denied call."""
-        if tool == "Bash":
-            return [Denial(tool=tool, target=arguments["command"].text or "COMMAND")]
-        if host := re.match(r"https?://([\w.-]+)", arguments["url"].text if tool == "WebFetch" else ""):
-            return [Denial(tool=tool, target=f"domain:{host[1]}")]
-        path = arguments["file_path"].text or arguments["notebook_path"].text or arguments["path"].text
-        if path and tool in (*EDIT_TOOLS, "Read", "Glob", "Grep"):
-            is_outside = path.startswith("/") and not (self._folder and path.startswith(f"{self._folder}/"))
-            return [Denial(tool="Edit" if tool in EDIT_TOOLS else "Read", target=f"/{path}" if is_outside else "./**")]
-        return [Denial(tool=tool)]
-
     def _allowing_setting(self) -> str:
-        return f"arguments = {json.dumps(['--allowedTools', *map(str, self._denials)], ensure_ascii=False)}"
+        rules = [str(denial) for denial in self._denials]
+        arguments = ["--allowedTools", *rules]
+        if any(")" in denial.target for denial in self._denials):  # `--allowedTools` would split the rule there
+            arguments = ["--settings", json.dumps({"permissions": {"allow": rules}})]
+        return f"arguments = {json.dumps(arguments, ensure_ascii=False)}"
 
 
 class ClaudeCode(Program):
@@ -119,11 +114,12 @@ class ClaudeCode(Program):
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server, and disable the plugin from `postroom setup`, which would offer each tool again."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
-        settings = {"permissions": {"allow": ["mcp__postroom"]}, "enabledPlugins": {"postroom@postroom": False}}
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
-            *("--settings", json.dumps(settings)),
+            *("--settings", json.dumps({"enabledPlugins": {"postroom@postroom": False}})),
+            # A `--settings` among the arguments replaces the one above, whereas these two options accumulate.
+            *("--allowedTools", "mcp__postroom", "--disallowedTools", "mcp__plugin_postroom_postroom"),
             *("--output-format", "stream-json", "--verbose"),
             *(("--resume", session) if session else ()),
             *self.arguments,
@@ -132,7 +128,7 @@ class ClaudeCode(Program):
 
     def permissions(self) -> str:
         """Describe the permission mode."""
-        mode, _ = take_option(self.arguments, "--permission-mode")
+        mode = option_value(self.arguments, "--permission-mode")
         if mode == "bypassPermissions" or "--dangerously-skip-permissions" in self.arguments:
             return self._with_arguments("all that you may do")
         granted = {"acceptEdits": "reading, editing the worktree", "auto": "what its classifier approves"}

@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping
 from datetime import datetime
 
-from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, take_option
+from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
 from postroom.runners.programs.model import Entry, EntryKind, Invocation, Usage
 from postroom.runners.programs.trouble import classify
@@ -65,12 +65,17 @@ class Codex(Program):
     parser_class = CodexParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Add the MCP server, and disable the plugin from `postroom setup`."""
+        """Add the MCP server, and disable the user's own entry and the plugin from `postroom setup`.
+
+        The server has a name of its own, because Codex would merge in the user's entry, with any token in it.
+        """
         overrides = {
-            "mcp_servers.postroom.command": MCP_COMMAND[0],
-            "mcp_servers.postroom.args": MCP_COMMAND[1:],
-            "mcp_servers.postroom.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
-            "mcp_servers.postroom.default_tools_approval_mode": "approve",
+            "mcp_servers.postroom_run.command": MCP_COMMAND[0],
+            "mcp_servers.postroom_run.args": MCP_COMMAND[1:],
+            "mcp_servers.postroom_run.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
+            "mcp_servers.postroom_run.default_tools_approval_mode": "approve",
+            "mcp_servers.postroom.enabled": False,
+            "mcp_servers.postroom.command": MCP_COMMAND[0],  # even a disabled entry needs a command
             "plugins.postroom@postroom.enabled": False,
         }
         command = [self.executable, "exec", *self.arguments, "--json"]
@@ -81,7 +86,7 @@ class Codex(Program):
 
     def permissions(self) -> str:
         """Describe the sandbox. Without `--sandbox`, Codex writes in a repository that its user has trusted."""
-        sandbox, _ = take_option(self.arguments, "--sandbox", "-s")
+        sandbox = option_value(self.arguments, "--sandbox", "-s")
         if {"--dangerously-bypass-approvals-and-sandbox", "--yolo"} & set(self.arguments):
             sandbox = "danger-full-access"
         return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))

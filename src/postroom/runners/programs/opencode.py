@@ -4,18 +4,20 @@ import json
 import re
 from collections.abc import Mapping
 
-from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, Parser, Program
+from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_arguments
-from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Usage
+from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
 from postroom.runners.programs.trouble import classify
 
 CONFIG = "OPENCODE_CONFIG_CONTENT"
-REJECTED = re.compile(r"!\s+permission requested: ([\w-]+) \((.*)\); auto-rejecting")
+REJECTED = re.compile(r"!\s+permission requested: ([\w-]+) \((.*?)(?:\); auto-rejecting)?$")
 STREAM_ERROR = re.compile(
     r'timestamp=\S+ level=ERROR \S+ message="stream error" .*? session\.id=(?P<session>\S+) small=false'
     r' .*?error\.error="(?:AI_\w+: )?(?P<message>(?:[^"\\]|\\.)*)'
 )
 """The log line for a failed model request. `small=true` marks side requests, such as for the title."""
+SERVER_ERROR = re.compile(r'timestamp=\S+ level=ERROR \S+ message=failed ref=\S+ error="((?:[^"\\]|\\.)*)')
+"""The log line with the cause of an error event that only says "Unexpected server error"."""
 EXHAUSTED = re.compile(r"usage.limit|quota|credit", re.IGNORECASE)
 MAX_RETRIES = 5
 
@@ -39,7 +41,8 @@ class OpencodeParser(Parser):
                 self._turn_ended = part["reason"].text == "stop"
                 self.usage += _step_usage(part)
             case "error":
-                self._turn_ended, self._error = False, _describe_error(event["error"])
+                logged = self._error if event["error"]["data"]["ref"] else ""
+                self._turn_ended, self._error = False, logged or _describe_error(event["error"])
                 self._suspected = self.trouble = classify(self._error)
             case "tool_use" | "reasoning":
                 pass
@@ -56,8 +59,14 @@ class OpencodeParser(Parser):
         elif failure := STREAM_ERROR.match(line):
             self._set_session(Event(failure["session"]))
             self._read_retry(failure["message"])
+        elif failure := SERVER_ERROR.match(line):
+            self._error, self._suspected = failure[1], classify(failure[1])
         elif self.session is None:
-            self._session_lost |= "Session not found" in line
+            self._session_lost |= line.startswith("Error: Session not found")
+            if line.startswith("opencode run [message..]"):  # the usage text, without a reason
+                self._suspected = Trouble(kind=TroubleKind.CONFIGURATION, detail="opencode rejected its arguments")
+            elif line.startswith("Error: "):
+                self._suspected = classify(line)
 
     def _read_retry(self, message: str) -> None:
         """Give up where opencode would not: it sleeps for as long as `Retry-After` says, without an event."""
@@ -67,11 +76,14 @@ class OpencodeParser(Parser):
             self.trouble = self._suspected
 
     def _allowing_setting(self) -> str:
+        """Use rules of the default agent, which add to the user's rules. OPENCODE_PERMISSION would replace them."""
         rules: dict[str, dict[str, str]] = {}
         for denial in self._denials:
-            rules.setdefault(denial.tool, {"*": "ask"})[denial.target] = "allow"
-        value = json.dumps(rules).replace("'", r"\u0027")  # a TOML literal string cannot hold an apostrophe
-        return f"environment = {{ OPENCODE_PERMISSION = '{value}' }}"
+            pattern = denial.target.replace("*", "?") if denial.tool == "bash" else denial.target  # `*` has no escape
+            rules.setdefault(denial.tool, {})[pattern] = "allow"
+        config = json.dumps({"agent": {"build": {"permission": rules}}})
+        value = config.replace("'", r"\u0027")  # a TOML literal string cannot hold an apostrophe
+        return f"environment = {{ {CONFIG} = '{value}' }}"
 
 
 class Opencode(Program):
@@ -81,13 +93,17 @@ class Opencode(Program):
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server to the inline configuration, and print the log, the only sign of a retried error."""
+        # The values are explicit, because opencode merges in the user's entry, with any token in it.
+        variables = {name: f"{{env:{name}}}" for name in MCP_VARIABLES}
+        server = {"type": "local", "command": MCP_COMMAND, "environment": variables, "enabled": True}
         try:
             config = json.loads(environment.get(CONFIG) or "{}")
-            config.setdefault("mcp", {})["postroom"] = {"type": "local", "command": MCP_COMMAND, "enabled": True}
+            config.setdefault("mcp", {})["postroom"] = server
         except (ValueError, AttributeError, TypeError) as error:
             raise ValueError(f"{CONFIG} must be a JSON object: {error}") from error
         command = [
-            *(self.executable, "run", "--format", "json", "--print-logs", "--log-level", "ERROR"),
+            *(self.executable, "run", "--format", "json", "--print-logs"),
+            *(() if option_value(self.arguments, "--log-level") else ("--log-level", "ERROR")),  # twice is an error
             *(("--session", session) if session else ()),
             *self.arguments,
         ]

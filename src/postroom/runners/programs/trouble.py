@@ -19,7 +19,7 @@ PATTERNS = {
     ),
     TroubleKind.CONFIGURATION: (
         r"^error: (unknown option|option '|unexpected argument|invalid value '|the argument '|a value is required)"
-        r"|error loading config|model.?not.?found"
+        r"|error loading config|failed to load \w+ configuration|configuration is invalid|model.?not.?found"
     ),
 }
 
