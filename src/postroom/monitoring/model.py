@@ -81,7 +81,7 @@ class Problem:
     count: Annotated[int, Field(exclude=True)] = 0
     """How many todos it concerns."""
     todo_id: str | None = None
-    """The oldest of the todos that wait for approval or an answer."""
+    """The oldest of the todos that wait for approval or an answer, or that are stuck in the outbox."""
 
 
 @dataclass

@@ -9,8 +9,11 @@ from postroom.delivery.tmux import find_commands
 from postroom.messages.service import Messages
 from postroom.monitoring.health import Ticker
 from postroom.monitoring.model import MailStatus, Problem, QueueStatus, Status
+from postroom.outbox.model import Stuck
+from postroom.outbox.service import Outbox
+from postroom.queues.model import OUTBOX
 from postroom.runners.service import Runners
-from postroom.todos.service import Todos
+from postroom.todos.service import Todos, may_see
 from postroom.webhooks.service import Webhooks
 
 STUCK_AFTER_MS = 300_000
@@ -28,6 +31,7 @@ class Monitor:
     messages: Messages
     webhooks: Webhooks
     runners: Runners
+    outbox: Outbox
 
     async def status(self, caller: model.Caller) -> Status:
         """Return the state of everything, and what does not go on by itself."""
@@ -40,6 +44,8 @@ class Monitor:
         mail = [MailStatus(*row) for row in await self.db.run("status.mail")]
         mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
         problems = [*await self._blocked(queues), *await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
+        if may_see(caller, OUTBOX):
+            problems += map(_stuck_effects, await self.outbox.find_stuck(STUCK_AFTER_MS))
         if caller.role == "admin":
             for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
@@ -54,7 +60,9 @@ class Monitor:
         return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems)
 
     async def find_dead(self, queue: str) -> list[str]:
-        """Return the ids of the dead letters that `status` names as a queue's problem, newest first."""
+        """Return the ids of the dead letters that `status` names as a queue's problem."""
+        if queue == OUTBOX:
+            return await self.outbox.find_dead()
         return [id for (id,) in await self.db.run("status.dead_in", queue=queue)]
 
     async def _blocked(self, queues: dict[str, QueueStatus]) -> list[Problem]:
@@ -91,6 +99,20 @@ class Monitor:
                 fix = f"postroom todo list --queue {name} --state dead"
                 problems.append(Problem("dead", name, what, why, since, fix, count=count))
         return problems
+
+
+def _stuck_effects(stuck: Stuck) -> Problem:
+    reason = (stuck.note or f"waits for {stuck.daemon or 'a daemon'}").partition("\n")[0]
+    return Problem(
+        kind="dead" if stuck.is_dead else "work",
+        name=OUTBOX,
+        what=f"{_count(stuck.count, 'item')} {'failed' if stuck.is_dead else 'overdue'} in the outbox",
+        why=f"{stuck.title}: {reason}",
+        since=stuck.since,
+        fix=f"postroom {'todo retry' if stuck.is_dead else 'trace'} {stuck.id}",
+        count=stuck.count,
+        todo_id=stuck.id,
+    )
 
 
 def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:

@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Collection
 
 from postroom.auth.model import Caller
 from postroom.db import Change, Signals
+from postroom.queues.model import OUTBOX
 
 KINDS = {"td": "todo", "ev": "event", "msg": "message"}
 
@@ -19,7 +20,7 @@ async def watch(
             may_see = caller.role == "admin" or (caller.may_use(queue) if queue else name == caller.name)
             wanted = ((queues, queue), (agents, change.agent), (kinds, kind_of(change)))
             is_new = topic != "message"  # what happens to a message is also published for each recipient
-            if is_new and may_see and all(value in names for names, value in wanted if names):
+            if is_new and topic != OUTBOX and may_see and all(value in names for names, value in wanted if names):
                 yield change
 
 

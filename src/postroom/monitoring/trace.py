@@ -6,6 +6,7 @@ from postroom.errors import NotFound
 from postroom.messages.model import Delivery
 from postroom.messages.service import Messages
 from postroom.monitoring.model import Step, Trace
+from postroom.queues.model import OUTBOX
 from postroom.runners.service import Runners
 from postroom.todos.model import Todo
 from postroom.todos.service import Todos
@@ -101,6 +102,8 @@ class Tracer:
         """Say why nobody works on a todo."""
         if todo.blocked:
             return f"for {todo.waits_for}"
+        if todo.queue == OUTBOX:
+            return f"for {todo.assignee or 'a daemon'}"
         if (await self.todos.queues.get(todo.queue)).paused:
             return f"{todo.queue} is paused"
         if not await self.todos.has_room(todo.queue):

@@ -23,7 +23,7 @@ where name = :agent and adapter is not null and address = '{}';
 -- name: queues
 -- The queues with work for an agent that gets no notices of them.
 select name from queues
-where not paused and exists (
+where not paused and name <> '_outbox' and exists (
     select 1 from todos
     where queue = queues.name and state = 'pending' and available_at is null and (assignee is null or assignee = :agent)
   )

@@ -1,0 +1,46 @@
+-- Effects are the todos of the queue '_outbox'. See todos.sql for the marks in braces.
+
+-- name: add_queue
+insert into queues (name) values ('_outbox')
+on conflict do nothing;
+
+-- name: lock_waiting
+select payload from todos
+where id = :id and lease_id is null and state <> 'done' and reason is null
+{for update};
+
+-- name: merge
+update todos set payload = :payload, updated_at = {now}
+where id = :id;
+
+-- name: free_keys
+update todos set idempotency_key = null
+where id {in ids};
+
+-- name: has_work
+select 1 from todos
+where queue = '_outbox' and state = 'pending' and available_at is null and (assignee is null or assignee = :daemon)
+limit 1;
+
+-- name: dead
+select id from todos
+where reason is not null and reason <> 'cancelled' and id > '' and queue = '_outbox'
+order by id;
+
+-- name: stuck
+-- Each branch reads a partial index. An effect that waits behind another one is not counted.
+select is_dead, number, id, title, note, assignee, created_at from (
+  select 1 as is_dead, count(*) as number, min(id) as oldest from todos
+  where reason is not null and reason <> 'cancelled' and id > '' and queue = '_outbox'
+  union all
+  select 0, count(*), min(id) from (
+    select id, created_at from todos where queue = '_outbox' and state = 'pending' and available_at is null
+    union all
+    select id, created_at from todos where queue = '_outbox' and available_at < 253370764800000 and note is not null
+    union all
+    select id, created_at from todos where queue = '_outbox' and state = 'claimed' and note is not null
+  ) as unfinished
+  where created_at < {now} - :after_ms
+) as found
+join todos on id = oldest
+order by is_dead desc;
