@@ -1,0 +1,1 @@
+"""Writing back to where work came from: pushes, pull requests and replies, all through the outbox."""

@@ -1,0 +1,49 @@
+-- See todos.sql for the marks in braces. Forges ignore case in repository names.
+
+-- name: record
+insert into pull_requests (
+  source, repository, number, subject, todo_id, queue, title, url, branch, base, head, daemon, folder, created_at
+) values (
+  :source, :repository, :number, :subject, :todo_id, :queue, :title, :url, :branch, :base, :head, :daemon, :folder, {now}
+)
+on conflict (source, lower(repository), number) do update
+set todo_id = :todo_id, title = :title, url = :url, base = :base, head = :head, daemon = :daemon, folder = :folder
+returning *;
+
+-- name: of_subject
+select * from pull_requests where subject = :subject
+order by created_at, number;
+
+-- name: by_number
+select * from pull_requests where source = :source and lower(repository) = lower(:repository) and number = :number;
+
+-- name: by_head
+select * from pull_requests
+where state = 'open' and source = :source and lower(repository) = lower(:repository)
+  and (branch = :branch or head = :head)
+order by created_at desc
+limit 1;
+
+-- name: list_open
+select * from pull_requests
+where state = 'open' and :source in ('', source) and lower(:repository) in ('', lower(repository))
+order by created_at, number;
+
+-- name: set_head
+update pull_requests set head = :head
+where source = :source and lower(repository) = lower(:repository) and number = :number;
+
+-- name: set_state
+update pull_requests set state = :state, closed_at = case when :state <> 'open' then {now} end
+where source = :source and lower(repository) = lower(:repository) and number = :number
+  and state not in ('merged', :state)
+returning 1;
+
+-- name: count_round
+update pull_requests set rounds = rounds + 1
+where source = :source and lower(repository) = lower(:repository) and number = :number
+returning rounds;
+
+-- name: reset_rounds
+update pull_requests set rounds = 0
+where source = :source and lower(repository) = lower(:repository) and number = :number;
