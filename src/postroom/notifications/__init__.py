@@ -1,0 +1,1 @@
+"""Notifications for people, sent with Apprise through the outbox."""
