@@ -1,0 +1,47 @@
+"""Git over HTTP with a forge's token."""
+
+import base64
+import re
+
+from postroom.forges.errors import BadToken, Denied, ForgeError, Missing, Moved, Rejected, Temporary
+from postroom.forges.markup import plain
+from postroom.forges.responses import UPDATE_LOCATION
+
+_FAILURES: list[tuple[str, type[ForgeError], str]] = [
+    (r"non-fast-forward|fetch first", Rejected, "The branch has new commits. Merge them, then push again."),
+    (r"refusing to allow .* workflow", Denied, "Changing workflow files needs the token's workflow permission."),
+    (r"cannot lock ref.*(but expected|File exists)|Internal Server Error", Temporary, ""),
+    (r"remote rejected|error: 413|HTTP 413", Rejected, "Check the repository's branch protection and push rules."),
+    (r"Authentication failed|could not read Username|error: 401", BadToken, "Replace the token with a new one."),
+    (r"error: 403", Denied, "The token and its account need write access to the repository."),
+    (r"error: 30[178]", Moved, UPDATE_LOCATION),
+    (r"repository .* not found", Missing, "Check that the repository exists, and that the token can see it."),
+]
+
+
+def authorization(token: str) -> str:
+    """All three forges take a token as the password, with any user name."""
+    return "Basic " + base64.b64encode(f"oauth2:{token}".encode()).decode()
+
+
+def environment(url: str, token: str) -> dict[str, str]:
+    """Return variables that make git send the token to this forge only, and never prompt."""
+    settings = [
+        (f"http.{url}/.extraHeader", ""),  # an empty value discards the user's own headers
+        (f"http.{url}/.extraHeader", f"Authorization: {authorization(token)}"),
+        (f"http.{url}/.followRedirects", "false"),  # git would repeat the header at the new host
+        ("credential.helper", ""),
+    ]
+    variables = {"GIT_CONFIG_COUNT": str(len(settings)), "GIT_TERMINAL_PROMPT": "0", "GIT_ASKPASS": "", "LC_ALL": "C"}
+    for number, (key, value) in enumerate(settings):
+        variables |= {f"GIT_CONFIG_KEY_{number}": key, f"GIT_CONFIG_VALUE_{number}": value}
+    return variables
+
+
+def classify(output: str, token: str) -> ForgeError:
+    """Return the error that the output of a failed push or fetch describes."""
+    message = plain(output).replace(authorization(token).split()[1], "[token]").replace(token, "[token]").strip()
+    for pattern, error, hint in _FAILURES:
+        if re.search(pattern, message):
+            return error(message, hint=hint)
+    return Temporary(message)

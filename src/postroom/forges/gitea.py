@@ -1,0 +1,167 @@
+"""Gitea and Forgejo. A server describes its API at /swagger.v1.json."""
+
+import asyncio
+from contextlib import suppress
+from datetime import datetime
+from typing import Any, ClassVar
+from urllib.parse import quote
+
+from postroom.forges.errors import BadResponse, Denied, Missing, Rejected
+from postroom.forges.forge import comment_activities, login, timestamp
+from postroom.forges.github_style import GitHubStyle, read_issue, read_status
+from postroom.forges.http import MAX_PAGES, Query
+from postroom.forges.model import Action, Activity, Check, Issue, LineComment, Location, PullRequest, Ref, Verdict
+
+CONFLICT_RECHECKS_S = (0.5, 1.5, 3.0)
+_STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
+_VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
+
+
+class Gitea(GitHubStyle):
+    scopes = "the scopes write:repository, write:issue and read:user"
+    token_page = "/user/settings/applications"
+    _page: ClassVar[Query] = {"limit": 50}
+
+    def __init__(self, location: Location, token: str) -> None:
+        super().__init__(location, token)
+        self._conflicts: dict[int, str] = {}
+        """The head commit of each pull request with a confirmed conflict."""
+
+    async def can_write(self, account: str) -> bool:
+        try:
+            return await self._has_write_permission(account)
+        except Missing:
+            return False
+        except Denied:
+            # Only administrators may ask about others. The possible assignees of a personal repository are its
+            # writers, but an organisation's include read-only teams.
+            assignees = await self._http.pages("assignees", login)
+            return account.lower() in map(str.lower, assignees) and not await self._in_organisation()
+
+    async def pull_request(self, number: int) -> PullRequest:
+        """Gitea also says "not mergeable" while it is still checking, so a new conflict must persist to count."""
+        pull = await super().pull_request(number)
+        for delay in CONFLICT_RECHECKS_S:
+            if pull.conflict and self._conflicts.get(number) != pull.head_sha:
+                await asyncio.sleep(delay)
+                pull = await super().pull_request(number)
+        self._conflicts.pop(number, None)
+        if pull.conflict:
+            self._conflicts[number] = pull.head_sha
+        return pull
+
+    async def checks(self, sha: str) -> list[Check]:
+        query = {"sort": "highestindex", **self._page}  # despite the name, the oldest comes first
+        statuses = await self._http.pages(
+            f"statuses/{quote(sha)}", lambda raw: (int(raw["id"]), read_status(raw)), query
+        )
+        return list({check.name: check for _, check in sorted(statuses, key=lambda each: each[0])}.values())
+
+    async def delete_branch(self, branch: str) -> None:
+        with suppress(Missing):
+            await self._http.request("DELETE", f"branches/{quote(branch)}")
+
+    def _api_url(self) -> str:
+        return f"{self.url}/api/v1"
+
+    async def _in_organisation(self) -> bool:
+        try:
+            await self._http.request("GET", "teams")
+        except (Rejected, Denied) as error:
+            return error.status != 405
+        return True
+
+    async def _warnings(self) -> list[str]:
+        if await self._http.get("", lambda raw: raw["permissions"]["admin"]) or not await self._in_organisation():
+            return []
+        return [
+            "The account cannot see who has write access, so all other accounts are untrusted. "
+            "Make it an administrator of the repository, or list the trusted accounts in the settings."
+        ]
+
+    async def _token_can_comment(self) -> bool:
+        """A token cannot read its scopes, but Gitea checks them before it refuses an empty comment on no issue."""
+        try:
+            with suppress(Missing, Rejected):
+                await self._http.request("POST", "issues/0/comments", body={})
+        except Denied:
+            return False
+        return True
+
+    async def _label_spellings(self, name: str) -> list[str]:
+        """The list of labels has no Link header."""
+        labels: set[str] = set()
+        for page in range(1, MAX_PAGES + 1):
+            names = await self._http.pages("labels", lambda raw: str(raw["name"]), {"page": page, **self._page})
+            if not names:
+                return sorted(label for label in labels if label.casefold() == name.casefold())
+            labels.update(names)
+        raise BadResponse(f"{self.location.repository} has more than {MAX_PAGES:,} pages of labels")
+
+    async def _updated_issues(self, since: datetime) -> list[Issue]:
+        query = {"since": timestamp(since), **self._page}
+        issues = await self._http.pages("issues", read_issue, {"state": "all", **query})
+        commented = await self._http.pages("issues/comments", _issue_number, query)  # an edit does not update the issue
+        for number in set(commented) - {issue.ref.number for issue in issues}:
+            with suppress(Missing):
+                issues.append(await self.issue(Ref(number=number)))
+        return issues
+
+    async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
+        """Ask without paging, because Gitea filters each page after cutting it."""
+        path, found = f"issues/{issue.ref.number}/timeline", []
+        for entry in await self._http.pages(path, lambda raw: self._entry(issue, raw), {"since": timestamp(since)}):
+            for activity in entry:
+                with suppress(Missing):  # a deleted review
+                    found.append(await self._review(activity) if activity.action is Action.REVIEW else activity)
+        return found
+
+    def _entry(self, issue: Issue, raw: Any) -> list[Activity]:
+        fields = {"key": str(raw["id"]), "issue": issue, "actor": login(raw["user"]), "at": raw["created_at"]}
+        match raw["type"]:
+            case "comment":
+                return comment_activities(issue, self._comment(issue.ref, raw))
+            case "label" if raw["label"]:
+                action = Action.LABELLED if raw["body"] else Action.UNLABELLED
+                return [Activity(action=action, target=raw["label"]["name"], **fields)]
+            case "assignees":
+                action = Action.UNASSIGNED if raw["removed_assignee"] else Action.ASSIGNED
+                return [Activity(action=action, target=login(raw["assignee"]), **fields)]
+            case "review_request" if raw["assignee"] and not raw["removed_assignee"]:
+                return [Activity(action=Action.REVIEW_REQUESTED, target=login(raw["assignee"]), **fields)]
+            case "review":
+                fields["key"] = str(int(raw["review_id"]))
+                return [Activity(action=Action.REVIEW, text=raw["body"], url=raw["html_url"], **fields)]
+            case kind if kind in _STATE_CHANGES:
+                return [Activity(action=_STATE_CHANGES[kind], **fields)]
+        return []
+
+    async def _review(self, review: Activity) -> Activity:
+        def read_line(raw: Any) -> LineComment | None:
+            if login(raw["user"]) != review.actor:  # anybody's reply is filed under the review that it answers
+                return None
+            line = raw["position"] or raw["original_position"] or None
+            return LineComment(path=raw["path"], line=line, body=raw["body"], diff_hunk=raw["diff_hunk"])
+
+        path = f"pulls/{review.issue.ref.number}/reviews/{review.key}"
+        verdict = await self._http.get(path, lambda raw: _VERDICTS.get(raw["state"], Verdict.COMMENTED))
+        lines = await self._http.pages(f"{path}/comments", read_line)
+        lines.sort(key=lambda each: (each.path, each.line or 0))
+        return review.model_copy(update={"verdict": verdict, "line_comments": tuple(lines)})
+
+    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
+        """Gitea cannot filter by head."""
+        return await self._http.pages("pulls", self._pull, {"state": "closed" if closed else "open", **self._page})
+
+    def _head_branch(self, head: Any) -> str:
+        """Unlike `ref`, the label outlives the branch. It is empty for AGit, with which any reader can push."""
+        return str(head["label"])
+
+    def _conflict(self, pull: Any) -> bool | None:
+        if pull["mergeable"] or pull["merge_base"] == pull["base"]["sha"]:
+            return False
+        return None if pull.get("draft") else True
+
+
+def _issue_number(comment: Any) -> int:
+    return int((comment["issue_url"] or comment["pull_request_url"]).rpartition("/")[2])

@@ -1,0 +1,128 @@
+"""The part of GitHub's API that Gitea and Forgejo share."""
+
+from abc import abstractmethod
+from typing import Any
+from urllib.parse import quote
+
+from postroom.forges.forge import Forge, login
+from postroom.forges.markup import shorten
+from postroom.forges.model import Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
+
+_STATES = {
+    "pending": CheckState.PENDING,
+    "success": CheckState.PASSED,
+    "failure": CheckState.FAILED,
+    "error": CheckState.FAILED,
+}
+
+
+class GitHubStyle(Forge):
+    async def repository(self) -> Repository:
+        return await self._http.get("", self._repository)
+
+    async def issue(self, ref: Ref) -> Issue:
+        return await self._http.get(f"issues/{ref.number}", read_issue)
+
+    async def pull_request(self, number: int) -> PullRequest:
+        return await self._http.get(f"pulls/{number}", self._pull)
+
+    async def update_pull_request(self, number: int, *, body: str, title: str | None = None) -> PullRequest:
+        content = {"body": shorten(body)} | ({"title": title} if title else {})
+        return await self._http.write("PATCH", f"pulls/{number}", self._pull, content)
+
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
+        return await self._http.write(
+            "POST", "pulls", self._pull, {"head": head, "base": base, "title": title, "body": body}
+        )
+
+    async def _open_issues(self, label: str) -> list[Issue]:
+        return await self._http.pages("issues", read_issue, {"state": "open", "labels": label, **self._page})
+
+    async def _has_write_permission(self, account: str) -> bool:
+        path = f"collaborators/{quote(account, safe='')}/permission"
+        return bool(account) and await self._http.get(
+            path, lambda raw: raw["permission"] in ("write", "admin", "owner")
+        )
+
+    def _repository_path(self) -> str:
+        return f"/repos/{quote(self.location.repository)}"
+
+    def _comments_path(self, ref: Ref) -> str:
+        return f"issues/{ref.number}/comments"
+
+    def _comment_path(self, ref: Ref, comment_id: int) -> str:
+        return f"issues/comments/{comment_id}"
+
+    def _log_path(self, job_id: int) -> str:
+        return f"actions/jobs/{job_id}/logs"
+
+    def _repository(self, raw: Any) -> Repository:
+        return Repository(
+            name=raw["full_name"],
+            url=raw["html_url"],
+            clone_url=f"{self.url}/{quote(raw['full_name'])}.git",
+            default_branch=raw["default_branch"],
+            private=raw["private"],
+            archived=raw["archived"],
+            can_push=raw.get("permissions", {}).get("push", False),
+        )
+
+    def _comment(self, ref: Ref, raw: Any) -> Comment:
+        return Comment(
+            id=raw["id"],
+            author=login(raw["user"]),
+            body=raw.get("body"),
+            url=raw["html_url"],
+            created_at=raw["created_at"],
+            updated_at=raw["updated_at"],
+        )
+
+    def _pull(self, raw: Any) -> PullRequest:
+        head, base = raw["head"], raw["base"]
+        return PullRequest(
+            number=raw["number"],
+            title=raw["title"],
+            body=raw["body"],
+            author=login(raw["user"]),
+            url=raw["html_url"],
+            open=raw["state"] == "open",
+            merged=bool(raw["merged_at"]),
+            draft=raw.get("draft", False),
+            head=self._head_branch(head),
+            head_sha=head["sha"],
+            base=base["ref"],
+            fork=not head["repo"] or head["repo"]["id"] != base["repo"]["id"] or not self._head_branch(head),
+            conflict=self._conflict(raw) if raw["state"] == "open" else None,
+        )
+
+    @abstractmethod
+    def _head_branch(self, head: Any) -> str: ...
+
+    @abstractmethod
+    def _conflict(self, pull: Any) -> bool | None: ...
+
+
+def read_issue(raw: Any) -> Issue:
+    return Issue(
+        ref=Ref(number=raw["number"], pull=bool(raw.get("pull_request"))),
+        title=raw["title"],
+        body=raw.get("body"),
+        author=login(raw["user"]),
+        url=raw["html_url"],
+        open=raw["state"] == "open",
+        locked=bool(raw.get("locked") or raw.get("is_locked")),
+        labels=tuple(label["name"] for label in raw["labels"] or ()),
+        assignees=tuple(map(login, raw.get("assignees") or ())),
+        created_at=raw["created_at"],
+        updated_at=raw["updated_at"],
+    )
+
+
+def read_status(raw: Any) -> Check:
+    return Check(
+        id=f"status:{raw['id']}",
+        name=raw["context"],
+        state=_STATES.get(raw.get("state") or raw["status"], CheckState.NEUTRAL),
+        description=raw["description"],
+        url=raw["target_url"],
+    )

@@ -1,0 +1,223 @@
+"""The HTTP layer of all forges: deadlines, bounded bodies, conditional requests, paging and redirects.
+
+Nothing is retried here, because callers keep their backoff in the database.
+"""
+
+import asyncio
+import re
+from collections import OrderedDict
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from functools import cache
+from typing import Any, TypeVar
+
+import httpx2
+
+from postroom.forges.errors import BadResponse, BadToken, Moved, Temporary
+from postroom.forges.model import Quota
+from postroom.forges.responses import CHECK_URL, UPDATE_LOCATION, Response
+
+T = TypeVar("T")
+Query = Mapping[str, str | int]
+
+TIMEOUT_S = 30.0
+MAX_BODY_BYTES = 16 * 2**20
+MAX_CACHE_BYTES = 4 * 2**20
+MAX_CACHE_ENTRIES = 500
+MAX_PAGES = 1000
+MAX_REDIRECTS = 5
+_REDIRECTS = (301, 302, 303, 307, 308)
+_ssl_context = cache(httpx2.create_ssl_context)
+
+
+@dataclass
+class Usage:
+    """Counts of responses, and the quota that the forge last reported."""
+
+    requests: int = 0
+    not_modified: int = 0
+    quota: Quota | None = None
+
+
+def create_client() -> httpx2.AsyncClient:
+    return httpx2.AsyncClient(verify=_ssl_context(), timeout=None, headers={"user-agent": "postroom"})
+
+
+async def exchange(client: httpx2.AsyncClient, request: httpx2.Request, *, name: str, tail: int = 0) -> Response:
+    """Send one request within the deadline. With `tail`, keep only that many final bytes of a successful response."""
+    body = bytearray()
+    try:
+        async with asyncio.timeout(TIMEOUT_S):
+            response = await client.send(request, stream=True)
+            try:
+                async for chunk in response.aiter_bytes():
+                    body += chunk
+                    if tail and response.is_success:
+                        del body[:-tail]
+                    if len(body) > MAX_BODY_BYTES:
+                        raise BadResponse(f"{name} returned more than {MAX_BODY_BYTES:,} bytes", hint=CHECK_URL)
+            finally:
+                await response.aclose()
+    except TimeoutError:
+        raise Temporary(f"{name} did not finish within {TIMEOUT_S:g} s") from None
+    except httpx2.ConnectError as error:
+        raise Temporary(f"{name} could not connect: {error}", hint=CHECK_URL) from None
+    except (httpx2.HTTPError, httpx2.InvalidURL, OSError) as error:  # the text of these may quote headers
+        raise Temporary(f"{name} failed: {type(error).__name__}") from None
+    return Response(
+        request=name,
+        status=response.status_code,
+        headers=response.headers,
+        body=bytes(body),
+        next_page=response.links.get("next", {}).get("url"),
+    )
+
+
+class Http:
+    """Requests with one token. A path is relative to the repository, or with a leading slash to the API's root."""
+
+    def __init__(self, *, api_url: str, repository_path: str, token: str, scopes: str) -> None:
+        if not re.fullmatch("[!-~]+", token):
+            raise BadToken("the token is empty or contains spaces or non-ASCII characters", hint="Copy it again.")
+        self.usage = Usage()
+        self.date = datetime.now(UTC)
+        """The forge's clock at its latest successful response."""
+        self._api_url = api_url
+        self._origin = _origin(httpx2.URL(api_url))
+        self._repository_path = repository_path
+        self._token = token
+        self._scopes = scopes
+        self._cache: OrderedDict[httpx2.URL, Response] = OrderedDict()
+        self.client = create_client()
+
+    async def get(self, path: str, parse: Callable[[Any], T], query: Query | None = None) -> T:
+        response = await self.request("GET", path, query=query)
+        with response.parsing():
+            return parse(response.json())
+
+    async def write(self, method: str, path: str, parse: Callable[[Any], T], body: Mapping[str, Any]) -> T:
+        response = await self.request(method, path, body=body)
+        with response.parsing():
+            return parse(response.json())
+
+    async def pages(
+        self,
+        path: str,
+        parse: Callable[[Any], T | None],
+        query: Query | None = None,
+        *,
+        field: str = "",
+        until: Callable[[T], bool] = lambda _: False,
+    ) -> list[T]:
+        """Read all pages of a list, or stop before the first item that meets `until`. Skip items parsed as None."""
+        url = self._url(path, query)
+        found: list[T] = []
+        visited = set()
+        while True:
+            visited.add(url)
+            response = await self._follow("GET", url, path=path)
+            with response.parsing():
+                items = response.json()[field] if field else response.json()
+                if not isinstance(items, list | None):  # Gitea sends null for an empty list
+                    raise TypeError
+                for item in map(parse, items or ()):
+                    if item is not None:
+                        if until(item):
+                            return found
+                        found.append(item)
+            if not response.next_page:
+                return found
+            # Only the link's query is used: behind a proxy, forges often name a host other than the configured one.
+            url = url.copy_with(query=_join(url, response.next_page, response).query)
+            if url in visited or len(visited) >= MAX_PAGES:
+                raise BadResponse(f"{response.request} has circular or more than {MAX_PAGES:,} pages", hint=CHECK_URL)
+
+    async def request(
+        self, method: str, path: str, *, query: Query | None = None, body: Mapping[str, Any] | None = None
+    ) -> Response:
+        """Return a successful response, or raise a ForgeError."""
+        return await self._follow(method, self._url(path, query), path=path, body=body)
+
+    async def tail(self, path: str, size: int) -> bytes:
+        """Download the end of a file. A redirect to a storage host is followed without the token."""
+        return (await self._follow("GET", self._url(path, None), path=path, tail=size)).body
+
+    def _url(self, path: str, query: Query | None) -> httpx2.URL:
+        absolute = path if path.startswith("/") else f"{self._repository_path}/{path}".rstrip("/")
+        return httpx2.URL(self._api_url + absolute, params=query)
+
+    async def _follow(
+        self, method: str, url: httpx2.URL, *, path: str, body: Mapping[str, Any] | None = None, tail: int = 0
+    ) -> Response:
+        name = f"{method} {url.copy_with(query=None, userinfo=b'')}"
+        suffix = httpx2.URL("/" + path.lstrip("/")).path.rstrip("/")
+        for _ in range(MAX_REDIRECTS):
+            response = await self._send(method, url, name=name, body=body, tail=tail)
+            if 200 <= response.status < 300:
+                self.date = response.date
+                return response
+            if response.status not in _REDIRECTS:
+                raise response.error(token=self._token, scopes=self._scopes)
+            target = _join(url, response.headers.get("location", ""), response)
+            renamed = _origin(target) == self._origin and target.path.endswith(suffix)
+            shown = str(target.copy_with(query=None, fragment=None, userinfo=b"")).replace(self._token, "[token]")
+            if tail and target.scheme in ("https", url.scheme):
+                url = target
+            elif response.status in (302, 303):  # typically a login or maintenance page
+                raise BadResponse(f"{name} was redirected to {shown[:300]}", hint=CHECK_URL, status=response.status)
+            elif renamed:
+                url = target.copy_with(query=url.query or None)
+            else:
+                raise Moved(f"{name} has moved to {shown[:300]}", hint=UPDATE_LOCATION, status=response.status)
+        raise BadResponse(f"{name} was redirected {MAX_REDIRECTS} times", hint=CHECK_URL)
+
+    async def _send(
+        self, method: str, url: httpx2.URL, *, name: str, body: Mapping[str, Any] | None, tail: int
+    ) -> Response:
+        headers = {"authorization": f"Bearer {self._token}"} if _origin(url) == self._origin else {}
+        cacheable = method == "GET" and not tail
+        if cached := self._cache.get(url) if cacheable else None:
+            headers["if-none-match"] = cached.headers["etag"]
+        request = self.client.build_request(method, url, headers=headers, json=body)
+        response = await exchange(self.client, request, name=name, tail=tail)
+        self.usage.requests += 1
+        self.usage.quota = response.quota or self.usage.quota
+        if cached and response.status == 304:
+            self.usage.not_modified += 1
+            merged = cached.headers.copy()
+            merged.pop("date", None)
+            merged.update(response.headers)
+            response = replace(cached, headers=merged)
+            self._remember(url, response)
+        elif cacheable and response.status == 200 and _can_revalidate(url, response):
+            self._remember(url, response)
+        return response
+
+    def _remember(self, url: httpx2.URL, response: Response) -> None:
+        self._cache[url] = response
+        self._cache.move_to_end(url)
+        size = sum(len(each.body) for each in self._cache.values())
+        while size > MAX_CACHE_BYTES or len(self._cache) > MAX_CACHE_ENTRIES:
+            size -= len(self._cache.popitem(last=False)[1].body)
+
+
+def _can_revalidate(url: httpx2.URL, response: Response) -> bool:
+    """An ETag covers only the body, so a full last page would still be "not modified" once another page follows."""
+    if not re.fullmatch("[ -~]+", response.headers.get("etag", "")):
+        return False
+    if response.next_page or "per_page" not in url.params or url.params.get("direction") == "desc":
+        return True
+    items = response.json()
+    return not isinstance(items, list) or str(len(items)) != url.params["per_page"]
+
+
+def _origin(url: httpx2.URL) -> tuple[str, str, int | None]:
+    return url.scheme, url.host, url.port
+
+
+def _join(url: httpx2.URL, link: str, response: Response) -> httpx2.URL:
+    try:
+        return url.join(link)
+    except (httpx2.InvalidURL, ValueError):
+        raise BadResponse(f"{response.request} returned an invalid link", hint=CHECK_URL) from None

@@ -1,0 +1,194 @@
+"""What all forges have in common. Accounts are login names; a deleted account is the empty string."""
+
+from enum import StrEnum
+from typing import Annotated, Literal
+
+from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict
+
+from postroom.text import clean
+
+ForgeKind = Literal["github", "gitlab", "gitea"]
+Text = Annotated[str, BeforeValidator(lambda value: "" if value is None else clean(value))]
+
+
+class Record(BaseModel):
+    model_config = ConfigDict(frozen=True, extra="forbid", defer_build=True)
+
+
+class Location(Record):
+    """Where a repository is hosted."""
+
+    kind: ForgeKind
+    url: str
+    """The forge's web address, such as `https://github.com`."""
+    repository: str
+    """`owner/name`; on GitLab also `group/subgroup/name`."""
+
+
+class Repository(Record):
+    name: Text
+    """The current name, which differs from the location's after a rename."""
+    url: Text
+    clone_url: str
+    default_branch: Text
+    private: bool
+    archived: bool
+    can_push: bool
+    """Whether the account's role allows pushing. The token may allow less: see `Forge.access`."""
+
+
+class Access(Record):
+    """What a token may do in a repository. Problems and warnings are sentences that include the fix."""
+
+    account: str
+    repository: Repository
+    problems: tuple[str, ...]
+    """Why publishing would fail."""
+    warnings: tuple[str, ...]
+
+
+class Quota(Record):
+    limit: int
+    remaining: int
+    resets_at: AwareDatetime
+
+
+class Ref(Record):
+    """An issue or a pull request. GitLab numbers the two separately."""
+
+    number: int
+    pull: bool = False
+
+    def __str__(self) -> str:
+        return f"{'!' if self.pull else '#'}{self.number}"
+
+
+class Issue(Record):
+    """An issue, or the conversation of a pull request."""
+
+    ref: Ref
+    title: Text
+    body: Text
+    author: Text
+    url: Text
+    open: bool
+    locked: bool
+    labels: tuple[Text, ...]
+    assignees: tuple[Text, ...]
+    created_at: AwareDatetime
+    updated_at: AwareDatetime
+
+
+class PullRequest(Record):
+    number: int
+    title: Text
+    body: Text
+    author: Text
+    url: Text
+    open: bool
+    merged: bool
+    draft: bool
+    head: Text
+    head_sha: Text
+    base: Text
+    fork: bool
+    conflict: bool | None
+    """None while unknown. Only `Forge.pull_request` asks the forge to work it out."""
+
+    @property
+    def ref(self) -> Ref:
+        return Ref(number=self.number, pull=True)
+
+
+class Comment(Record):
+    id: int
+    author: Text
+    body: Text
+    url: Text
+    created_at: AwareDatetime
+    updated_at: AwareDatetime
+
+
+class LineComment(Record):
+    path: Text
+    line: int | None
+    body: Text
+    diff_hunk: Text = ""
+
+
+class Verdict(StrEnum):
+    APPROVED = "approved"
+    CHANGES_REQUESTED = "changes_requested"
+    COMMENTED = "commented"
+
+
+class Action(StrEnum):
+    OPENED = "opened"
+    EDITED = "edited"
+    LABELLED = "labelled"
+    UNLABELLED = "unlabelled"
+    ASSIGNED = "assigned"
+    UNASSIGNED = "unassigned"
+    REVIEW_REQUESTED = "review_requested"
+    CLOSED = "closed"
+    REOPENED = "reopened"
+    MERGED = "merged"
+    COMMENT = "comment"
+    COMMENT_EDITED = "comment_edited"
+    REVIEW = "review"
+
+
+class Activity(Record):
+    """One thing that an account did to an issue or pull request."""
+
+    key: str
+    """Distinguishes activities of one action on one issue. For a comment or review, the forge's id."""
+    action: Action
+    issue: Issue
+    """The state when it was read, not when the activity happened."""
+    actor: Text
+    """For an edit, the text's author: the APIs name no editor, and any other editor is a project member."""
+    at: AwareDatetime
+    target: Text = ""
+    """The label, assignee or requested reviewer."""
+    text: Text = ""
+    url: Text = ""
+    """The link to a comment or review."""
+    comment_id: int | None = None
+    verdict: Verdict | None = None
+    line_comments: tuple[LineComment, ...] = ()
+
+    @property
+    def id(self) -> str:
+        """Unique within the repository, and the same whichever method returned the activity."""
+        return f"{self.issue.ref}:{self.action}:{self.key}"
+
+
+class Changes(Record):
+    activities: tuple[Activity, ...]
+    """Oldest first."""
+    cursor: str
+    """Opaque. Store it in the same transaction as the activities. It stays the same while the repository is quiet."""
+    more: bool = False
+    """Whether a backlog remains, so that the next call should follow at once."""
+
+
+class CheckState(StrEnum):
+    PENDING = "pending"
+    PASSED = "passed"
+    FAILED = "failed"
+    NEUTRAL = "neutral"
+    """Skipped, cancelled, or allowed to fail."""
+
+
+class Check(Record):
+    """The latest result of one CI job or commit status."""
+
+    id: str
+    """Unique for the commit; a rerun has a new id."""
+    name: Text
+    state: CheckState
+    description: Text
+    url: Text
+    job_id: int | None = None
+    """Set if the forge may have a log."""

@@ -1,0 +1,176 @@
+"""What people do in a hosted repository, the same for every forge.
+
+There are three accounts: `owner`, `bot` (write access, Postroom's account) and `stranger` (read access). Calls are
+synchronous, and the servers run outside the test's event loop. Issues and pull requests are `Ref` objects.
+"""
+
+import os
+import subprocess
+import tempfile
+from abc import ABC, abstractmethod
+from pathlib import Path
+from typing import NamedTuple
+
+from postroom.forges.connect import connect
+from postroom.forges.git import environment
+from postroom.forges.model import Location, Ref
+
+ACCOUNTS = ("owner", "bot", "stranger")
+
+
+class SeenComment(NamedTuple):
+    id: int
+    author: str
+    body: str
+
+
+class SeenPull(NamedTuple):
+    ref: Ref
+    title: str
+    body: str
+    head: str
+    state: str
+    """open, closed or merged"""
+
+
+def git(folder, *arguments, env=None, author="owner"):
+    identity = ["-c", f"user.name={author}", "-c", f"user.email={author}@example.test"]
+    variables = os.environ | {"GIT_CONFIG_GLOBAL": os.devnull} | (env or {})
+    command = ["git", "-C", folder, *identity, *arguments]
+    done = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=60)
+    if done.returncode:
+        raise ChildProcessError(done.stderr)
+    return done.stdout
+
+
+class Hosted(ABC):
+    """A public repository whose branch `main` has a README.md."""
+
+    kind: str
+    url: str
+    name: str
+    tokens: dict[str, str]
+    """A token for each account, and under `read-only` a token of the bot that cannot write."""
+
+    @property
+    def location(self):
+        return Location(kind=self.kind, url=self.url, repository=self.name)
+
+    @property
+    def clone_url(self):
+        return f"{self.url}/{self.name}.git"
+
+    def connect(self, account="bot"):
+        return connect(self.location, self.tokens[account])
+
+    def clone(self, folder):
+        git("/", "clone", "--quiet", self.clone_url, folder)
+        return Path(folder)
+
+    def branches(self):
+        """Map branch names to commits."""
+        lines = git("/", "ls-remote", "--heads", self.clone_url).splitlines()
+        return {ref.removeprefix("refs/heads/"): sha for sha, ref in map(str.split, lines)}
+
+    def read(self, branch, path):
+        with tempfile.TemporaryDirectory() as folder:
+            return git(self.clone(folder), "show", f"origin/{branch}:{path}")
+
+    def commit(self, branch, files, *, message="Change files", by="owner"):
+        """Push a commit that writes `files` (path to text), and return its id. A new branch starts from main."""
+        with tempfile.TemporaryDirectory() as name:
+            folder = self.clone(name)
+            if git(folder, "branch", "--remotes", "--list", f"origin/{branch}"):
+                git(folder, "checkout", branch)
+            for path, text in files.items():
+                (folder / path).parent.mkdir(parents=True, exist_ok=True)
+                (folder / path).write_text(text)
+            git(folder, "add", ".")
+            git(folder, "commit", "-m", message, author=by)
+            git(folder, "push", "origin", f"HEAD:refs/heads/{branch}", env=environment(self.url, self.tokens[by]))
+            return git(folder, "rev-parse", "HEAD").strip()
+
+    @abstractmethod
+    def open_issue(self, title="Fix the cart", body="", *, by="owner") -> Ref: ...
+
+    @abstractmethod
+    def open_pull(self, head, title="A change", body="", *, by="owner") -> Ref: ...
+
+    @abstractmethod
+    def open_fork_pull(self, head, title="A change", body="") -> Ref:
+        """The stranger forks the repository, commits to a branch there, and opens a pull request."""
+
+    @abstractmethod
+    def edit(self, ref, *, by="owner", **fields):
+        """Change `title` or `body`."""
+
+    @abstractmethod
+    def label(self, ref, name="postroom", *, by="owner"):
+        """Add a label, creating it if needed."""
+
+    @abstractmethod
+    def unlabel(self, ref, name="postroom", *, by="owner"): ...
+
+    @abstractmethod
+    def assign(self, ref, account="bot", *, by="owner"): ...
+
+    @abstractmethod
+    def unassign(self, ref, account="bot", *, by="owner"): ...
+
+    @abstractmethod
+    def request_review(self, ref, account="bot", *, by="owner"): ...
+
+    @abstractmethod
+    def comment(self, ref, body, *, by="owner") -> int: ...
+
+    @abstractmethod
+    def edit_comment(self, ref, comment_id, body, *, by="owner"): ...
+
+    @abstractmethod
+    def delete_comment(self, ref, comment_id): ...
+
+    @abstractmethod
+    def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
+        """Submit a review. `lines` holds (path, line, text); the other verdicts are approved and commented."""
+
+    @abstractmethod
+    def set_status(self, sha, state, *, name="ci", description="", log=None):
+        """Report a check as pending, passed or failed. Gitea drops the log."""
+
+    @abstractmethod
+    def close(self, ref, *, by="owner"): ...
+
+    @abstractmethod
+    def reopen(self, ref, *, by="owner"): ...
+
+    @abstractmethod
+    def merge(self, ref, *, by="owner"):
+        """Merge a pull request, which closes the issues that its body names with a closing keyword."""
+
+    @abstractmethod
+    def lock(self, ref):
+        """Restrict comments to accounts with write access."""
+
+    @abstractmethod
+    def delete_issue(self, ref): ...
+
+    @abstractmethod
+    def protect(self, branch):
+        """Reject all pushes to a branch."""
+
+    @abstractmethod
+    def archive(self): ...
+
+    @abstractmethod
+    def rename(self):
+        """Append `-renamed` to the repository's name."""
+
+    @abstractmethod
+    def labels(self) -> list[str]: ...
+
+    @abstractmethod
+    def comments(self, ref) -> list[SeenComment]: ...
+
+    @abstractmethod
+    def pulls(self) -> list[SeenPull]:
+        """All pull requests, oldest first."""

@@ -1,0 +1,238 @@
+"""A real Gitea server, and the driver for its repositories."""
+
+import itertools
+import os
+import shutil
+import subprocess
+import tempfile
+import time
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+import httpx2
+
+from postroom.forges.model import Ref
+from processes import free_port
+from standins.forges.driver import Hosted, SeenComment, SeenPull
+
+PASSWORD = "pass-word-123"
+USER = "nobody" if os.geteuid() == 0 else None
+"""Gitea refuses to run as root."""
+CONFIG = """
+[server]
+HTTP_ADDR = 127.0.0.1
+HTTP_PORT = {port}
+ROOT_URL = http://127.0.0.1:{port}/
+DISABLE_SSH = true
+OFFLINE_MODE = true
+[database]
+DB_TYPE = sqlite3
+SQLITE_JOURNAL_MODE = WAL
+SQLITE_TIMEOUT = 20000
+[security]
+INSTALL_LOCK = true
+[cron.update_checker]
+ENABLED = false
+[indexer]
+ISSUE_INDEXER_TYPE = db
+[queue]
+TYPE = channel
+[webhook]
+ALLOWED_HOST_LIST = loopback
+[log]
+LEVEL = Warn
+"""
+
+
+@contextmanager
+def serve_gitea(program):
+    # Not in /dev/shm, which is often mounted noexec: git must be able to run Gitea's hooks.
+    with tempfile.TemporaryDirectory(prefix="postroom-", dir="/tmp", ignore_cleanup_errors=True) as name:
+        folder, port = Path(name), free_port()
+        (folder / "custom/conf").mkdir(parents=True)
+        (folder / "custom/conf/app.ini").write_text(CONFIG.format(port=port))
+        variables = {"PATH": os.environ["PATH"], "HOME": name, "GITEA_WORK_DIR": name, "USER": USER or "gitea"}
+        if USER:
+            program = shutil.copy(program, folder)  # the checkout may be in a home that only root can enter
+            for path in (folder, *folder.rglob("*")):
+                shutil.chown(path, USER)
+        with (folder / "output").open("w") as log:
+            options = {"user": USER, "cwd": name, "env": variables, "stdout": log, "stderr": log}
+            process = subprocess.Popen([program, "web"], **options)
+            try:
+                with httpx2.Client(base_url=f"http://127.0.0.1:{port}/api/v1", timeout=60) as http:
+                    _wait_until_ready(http, process, folder / "output")
+                    admin = f"--username root --password {PASSWORD} --email root@example.test --admin"
+                    subprocess.run(
+                        [program, "admin", "user", "create", *admin.split()], check=True, timeout=60, **options
+                    )
+                    yield GiteaServer(f"http://127.0.0.1:{port}", http)
+            finally:
+                process.kill()
+                process.wait(20)
+
+
+def _wait_until_ready(http, process, log):
+    deadline = time.monotonic() + 90
+    while process.poll() is None and time.monotonic() < deadline:
+        with suppress(httpx2.TransportError):
+            if http.get("version").is_success:
+                return
+        time.sleep(0.1)
+    raise ChildProcessError(f"Gitea did not start:\n{log.read_text()}")
+
+
+class GiteaServer:
+    def __init__(self, url, http):
+        self.url, self.http = url, http
+        self.numbers = itertools.count(1)
+        self.tokens = {"root": self.create_token("root", "all")}
+        for name, scopes in {
+            "owner": "all",
+            "bot": "write:repository write:issue read:user",
+            "stranger": "all",
+        }.items():
+            account = {"username": name, "email": f"{name}@example.test", "password": PASSWORD}
+            self.api("POST", "admin/users", by="root", must_change_password=False, **account)
+            self.tokens[name] = self.create_token(name, scopes)
+        self.tokens["read-only"] = self.create_token("bot", "read:repository read:issue read:user")
+
+    def create_token(self, account, scopes):
+        body = {"name": f"token-{next(self.numbers)}", "scopes": scopes.split()}
+        response = self.http.post(f"users/{account}/tokens", json=body, auth=(account, PASSWORD))
+        return response.raise_for_status().json()["sha1"]
+
+    def api(self, method, path, /, *, by="owner", retry_on=(), **body):
+        """Call the API and read all pages. `retry_on` lists the statuses that mean Gitea is still processing a push."""
+        headers, deadline = {"authorization": f"token {self.tokens[by]}"}, time.monotonic() + 30
+        while True:
+            response = self.http.request(method, path, json=body or None, headers=headers)
+            if response.status_code not in retry_on or time.monotonic() > deadline:
+                break
+            time.sleep(0.1)
+        assert response.is_success, f"{method} {path}: {response.status_code} {response.text}"
+        if "next" in response.links:
+            return response.json() + self.api(method, response.links["next"]["url"], by=by)
+        return response.json() if response.content else None
+
+    def create_repository(self, organisation=None):
+        path = f"orgs/{organisation}/repos" if organisation else "user/repos"
+        created = self.api("POST", path, name=f"shop-{next(self.numbers)}", auto_init=True, default_branch="main")
+        hosted = GiteaRepository(self, created["full_name"])
+        hosted.api("PUT", "collaborators/bot", permission="write")
+        return hosted
+
+
+class GiteaRepository(Hosted):
+    kind = "gitea"
+
+    def __init__(self, server, name):
+        self.server, self.name, self.url, self.tokens = server, name, server.url, server.tokens
+
+    def api(self, method, path, /, **arguments):
+        return self.server.api(method, f"repos/{self.name}/{path}".rstrip("/"), **arguments)
+
+    def add_webhook(self, url, secret):
+        config = {"url": url, "content_type": "json", "secret": secret}
+        events = ["issues", "issue_comment", "pull_request", "status"]
+        self.api("POST", "hooks", type="gitea", active=True, events=events, config=config)
+
+    def open_issue(self, title="Fix the cart", body="", *, by="owner"):
+        return Ref(number=self.api("POST", "issues", by=by, title=title, body=body)["number"])
+
+    def open_pull(self, head, title="A change", body="", *, by="owner"):
+        return Ref(
+            number=self.api("POST", "pulls", by=by, head=head, base="main", title=title, body=body)["number"], pull=True
+        )
+
+    def open_fork_pull(self, head, title="A change", body=""):
+        fork = self.api("POST", "forks", by="stranger", name=self.name.partition("/")[2])
+        GiteaRepository(self.server, fork["full_name"]).commit(head, {"fork.txt": "fork\n"}, by="stranger")
+        return self.open_pull(f"stranger:{head}", title, body, by="stranger")
+
+    def edit(self, ref, *, by="owner", **fields):
+        self.api("PATCH", f"issues/{ref.number}", by=by, **fields)
+
+    def _label_id(self, name):
+        known = {label["name"]: label for label in self.api("GET", "labels")}
+        return (known.get(name) or self.api("POST", "labels", name=name, color="#cccccc"))["id"]
+
+    def label(self, ref, name="postroom", *, by="owner"):
+        self.api("POST", f"issues/{ref.number}/labels", by=by, labels=[self._label_id(name)])
+
+    def unlabel(self, ref, name="postroom", *, by="owner"):
+        self.api("DELETE", f"issues/{ref.number}/labels/{self._label_id(name)}", by=by)
+
+    def _assignees(self, ref):
+        return {user["login"] for user in self.api("GET", f"issues/{ref.number}")["assignees"] or ()}
+
+    def assign(self, ref, account="bot", *, by="owner"):
+        self.edit(ref, by=by, assignees=sorted(self._assignees(ref) | {account}))
+
+    def unassign(self, ref, account="bot", *, by="owner"):
+        self.edit(ref, by=by, assignees=sorted(self._assignees(ref) - {account}))
+
+    def request_review(self, ref, account="bot", *, by="owner"):
+        self.api("POST", f"pulls/{ref.number}/requested_reviewers", by=by, reviewers=[account])
+
+    def comment(self, ref, body, *, by="owner"):
+        return self.api("POST", f"issues/{ref.number}/comments", by=by, body=body)["id"]
+
+    def edit_comment(self, ref, comment_id, body, *, by="owner"):
+        time.sleep(1.01 - time.time() % 1)  # an edit in the second of the comment's creation leaves no trace
+        self.api("PATCH", f"issues/comments/{comment_id}", by=by, body=body)
+
+    def delete_comment(self, ref, comment_id):
+        self.api("DELETE", f"issues/comments/{comment_id}")
+
+    def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
+        event = {"changes_requested": "REQUEST_CHANGES", "approved": "APPROVED", "commented": "COMMENT"}[verdict]
+        comments = [{"path": path, "new_position": line, "body": text} for path, line, text in lines]
+        self.api("POST", f"pulls/{ref.number}/reviews", by=by, event=event, body=body, comments=comments)
+
+    def set_status(self, sha, state, *, name="ci", description="", log=None):
+        state = {"pending": "pending", "passed": "success", "failed": "failure"}[state]
+        self.api("POST", f"statuses/{sha}", state=state, context=name, description=description)
+
+    def close(self, ref, *, by="owner"):
+        self.edit(ref, by=by, state="closed")
+
+    def reopen(self, ref, *, by="owner"):
+        self.edit(ref, by=by, state="open")
+
+    def merge(self, ref, *, by="owner"):
+        self.api("POST", f"pulls/{ref.number}/merge", by=by, retry_on=(405,), Do="squash")
+
+    def lock(self, ref):
+        self.api("PUT", f"issues/{ref.number}/lock", lock_reason="Resolved")
+
+    def delete_issue(self, ref):
+        self.api("DELETE", f"issues/{ref.number}")
+
+    def protect(self, branch):
+        self.api("POST", "branch_protections", rule_name=branch, enable_push=False)
+
+    def archive(self):
+        self.api("PATCH", "", archived=True)
+
+    def rename(self):
+        self.name = self.api("PATCH", "", name=self.name.partition("/")[2] + "-renamed")["full_name"]
+
+    def labels(self):
+        return [label["name"] for label in self.api("GET", "labels")]
+
+    def comments(self, ref):
+        found = self.api("GET", f"issues/{ref.number}/comments")
+        return [SeenComment(id=each["id"], author=each["user"]["login"], body=each["body"]) for each in found]
+
+    def pulls(self):
+        return [
+            SeenPull(
+                ref=Ref(number=each["number"], pull=True),
+                title=each["title"],
+                body=each["body"],
+                head=each["head"]["label"],
+                state="merged" if each["merged"] else each["state"],
+            )
+            for each in sorted(self.api("GET", "pulls?state=all"), key=lambda each: each["number"])
+        ]
