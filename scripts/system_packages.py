@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -10,19 +11,28 @@ from dataclasses import dataclass
 from glob import glob
 
 INSTALL_TIMEOUT_S = 900
+CONDA_ROOT = os.path.expanduser("~/.cache/postroom-tests")
 
 
 @dataclass(frozen=True, kw_only=True)
 class Package:
-    """A Debian package, and the program that shows whether it is installed."""
+    """A Debian or conda-forge package, and the program that shows whether it is installed."""
 
     name: str
     program: str
     directories: str = ""
     """A glob pattern of where Debian puts the program, if that is not on a user's PATH."""
+    conda_version: str = ""
+    """For a program that Debian lacks: the version to install from conda-forge, under CONDA_ROOT."""
+
+    @property
+    def conda_prefix(self) -> str:
+        return f"{CONDA_ROOT}/{self.name}-{self.conda_version}"
 
     def find(self) -> str | None:
         """Return the program's path, or None if it is missing."""
+        if self.conda_version:
+            return shutil.which(self.program, path=f"{self.conda_prefix}/bin") or shutil.which(self.program)
         fallback = os.pathsep.join(sorted(glob(self.directories), reverse=True))
         return shutil.which(self.program) or shutil.which(self.program, path=fallback)
 
@@ -31,6 +41,7 @@ PACKAGES = [
     Package(name="chromium", program="chromium"),
     Package(name="curl", program="curl"),
     Package(name="git", program="git"),
+    Package(name="gitea", program="gitea", conda_version="1.25.5"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
     Package(name="pgbouncer", program="pgbouncer", directories="/usr/sbin"),
@@ -58,11 +69,31 @@ def missing(packages: Iterable[Package]) -> list[str]:
 
 def install_command(names: Iterable[str]) -> str:
     """Return the command to suggest to the user."""
-    return f"{'sudo ' if os.geteuid() else ''}apt-get install {' '.join(sorted(names))}"
+    debian, conda = _by_source(names)
+    apt = [f"{'sudo ' if os.geteuid() else ''}apt-get install {' '.join(debian)}"] if debian else []
+    return " && ".join([*apt, *map(shlex.join, conda)])
+
+
+def _by_source(names: Iterable[str]) -> tuple[list[str], list[list[str]]]:
+    """Return the names of the Debian packages, and a command that installs each of the others."""
+    wanted = set(names)
+    conda = [package for package in PACKAGES if package.conda_version and package.name in wanted]
+    create = ["micromamba", "create", "-y", "--override-channels", "-c", "conda-forge", "-p"]
+    commands = [[*create, package.conda_prefix, f"{package.name}={package.conda_version}"] for package in conda]
+    return sorted(wanted - {package.name for package in conda}), commands
 
 
 def install(names: list[str]) -> None:
-    """Install packages if apt-get exists and needs no password. The caller checks what is still missing."""
+    """Install packages if their installer exists and needs no password. The caller checks what is still missing."""
+    debian, conda = _by_source(names)
+    if debian:
+        _install_debian(debian)
+    for command in conda if shutil.which("micromamba") else ():
+        print(f"Installing from conda-forge: {command[-1]}", flush=True)
+        _succeeds(command)
+
+
+def _install_debian(names: list[str]) -> None:
     sudo = ["sudo", "-n"] if os.geteuid() else []
     if not shutil.which("apt-get") or (sudo and not _succeeds([*sudo, "true"], quiet=True)):
         return
