@@ -93,6 +93,7 @@ async def check_todos_continue(post, admin, anna, expected):
     todos = expected["todos"]
     listed = await admin.request("GET", "/v1/todos")
     assert {todo["id"] for todo in listed["todos"]} == set(todos.values())
+    assert [todo["id"] for todo in listed["todos"] if not todo["trusted"]] == [todos["webhook"]]
     for id in todos.values():
         assert (await admin.request("GET", f"/v1/trace/{id}"))["steps"]
     assert (await admin.create("builds", "again", idempotency_key="nightly"))["id"] == todos["pending"]

@@ -1,8 +1,8 @@
 """The nouns of webhooks: what a provider says, and what is stored of it."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, fields
-from typing import Annotated
+from dataclasses import dataclass, field, fields
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
@@ -10,6 +10,28 @@ from postroom.fields import Input, Key, QueueName, Time
 from postroom.todos.model import NewTodo
 
 SourceName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._-]{0,63}$")]
+Code = Literal["own", "fork", "unknown"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Provenance:
+    """What a payload proves about the people and the code behind an event. An empty name is an unknown person."""
+
+    is_public: bool = False
+    """People outside the team can cause such an event."""
+    actor: str = ""
+    """Who caused the event, for example by labelling an issue that somebody else wrote."""
+    is_check: bool = False
+    """The event is a CI result, so the origin of the code counts and the actor does not."""
+    authors: Sequence[str] = ()
+    """Who wrote the texts in the payload: a comment, and also the issue that it is on."""
+    writers: Sequence[str] = ()
+    """The accounts that are known to have write access."""
+    code: Code = "own"
+    """The origin of the code that the event is about."""
+    added_labels: Sequence[str] = ()
+    relabelled: bool = False
+    """Labels may have changed, but the payload does not say which."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,18 +67,21 @@ class Facts:
     """What an update has set or added to."""
     mentions: Sequence[str] = ()
     """Whom the text calls, and did not call before an edit."""
+    subject: str = ""
+    """The issue, pull request or thread: `github:acme/shop#7`."""
 
     id: str = ""
-    """The delivery's id, if it is in the body. This and the next three are not for rules."""
+    """The delivery's id, if it is in the body. This and the following fields are not for rules."""
     new_text: str = ""
     """What was written with this event. Somebody may be mentioned there."""
     old_text: str = ""
     """What an edit has replaced."""
     stops: str = ""
     """In a stop signal, the `item` whose todos are cancelled."""
+    provenance: Annotated[Provenance, Field(exclude=True)] = field(default_factory=Provenance)
 
 
-FACTS = frozenset(field.name for field in fields(Facts)) - {"id", "new_text", "old_text", "stops"}
+FACTS = frozenset(each.name for each in fields(Facts)) - {"id", "new_text", "old_text", "stops", "provenance"}
 """What rules can match, and titles can name."""
 
 
@@ -70,6 +95,16 @@ class EventTodo:
     queue: str | None
     """None: the todo is so old that it was deleted."""
     title: str | None = None
+
+
+@dataclass(kw_only=True)
+class OpenTodo:
+    """An unfinished todo that a new event may update or approve."""
+
+    id: str
+    event_id: str | None
+    payload: Any
+    trusted: bool
 
 
 @dataclass
@@ -125,6 +160,8 @@ class Explained:
     rules: list[str]
     """For each rule why it does not match, or what it does."""
     todos: list[NewTodo]
+    untrusted: str = ""
+    """Why the event's todos need approval; empty if they do not."""
 
 
 class NewSource(Input):

@@ -69,6 +69,8 @@ class Rule(BaseModel):
     """Template for the todo's title."""
     key: Template = "{source}:{delivery}"
     """Template for the idempotency key. An event updates the waiting todo that has the same queue and key."""
+    subject: Template | None = None
+    """Template for the todo's subject, or `""` for none. Defaults to the event's issue, pull request or thread."""
     append: bool = False
     """When updating a waiting todo, add the event's text to the todo's text instead of replacing it."""
     assignee: Template = ""
@@ -88,6 +90,8 @@ class Decision(NamedTuple):
     steps: list[str]
     appending: frozenset[str] = frozenset()
     """The names of the rules that have `append` set."""
+    untrusted: str = ""
+    """Why the todos need approval; empty if they do not."""
 
     @property
     def summary(self) -> str:
@@ -102,17 +106,30 @@ def load_preset(provider: str) -> list[Rule]:
     return [Rule(**table) for table in tomllib.loads(file.read_text())["rule"]] if file.exists() else []
 
 
-def decide(rules: Sequence[Rule], facts: Facts, words: Mapping[str, str], accounts: Sequence[str]) -> Decision:
-    """Go through the rules. `words` has the source, its queue, the provider and the delivery's key."""
+def decide(
+    rules: Sequence[Rule],
+    facts: Facts,
+    words: Mapping[str, str],
+    accounts: Sequence[str],
+    *,
+    visible: Facts | None = None,
+    untrusted: str = "",
+) -> Decision:
+    """Go through the rules. `words` has the source, its queue, the provider and the delivery's key.
+
+    Rules match `facts`, hidden comments included. Todos are made from `visible`.
+    """
     if facts.stops:
         return Decision(todos=[], steps=["stop signal: cancels the session's todos"])
-    decision = Decision(todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append))
+    decision = Decision(
+        todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append), untrusted=untrusted
+    )
     for rule in rules or [Rule(name="every event")]:
         if why := _mismatch(rule, facts, accounts):
             decision.steps.append(f"{rule.name}: {why}")
             continue
         if not rule.drop:
-            decision.todos.append((rule.name, _make_todo(rule, facts, words)))
+            decision.todos.append((rule.name, _make_todo(rule, visible or facts, words, trusted=not untrusted)))
         decision.steps.append(f"{rule.name}: {'dropped' if rule.drop else 'todo'}")
         if not rule.goes_on:
             return decision
@@ -156,30 +173,49 @@ def _mismatch(rule: Rule, facts: Facts, accounts: Sequence[str]) -> str:
     return ""
 
 
-def _make_todo(rule: Rule, facts: Facts, words: Mapping[str, str]) -> NewTodo:
+def _make_todo(rule: Rule, facts: Facts, words: Mapping[str, str], *, trusted: bool) -> NewTodo:
     """Fill in a rule's templates. Facts may be anything, so what does not fit a todo is changed or left out."""
-    known = {name: value if isinstance(value, str) else ", ".join(value) for name, value in vars(facts).items()}
+    known = {
+        name: value if isinstance(value, str) else ", ".join(value)
+        for name, value in vars(facts).items()
+        if name in FACTS
+    }
     known |= {**words, "text": first_line(facts.text)}
     complete = all(known[word] for word in _words(rule.key))  # else unlike events would share a key
     key = (rule.key if complete else "{source}:{delivery}").format_map(known)
     assignee = rule.assignee.format_map(known).removesuffix("[bot]")
-    return NewTodo(
+    todo = NewTodo(
         queue=re.sub(r"[^a-z0-9._/-]+", "-", rule.queue.format_map(known).lower()).strip("-._/")[:128]
         or words["queue"],
         kind=re.sub(r"[^A-Za-z0-9_.:/-]+", "-", rule.kind.format_map(known)).strip(".")[:128],
         title=rule.title.format_map(known).strip(": ")[:500] or facts.kind or "event",
         payload=_payload(facts),
-        idempotency_key=key if len(key) <= 256 else hashlib.sha256(key.encode()).hexdigest(),
+        idempotency_key=fit_key(key),
         assignee=assignee if re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", assignee) else None,
         priority=rule.priority,
         max_attempts=rule.max_attempts,
         delay_s=rule.delay_s,
+        trusted=trusted,
     )
+    return todo.model_copy(update={"subject": fit_key(_subject(rule, todo, known)) or None})
+
+
+def _subject(rule: Rule, todo: NewTodo, known: Mapping[str, str]) -> str:
+    """Return a todo's subject. By default, work for another queue or an assignee does not hold up the rest."""
+    if rule.subject is not None:
+        return rule.subject.format_map(known) if all(known[word] for word in _words(rule.subject)) else ""
+    scopes = [todo.queue if todo.queue != known["queue"] else None, todo.assignee]
+    return known["subject"] and "@".join([known["subject"], *filter(None, scopes)])
+
+
+def fit_key(key: str) -> str:
+    """Return an idempotency key or subject, or its hash if it is too long or has control characters."""
+    return key if re.fullmatch(r"[^\x00-\x1f\x7f]{0,256}", key) else hashlib.sha256(key.encode()).hexdigest()
 
 
 def _payload(facts: Facts) -> dict[str, Any]:
     """Return what a todo says of its event. A long text is cut; the event has all of it."""
-    known = {name: value for name, value in vars(facts).items() if value and name in FACTS}
+    known = {name: value for name, value in vars(facts).items() if value and name in FACTS and name != "subject"}
     if len(text := facts.text.encode()) > MAX_TEXT_BYTES:
         known["text"] = text[:MAX_TEXT_BYTES].decode(errors="ignore") + "\n[cut: get_event has the rest]"
     return known

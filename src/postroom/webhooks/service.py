@@ -15,16 +15,20 @@ import tomlkit
 from tomlkit.items import AoT
 
 from postroom.auth.model import Caller
-from postroom.db import Batch, Change, Database, Transaction
-from postroom.errors import Conflict, Invalid, NotFound, Unauthenticated
+from postroom.db import Batch, Change, Database
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
 from postroom.ids import new_id
 from postroom.text import clean
+from postroom.todos.blocking import Blocking
 from postroom.todos.service import Todos
-from postroom.todos.store import TodoStore
+from postroom.todos.transitions import TodoTransaction
+from postroom.webhooks.approval import LabelApproval
 from postroom.webhooks.bodies import parse
-from postroom.webhooks.model import Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
+from postroom.webhooks.hidden import remove_comments_in
+from postroom.webhooks.intake import Intake, plan
+from postroom.webhooks.model import FACTS, Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
 from postroom.webhooks.providers.provider import Body, values
-from postroom.webhooks.rules import Decision, Rule, append_text
+from postroom.webhooks.rules import Decision, Rule
 from postroom.webhooks.signatures import Refused, Signed, WebhookRequest
 from postroom.webhooks.sources import Genuine, Source, check_provider, edit_sources, fingerprint, load_sources, redact
 from postroom.webhooks.store import WebhookStore
@@ -51,6 +55,7 @@ class Webhooks:
         self.db = db
         self.store = WebhookStore(db)
         self.todos = todos
+        self.approval = LabelApproval(self.store, Blocking(todos))
         self.file = file
         self.port = port
         self.sources: dict[str, Source] = {}
@@ -76,13 +81,15 @@ class Webhooks:
         except Refused as refusal:
             await self.refuse(source, request, str(refusal))
             raise Unauthenticated("the request could not be verified") from None
+        genuine = await self.approval.find_added_labels(source, genuine)
         await self.todos.add_queues([new.queue for _, new in genuine.decision.todos])
         new_event, shown = new_id("ev"), request._replace(headers=redact(request, source.secrets))
         id, todos = await self.record((new_event, name, shown, genuine))
         if id == new_event:
-            self._wake(source, id, todos)
+            self._announce(source, id)
         if genuine.facts.stops:  # also for a redelivery, in case the first delivery was interrupted here
             await self._stop(source, id, genuine.facts)
+        await self.approval.approve_waiting(source, genuine.facts)
         received = Received(id, [todo.id for todo in todos or await self.store.todos([id])], duplicate=id != new_event)
         return received if genuine.answer is None else genuine.answer
 
@@ -94,25 +101,27 @@ class Webhooks:
         facts, decision = await self._read_stored(event)
         await self.todos.add_queues([new.queue for _, new in decision.todos])
 
-        async def decide_again(tx: Transaction) -> list[EventTodo]:
+        async def decide_again(tx: TodoTransaction) -> list[EventTodo]:
             await WebhookStore(tx).decide_again(event.id, facts.kind, facts.title, decision.summary)
-            return await _create_todos(tx, [(event.id, source.name, decision)], is_news=False)
+            return await Intake(self.todos, tx).replay(plan(decision, event_id=event.id, source=source.name))
 
-        todos = await self.db.transaction(decide_again)
-        self._wake(source, event.id, todos)
+        todos = await self.todos.transaction(decide_again)
+        self._announce(source, event.id)
         return Received(event.id, [todo.id for todo in todos])
 
     async def explain(self, caller: Caller, id: str) -> Explained:
         """Return an event, and what today's rules would make of it. Nothing changes."""
         event = await self.get(caller, id)
         facts, decision = await self._read_stored(event)
-        return Explained(event, facts, decision.steps, [new for _, new in decision.todos])
+        if _is_run(caller):
+            decision = decision._replace(steps=[])  # a step can quote hidden text
+        return Explained(event, facts, decision.steps, [new for _, new in decision.todos], decision.untrusted)
 
     async def try_rules(self, caller: Caller, name: str, request: WebhookRequest) -> Explained:
         """Return the same for a request that need not be genuine, and is not stored."""
         caller.check_admin()
         facts, decision = await _read(self.source(name), request, "trial")
-        return Explained(None, facts, decision.steps, [new for _, new in decision.todos])
+        return Explained(None, facts, decision.steps, [new for _, new in decision.todos], decision.untrusted)
 
     async def get(self, caller: Caller, id: str) -> Event:
         """Return an event. Six characters of its id are enough. Agents see those behind the todos that they may see."""
@@ -125,20 +134,23 @@ class Webhooks:
             raise NotFound(f"there is no event {id}")
         if len(found) > 1:
             raise Conflict(f"{id} may be {' or '.join(event.id for event in found)}", hint="use the whole id")
+        if _is_run(caller) and not await self.store.is_trusted(found[0].id):
+            raise Forbidden(f"event {id} is not the text of a trusted or approved todo")
         return found[0]
 
     async def get_body(self, caller: Caller, id: str) -> bytes:
-        """Return what was posted, byte for byte."""
+        """Return what was posted, byte for byte. A run gets only what `read_body` returns."""
+        if _is_run(caller):
+            return json.dumps(await self.read_body(caller, id)).encode()
         return (await self.store.request((await self.get(caller, id)).id)).body
 
     async def read_body(self, caller: Caller, id: str) -> Body:
-        """Return what was posted as a JSON object."""
+        """Return what was posted as a JSON object for an agent's prompt."""
+        event = await self.get(caller, id)
+        source = self.source(event.source) if _is_run(caller) else self.sources.get(event.source)
         async with self.stored_body:
-            raw = await self.get_body(caller, id)
-            try:
-                return await asyncio.to_thread(parse, raw)
-            except ValueError:
-                return {"text": raw.decode(errors="replace")}
+            request = await self.store.request(event.id)
+            return await asyncio.to_thread(_readable, source, request, trusted_only=_is_run(caller))
 
     async def find(self, caller: Caller, source: str | None, cursor: str | None, limit: int) -> list[Event]:
         """Return events, newest first."""
@@ -218,7 +230,7 @@ class Webhooks:
         signed = Signed(json.dumps(sample["body"]).encode(), id, now)
         headers = {**dict.fromkeys(provider.id_headers[:1], id), provider.time_header: now, **sample["headers"]}
         proof = provider.sign(source.secrets[0], signed)
-        return await self.receive(name, WebhookRequest(headers | proof, signed.body))
+        return await self.receive(name, WebhookRequest(headers | proof, signed.body, is_sample=True))
 
     async def tick(self) -> None:
         """Read the settings file if it has changed, and delete old events. Called every second, by every daemon."""
@@ -239,16 +251,13 @@ class Webhooks:
     async def _record(self, arrivals: Sequence[Arrival]) -> list[tuple[str, list[EventTodo]]]:
         """Store requests that came at the same moment in one transaction, with the todos of those that are new."""
 
-        async def work(tx: Transaction) -> list[tuple[str, list[EventTodo]]]:
+        async def work(tx: TodoTransaction) -> list[tuple[str, list[EventTodo]]]:
             ids = [await WebhookStore(tx).record(*each) for each in arrivals]
-            new = [(id, source, genuine.decision) for id, source, _, genuine in arrivals if id in ids]
-            todos = await _create_todos(tx, [each for each in new if not each[2].appending], is_news=True)
-            for id, source, decision in new:
-                if decision.appending:  # one event at a time, so that each sees the text of the one before
-                    todos += await _create_todos(tx, [(id, source, await _append(tx, decision))], is_news=True)
+            new = [plan(genuine.decision, event_id=id, source=name) for id, name, _, genuine in arrivals if id in ids]
+            todos = await Intake(self.todos, tx).receive([todo for planned in new for todo in planned])
             return [(id, [todo for todo in todos if todo.event_id == id]) for id in ids]
 
-        return await self.db.transaction(work)
+        return await self.todos.transaction(work)
 
     async def refuse(self, source: Source, request: WebhookRequest, reason: str) -> None:
         """Keep a refused request for the operator, unless too many come."""
@@ -269,10 +278,8 @@ class Webhooks:
                 with suppress(Conflict):  # it has just finished
                     await self.todos.cancel(caller, id, reason=f"stop signal {event_id}")
 
-    def _wake(self, source: Source, event_id: str, todos: list[EventTodo]) -> None:
-        """Tell those who watch, and wake those who wait for work."""
-        changes = [Change(f"queue:{todo.queue}", todo.id, "pending") for todo in todos]
-        self.db.signals.publish([Change(f"todos:{source.queue}", event_id, "received"), *changes])
+    def _announce(self, source: Source, event_id: str) -> None:
+        self.db.signals.publish([Change(f"todos:{source.queue}", event_id, "received")])
 
     def _show(self, name: str, *, events: Sequence[Event] = (), secret: str | None = None) -> SourceShown:
         source, url = self.sources[name], f"http://127.0.0.1:{self.port}/hooks/{name}"
@@ -283,32 +290,33 @@ class Webhooks:
 
 async def _read(source: Source, request: WebhookRequest, key: str) -> tuple[Facts, Decision]:
     """Return what a request says, and what the rules make of it."""
-    _, facts = await asyncio.to_thread(source.read, request)
-    return facts, source.decide(facts, key)
+
+    def read() -> tuple[Facts, Decision]:
+        _, facts = source.read(request)
+        return source.visible(facts), source.decide(facts, key, is_sample=request.is_sample)
+
+    return await asyncio.to_thread(read)
 
 
-async def _append(tx: Transaction, decision: Decision) -> Decision:
-    """Return the decision with the text of waiting todos kept, for the rules that ask for it."""
-    store, todos = WebhookStore(tx), []
-    for rule, new in decision.todos:
-        earlier = await store.waiting_payload(new.queue, new.idempotency_key) if rule in decision.appending else None
-        todos.append((rule, new.model_copy(update={"payload": append_text(earlier, new.payload)}) if earlier else new))
-    return decision._replace(todos=todos)
+def _readable(source: Source | None, request: WebhookRequest, *, trusted_only: bool) -> Body:
+    """Return a body without hidden comments. With `trusted_only`, leave out what no approval has covered."""
+    if source is None:
+        return _parse_leniently(request.body)
+    body, facts = source.read(request)
+    if trusted_only and not request.is_sample and source.trust.objection(facts.provenance):
+        return {name: value for name, value in vars(source.visible(facts)).items() if value and name in FACTS}
+    body = body or _parse_leniently(request.body)
+    if trusted_only and isinstance(run := body.get("workflow_run"), dict):
+        run.pop("display_title", None)  # a pull request's title, whose author the payload does not name
+    return remove_comments_in(body) if source.trust.applies_to(facts.provenance) else body
 
 
-async def _create_todos(
-    tx: Transaction, events: Sequence[tuple[str, str, Decision]], *, is_news: bool
-) -> list[EventTodo]:
-    """Create the todos of some events. News goes to the live todo with the same key; what is old replaces nothing."""
-    made = [(id, source, rule, new) for id, source, decision in events for rule, new in decision.todos]
-    if not made:
-        return []
-    rows = [
-        {**vars(new), "id": new_id("td"), "created_by": f"source:{source}", "source": source, "event_id": id}
-        for id, source, _, new in made
-    ]
-    store = TodoStore(tx)
-    todos = await store.create_or_replace(rows) if is_news else [found.todo for found in await store.create(rows)]
-    links = [EventTodo(id, todo.id, rule, todo.queue) for (id, _, rule, _), todo in zip(made, todos, strict=True)]
-    await WebhookStore(tx).link(links)
-    return links
+def _parse_leniently(raw: bytes) -> Body:
+    try:
+        return parse(raw)
+    except ValueError:
+        return {"text": raw.decode(errors="replace")}
+
+
+def _is_run(caller: Caller) -> bool:
+    return getattr(caller, "trusted_only", False)

@@ -18,6 +18,8 @@ class WebhookRequest(NamedTuple):
 
     headers: Mapping[str, str]
     body: bytes
+    is_sample: bool = False
+    """Postroom made the request itself, for an admin."""
 
     @classmethod
     def read(cls, lines: Iterable[tuple[bytes, bytes]], body: bytes) -> Self:

@@ -21,12 +21,14 @@ from postroom.errors import Invalid
 from postroom.fields import QueueName
 from postroom.files import expand_path, read_text
 from postroom.webhooks.bodies import parse
+from postroom.webhooks.hidden import remove_comments
 from postroom.webhooks.model import Facts, SourceName
 from postroom.webhooks.providers import OTHER_NAMES, PROVIDERS
 from postroom.webhooks.providers.generic import Signature
 from postroom.webhooks.providers.provider import Body, Provider, first_line, text
-from postroom.webhooks.rules import Decision, Rule, check_facts, decide, load_preset, matches, name_accounts
+from postroom.webhooks.rules import Decision, Rule, check_facts, decide, fit_key, load_preset, matches, name_accounts
 from postroom.webhooks.signatures import Signed, WebhookRequest, check_time, contains, verify
+from postroom.webhooks.trust import EVERYONE, TrustPolicy
 
 CREDENTIAL = re.compile("signature|token|secret|auth|cookie|api-?key")
 UNRESOLVED_SECRET = "whsec_" + "A" * 32
@@ -99,6 +101,16 @@ def check_provider(name: str) -> str:
     return name
 
 
+def check_author(name: str) -> str:
+    """Return an entry of `trusted_authors` without `@`; raise ValueError for a pattern."""
+    name = name.strip().removeprefix("@")
+    if not name or (name != EVERYONE and re.search(r"[*?]", name)):
+        raise ValueError(
+            'use whole account names, or "*" for everyone: anybody could register a name that fits a pattern'
+        )
+    return name
+
+
 class Source(BaseModel):
     """`[[source]]`: a named endpoint for one provider's webhooks, with its secrets and rules."""
 
@@ -116,6 +128,10 @@ class Source(BaseModel):
     """The agents' account names at the provider, which `@me` matches in rules."""
     ignore_authors: list[str] = []
     """Authors whose events create no todos."""
+    trusted_authors: list[Annotated[str, AfterValidator(check_author)]] | None = None
+    """Accounts whose work needs no approval, or `["*"]`. Unset, a source without public authors trusts everyone."""
+    trigger_label: str = "postroom"
+    """The label with which a trusted person approves an issue or pull request, or `""` for none."""
     preset: bool = True
     """Whether the provider's built-in rules apply after the source's own."""
     rule: list[Rule] = []
@@ -158,6 +174,11 @@ class Source(BaseModel):
         own = [rule.model_copy(update={"name": rule.name or f"rule {n}"}) for n, rule in enumerate(self.rule, 1)]
         return own + (load_preset(self.provider) if self.preset else [])
 
+    @cached_property
+    def trust(self) -> TrustPolicy:
+        """Whose events may start a runner."""
+        return TrustPolicy(authors=self.trusted_authors, accounts=self.accounts, label=self.trigger_label.strip())
+
     def receive(self, request: WebhookRequest, now: float) -> Genuine:
         """Find out who has sent a request, and only then read it. Raise Refused if it is not genuine."""
         headers, provider = request.headers, self.contract
@@ -172,27 +193,37 @@ class Source(BaseModel):
         stamp = signed.time or time.strftime("%Y-%m-%d", time.gmtime(now))  # the same body tomorrow is another event
         key = facts.id or first_line(id) or f"{hashlib.sha256(request.body).hexdigest()} {stamp}"
         may_be_copied = not (facts.id or signed.time)
-        return Genuine(key, facts, self.decide(facts, key), fingerprint(secret), may_be_copied, provider.answer(body))
+        decision = self.decide(facts, key, is_sample=request.is_sample)
+        return Genuine(key, facts, decision, fingerprint(secret), may_be_copied, provider.answer(body))
 
     def read(self, request: WebhookRequest) -> tuple[Body, Facts]:
         """Return the body and its facts. One that cannot be read is an event too, since a retry would not help."""
         try:
             body = parse(request.body)
         except ValueError as error:
-            return {}, Facts(kind="unreadable", title=f"unreadable: {error}"[:200])
+            facts = Facts(kind="unreadable", title=f"unreadable: {error}"[:200])
+            return {}, replace(facts, provenance=self.contract.provenance(facts, {}))
         facts = self.contract.read(request.headers, body)
         more: dict[str, Any] = {"kind": first_line(facts.kind), "mentions": self._mentions(facts)}
         more |= {name: found for name, path in self.facts.items() if (found := text(body, path))}
-        return body, replace(facts, **more, new_text="", old_text="")
+        facts = replace(facts, **more, new_text="", old_text="")
+        about = facts.subject or self.contract.subject(facts)
+        subject = about and fit_key(f"{self.provider}:{about}")
+        return body, replace(facts, subject=subject, provenance=self.contract.provenance(facts, body))
 
-    def decide(self, facts: Facts, key: str) -> Decision:
+    def visible(self, facts: Facts) -> Facts:
+        """Return the facts without hidden comments, unless the source trusts its events unchecked."""
+        return replace(facts, text=remove_comments(facts.text)) if self.trust.applies_to(facts.provenance) else facts
+
+    def decide(self, facts: Facts, key: str, *, is_sample: bool = False) -> Decision:
         """Return the todos that an event becomes."""
         if facts.kind in self.contract.no_work:
             return Decision([], [f"{facts.kind} makes no work"])
         if facts.author and any(matches(facts.author, name) for name in self.ignore_authors):
             return Decision([], [f"the author {facts.author} is ignored"])
         words = {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
-        return decide(self.rules, facts, words, self.accounts)
+        untrusted = "" if is_sample or self.trust.approves(facts.provenance) else self.trust.objection(facts.provenance)
+        return decide(self.rules, facts, words, self.accounts, visible=self.visible(facts), untrusted=untrusted)
 
     def _mentions(self, facts: Facts) -> list[str]:
         """Return whom a text calls and did not call before. Markdown is slow: it is read only if a rule may match."""

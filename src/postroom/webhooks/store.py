@@ -10,7 +10,8 @@ from pydantic_core import from_json
 
 from postroom.db import Database, Row, Transaction
 from postroom.ids import new_id
-from postroom.webhooks.model import Event, EventTodo, Refusal
+from postroom.todos.model import NewTodo
+from postroom.webhooks.model import Event, EventTodo, OpenTodo, Refusal
 from postroom.webhooks.signatures import WebhookRequest
 from postroom.webhooks.sources import Genuine
 
@@ -26,7 +27,9 @@ class WebhookStore:
         said = {"kind": genuine.facts.kind, "title": genuine.facts.title, "decision": genuine.decision.summary}
         proof = {"key": genuine.key, "secret": genuine.secret, "may_be_copied": genuine.may_be_copied}
         sent = {"digest": hashlib.sha256(request.body).hexdigest(), **request._asdict()}
-        [(stored,)] = await self.db.run("webhooks.record", id=id, source=source, **said, **proof, **sent)
+        [(stored,)] = await self.db.run(
+            "webhooks.record", id=id, source=source, subject=genuine.facts.subject or None, **said, **proof, **sent
+        )
         return str(stored)
 
     async def decide_again(self, id: str, kind: str, title: str, decision: str) -> None:
@@ -46,8 +49,8 @@ class WebhookStore:
 
     async def request(self, id: str) -> WebhookRequest:
         """Return an event's request: the headers without secrets, the body byte for byte."""
-        [(headers, body)] = await self.db.run("webhooks.request", id=id)
-        return WebhookRequest(from_json(headers), body)
+        [(headers, body, is_sample)] = await self.db.run("webhooks.request", id=id)
+        return WebhookRequest(from_json(headers), body, is_sample=bool(is_sample))
 
     async def find(self, source: str | None, cursor: str | None, limit: int) -> list[Event]:
         """Return events, newest first."""
@@ -65,10 +68,24 @@ class WebhookStore:
         """Return the todos that these events have made or changed."""
         return [EventTodo(*row) for row in await self.db.run("webhooks.todos", ids=ids)]
 
-    async def waiting_payload(self, queue: str, key: str | None) -> Any:
-        """Lock the unclaimed todo with this idempotency key and return its payload, or None."""
-        rows = await self.db.run("webhooks.waiting_payload", queue=queue, key=key)
-        return from_json(rows[0][0] or "null") if rows else None
+    async def waiting(self, queue: str, key: str | None) -> OpenTodo | None:
+        """Lock and return the unclaimed todo with this idempotency key."""
+        rows = await self.db.run("webhooks.waiting", queue=queue, key=key)
+        return _open_todo(rows[0]) if rows else None
+
+    async def trusted_payloads(self, todos: Sequence[NewTodo]) -> dict[tuple[str, str | None], Any]:
+        """Return, by queue and key, the payloads of the unfinished trusted todos that these todos would update."""
+        keys = [{"queue": todo.queue, "key": todo.idempotency_key} for todo in todos]
+        rows = await self.db.run("webhooks.trusted_by_key", rows=keys) if keys else []
+        return {(queue, key): from_json(payload or "null") for queue, key, payload in rows}
+
+    async def unapproved(self, source: str, subject: str) -> list[OpenTodo]:
+        """Return the unfinished untrusted todos that events about this subject created, oldest first."""
+        return [_open_todo(row) for row in await self.db.run("webhooks.unapproved", source=source, subject=subject)]
+
+    async def is_trusted(self, id: str) -> bool:
+        """Return whether a trusted todo has its current text from this event."""
+        return bool(await self.db.run("webhooks.is_trusted", id=id))
 
     async def unfinished_before(self, id: str, *, source: str, kind: str) -> dict[str, Any]:
         """Return the payloads, by todo id, of the unfinished todos that earlier events of this kind created."""
@@ -92,3 +109,8 @@ class WebhookStore:
     async def _with_todos(self, rows: list[Row]) -> list[Event]:
         todos = await self.todos([row[0] for row in rows])
         return [replace(Event(*row), todos=tuple(todo for todo in todos if todo.event_id == row[0])) for row in rows]
+
+
+def _open_todo(row: Row) -> OpenTodo:
+    id, event_id, payload, trusted = row
+    return OpenTodo(id=id, event_id=event_id, payload=from_json(payload or "null"), trusted=bool(trusted))

@@ -1,9 +1,10 @@
 -- name: record
 -- A request that is known already is only counted, when the first one is stored.
-insert into events (id, source, key, kind, title, decision, secret, copy_of, received_at, digest, headers, body)
+insert into events (id, source, key, kind, title, decision, secret, copy_of, received_at, digest, headers, body,
+                    subject, is_sample)
 values (:id, :source, :key, :kind, :title, :decision, :secret,
         (select min(id) from events where :may_be_copied and source = :source and digest = :digest and key <> :key),
-        {now}, :digest, :headers, :body)
+        {now}, :digest, :headers, :body, :subject, :is_sample)
 on conflict (source, key) do update set deliveries = events.deliveries + 1
 returning id;
 
@@ -23,8 +24,25 @@ left join todos on todos.id = todo_id
 where event_todos.event_id {in ids}
 order by todo_id;
 
--- name: waiting_payload
-select payload from todos
+-- name: trusted_by_key
+select todos.queue, idempotency_key, payload from {rows: queue text, key text}
+join todos on todos.queue = rows.queue and idempotency_key = rows.key
+where state <> 'done' and reason is null and trusted;
+
+-- name: unapproved
+select distinct todos.id, todos.event_id, payload, trusted from events
+join event_todos on event_todos.event_id = events.id
+join todos on todos.id = todo_id and todos.event_id = events.id
+where events.source = :source and events.subject = :subject and not trusted and state <> 'done' and reason is null
+order by todos.id;
+
+-- name: is_trusted
+select 1 from event_todos
+join todos on todos.id = todo_id and todos.event_id = event_todos.event_id
+where event_todos.event_id = :id and trusted;
+
+-- name: waiting
+select id, event_id, payload, trusted from todos
 where queue = :queue and idempotency_key = :key and state <> 'done' and reason is null and lease_id is null
 {for update};
 
@@ -48,7 +66,7 @@ where id in (
 limit 5;
 
 -- name: request
-select headers, body from events
+select headers, body, is_sample from events
 where id = :id;
 
 -- name: find

@@ -3,9 +3,9 @@
 from dataclasses import replace
 from urllib.parse import unquote_to_bytes
 
-from postroom.webhooks.model import Facts
-from postroom.webhooks.providers.github import read_as
-from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text, texts
+from postroom.webhooks.model import Facts, Provenance
+from postroom.webhooks.providers import github
+from postroom.webhooks.providers.provider import Body, Headers, Provider, numbered, prose, text, texts
 from postroom.webhooks.signatures import Signed, hex_sha256
 
 REVIEWS = {"approved": "approved", "rejected": "changes_requested", "comment": "commented"}
@@ -21,7 +21,7 @@ def sign(secret: str, signed: Signed) -> dict[str, str]:
 def read(headers: Headers, body: Body) -> Facts:
     """Read what is named as in GitHub's bodies, and the few things that are not."""
     kind = headers.get("x-gitea-event", "")
-    facts = read_as(kind, body)
+    facts = github.read_as(kind, body)
     if facts.action == "reviewed":
         written = prose(body, "review.content")
         return replace(facts, text=written, new_text=written, outcome=REVIEWS.get(kind.rpartition("_")[2], ""))
@@ -32,6 +32,19 @@ def read(headers: Headers, body: Body) -> Facts:
     return facts
 
 
+def provenance(facts: Facts, body: Body) -> Provenance:
+    """Read who is behind an event. A review names no user: its author is the sender."""
+    found = github.provenance(facts, {**body, "review": None})
+    if found.is_check and found.code != "fork":
+        return replace(found, code="own" if text(body, "workflow_run.event") in github.OWN_TRIGGERS else "unknown")
+    return replace(found, relabelled=facts.action == "label_updated")
+
+
 provider = Provider(
-    sign=sign, read=read, id_headers=("x-gitea-delivery",), setup="In the repository, open Settings > Webhooks."
+    sign=sign,
+    read=read,
+    provenance=provenance,
+    subject=numbered,
+    id_headers=("x-gitea-delivery",),
+    setup="In the repository, open Settings > Webhooks.",
 )

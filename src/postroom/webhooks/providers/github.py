@@ -1,7 +1,17 @@
 """GitHub: https://docs.github.com/en/webhooks"""
 
-from postroom.webhooks.model import Facts
-from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text, texts, values
+from postroom.webhooks.model import Code, Facts, Provenance
+from postroom.webhooks.providers.provider import (
+    Body,
+    Headers,
+    Provider,
+    code_origin,
+    numbered,
+    prose,
+    text,
+    texts,
+    values,
+)
 from postroom.webhooks.signatures import Refused, over_body
 
 CHECKS = "check_run|check_suite|workflow_run|workflow_job"
@@ -12,6 +22,8 @@ TITLES = f"{NUMBERED}|milestone.title head_commit.message context {THINGS}.name 
 BRANCHES = (
     f"{CHECKS}.head_branch check_run.check_suite.head_branch pull_request.base.ref deployment.ref ref branches.name"
 )
+OWN_TRIGGERS = ("push", "schedule", "workflow_dispatch", "merge_group", "release")
+"""What starts a workflow on the repository's own code."""
 
 
 def read(headers: Headers, body: Body) -> Facts:
@@ -68,9 +80,51 @@ def _targets(kind: str, action: str, body: Body) -> list[str]:
     return texts(body, "pull_request.user.login") if kind.startswith("pull_request_") else []
 
 
+def provenance(facts: Facts, body: Body) -> Provenance:
+    """Read who is behind an event. In an organization, a MEMBER or COLLABORATOR may have only read access."""
+    actor = text(body, "sender.login")
+    written = [each for each in values(body, f"comment|review|answer|{NUMBERED}") if each]
+    writing = ("OWNER", "COLLABORATOR") if text(body, "repository.owner.type") == "User" else ("OWNER",)
+    writers = texts(body, "repository.owner.login")
+    writers += [text(each, "user.login") for each in written if text(each, "author_association") in writing]
+    if facts.kind == "push" and "pusher" in body:
+        writers.append(actor)
+    is_check = facts.kind in ("status", *CHECKS.split("|"))
+    return Provenance(
+        is_public=True,
+        actor=actor,
+        is_check=is_check,
+        authors=[text(each, "user.login") for each in written],
+        writers=writers,
+        code=_checked_code(body) if is_check else _proposed_code(body),
+        added_labels=texts(body, "label.name") if facts.action == "labeled" else [],
+    )
+
+
+def _proposed_code(body: Body) -> Code:
+    """Return the origin of a pull request's code. A comment's payload has only a link to the pull request."""
+    if body.get("pull_request") or any(values(body, "issue.pull_request")):
+        return code_origin(text(body, "pull_request.head.repo.full_name"), text(body, "repository.full_name"))
+    return "own"
+
+
+def _checked_code(body: Body) -> Code:
+    """Return the origin of a checked commit. A branch name proves nothing, since a fork has a `main` too."""
+    if trigger := text(body, "workflow_run.event"):
+        origin = code_origin(text(body, "workflow_run.head_repository.full_name"), text(body, "repository.full_name"))
+        return origin if origin == "fork" or trigger in (*OWN_TRIGGERS, "pull_request") else "unknown"
+    for head in values(body, f"{CHECKS}.pull_requests.head"):
+        is_own = code_origin(text(head, "repo.id"), text(body, "repository.id")) == "own"
+        if is_own and text(head, "sha") == text(body, f"{CHECKS}.head_sha"):
+            return "own"
+    return "own" if text(body, "branches.name") else "unknown"  # a status lists the branches that contain its commit
+
+
 provider = Provider(
     sign=over_body("x-hub-signature-256", "sha256="),
     read=read,
+    provenance=provenance,
+    subject=numbered,
     id_headers=("x-github-delivery",),
     no_work=("ping",),
     setup="In the repository, open Settings > Webhooks, and choose application/json.",

@@ -1,12 +1,24 @@
 """GitLab: https://docs.gitlab.com/user/project/integrations/webhooks/"""
 
-from postroom.webhooks.model import Facts
-from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text, texts, values
+from postroom.webhooks.model import Code, Facts, Provenance
+from postroom.webhooks.providers.provider import (
+    Body,
+    Headers,
+    Provider,
+    code_origin,
+    numbered,
+    prose,
+    text,
+    texts,
+    values,
+)
 from postroom.webhooks.signatures import Signed, standard
 
 THINGS = "merge_request|issue|object_attributes"
 LISTS = ("labels", "assignees", "reviewers")
 REVIEWED = ("approved", "approval", "unapproved", "unapproval")
+OWN_TRIGGERS = ("push", "schedule", "web", "api", "trigger")
+"""What starts a pipeline on the project's own code."""
 
 
 def sign(secret: str, signed: Signed) -> dict[str, str]:
@@ -56,9 +68,37 @@ def _added(action: str, name: str, body: Body) -> list[str]:
     return [entry for entry in now if entry not in before] + texts(again, "username")
 
 
+def provenance(facts: Facts, body: Body) -> Provenance:
+    """Read who is behind an event. Payloads have no roles, and name authors only by id."""
+    actor = text(body, "user.username user_username")
+    is_check = facts.kind in ("pipeline", "build")
+    ids = [] if is_check else [text(each, "author_id") for each in values(body, f"{THINGS}|snippet") if each]
+    namespace = text(body, "project.path_with_namespace").rpartition("/")[0]  # in a personal project, its owner
+    return Provenance(
+        is_public=True,
+        actor=actor,
+        is_check=is_check,
+        authors=[id and (actor if id == text(body, "user.id") else f"id:{id}") for id in ids],
+        writers=[namespace, actor] if facts.kind in ("push", "tag_push") else [namespace],
+        code=_code(facts.kind, body),
+        added_labels=_added("update", "labels", body) if facts.action == "update" else [],
+    )
+
+
+def _code(kind: str, body: Body) -> Code:
+    """Return the origin of the code in a merge request or pipeline."""
+    if merge := body.get("object_attributes" if kind == "merge_request" else "merge_request"):
+        return code_origin(text(merge, "source_project_id"), text(merge, "target_project_id"))
+    if kind in ("pipeline", "build") and text(body, "object_attributes.source") not in OWN_TRIGGERS:
+        return "unknown"
+    return "own"
+
+
 provider = Provider(
     sign=sign,
     read=read,
+    provenance=provenance,
+    subject=numbered,
     id_headers=("webhook-id", "idempotency-key"),
     time_header="webhook-timestamp",
     setup="In the project, open Settings > Webhooks. Its signing token works too.",

@@ -1,7 +1,7 @@
 """Linear: https://linear.app/developers/webhooks"""
 
-from postroom.webhooks.model import Facts
-from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text, texts, values
+from postroom.webhooks.model import Facts, Provenance
+from postroom.webhooks.providers.provider import Body, Headers, Provider, numbered, prose, text, texts, values
 from postroom.webhooks.signatures import over_body
 
 PROMPT = "agentActivity.content.body agentActivity.body agentSession.comment.body agentSession.issue.description"
@@ -35,9 +35,19 @@ def read(headers: Headers, body: Body) -> Facts:
     )
 
 
+def provenance(facts: Facts, body: Body) -> Provenance:
+    """Read who is behind an event. External users write through integrations, under names of their own choice."""
+    if text(body, "data.externalUserCreatorId|externalUserId"):
+        return Provenance(is_public=True)
+    others = [id for id in texts(body, "data.creatorId|userId") if id != text(body, "actor.id")]
+    return Provenance(actor=facts.author, authors=[f"id:{id}" for id in others])
+
+
 provider = Provider(
     sign=over_body("linear-signature"),
     read=read,
+    provenance=provenance,
+    subject=numbered,
     id_headers=("linear-delivery",),
     time_path="webhookTimestamp",
     status=200,

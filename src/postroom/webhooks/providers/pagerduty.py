@@ -28,6 +28,7 @@ def read(headers: Headers, body: Body) -> Facts:
 provider = Provider(
     sign=over_body("x-pagerduty-signature", "v1="),
     read=read,
+    subject=lambda facts: facts.item,
     no_work=("pagey",),
     setup="Open Integrations > Generic Webhooks (v3), which shows the secret once.",
 )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from postroom.text import clean
-from postroom.webhooks.model import Facts
+from postroom.webhooks.model import Code, Facts, Provenance
 from postroom.webhooks.signatures import Sign
 
 Headers = Mapping[str, str]
@@ -25,6 +25,10 @@ class Provider:
     sign: Sign
     read: Callable[[Headers, Body], Facts]
     """Reads headers and body. Any value may be in any place."""
+    provenance: Callable[[Facts, Body], Provenance] = lambda facts, body: Provenance(actor=facts.author)
+    """Reads the evidence for trust. The default suits a provider without public authors."""
+    subject: Callable[[Facts], str] = lambda facts: ""
+    """Names what an event is about, uniquely within the provider."""
     id_headers: tuple[str, ...] = ()
     """Where the delivery's id is. The first one counts."""
     time_header: str = ""
@@ -39,6 +43,18 @@ class Provider:
     """The HTTP status that the provider counts as success."""
     setup: str = "In its settings, add a webhook with the address below and a long random secret."
     """What its user does there."""
+
+
+def numbered(facts: Facts) -> str:
+    """Return a subject such as `acme/shop#7`, or an empty string."""
+    return facts.repository and facts.number and facts.repository + facts.number
+
+
+def code_origin(head: str, base: str) -> Code:
+    """Compare the repository that has the code with the one that the event is from."""
+    if not (head and base):
+        return "unknown"
+    return "own" if head == base else "fork"
 
 
 def values(data: Any, path: str) -> list[Any]:

@@ -31,6 +31,7 @@ def read(headers: Headers, body: Body) -> Facts:
 provider = Provider(
     sign=over_body("sentry-hook-signature"),
     read=read,
+    subject=lambda facts: "" if facts.kind == "metric_alert" else facts.item,
     id_headers=("request-id",),
     no_work=("installation",),
     setup="Open Settings > Developer Settings > your integration. Its client secret signs.",

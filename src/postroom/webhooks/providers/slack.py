@@ -2,7 +2,7 @@
 
 from xml.sax.saxutils import unescape  # decodes exactly the three entities that Slack escapes
 
-from postroom.webhooks.model import Facts
+from postroom.webhooks.model import Facts, Provenance
 from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text
 from postroom.webhooks.signatures import Signed, hex_sha256
 
@@ -37,9 +37,22 @@ def answer(body: Body) -> str | None:
     return None if "event" in body else text(body, "challenge")
 
 
+def provenance(facts: Facts, body: Body) -> Provenance:
+    """Read who is behind an event. Other organizations can write in a Slack Connect channel."""
+    return Provenance(is_public=body.get("is_ext_shared_channel") is True, actor=facts.author)
+
+
+def subject(facts: Facts) -> str:
+    """Name the thread that a message is in, or starts."""
+    thread = facts.ref or facts.item
+    return facts.repository and thread and f"{facts.repository}/{thread}"
+
+
 provider = Provider(
     sign=sign,
     read=read,
+    provenance=provenance,
+    subject=subject,
     time_header="x-slack-request-timestamp",
     no_work=("url_verification", "ssl_check"),
     answer=answer,
