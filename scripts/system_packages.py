@@ -44,6 +44,7 @@ PACKAGES = [
     Package(name="gitea", program="gitea", conda_version="1.25.5"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
+    Package(name="ntfy", program="ntfy", conda_version="2.21"),
     Package(name="pgbouncer", program="pgbouncer", directories="/usr/sbin"),
     Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
     Package(name="procps", program="ps"),

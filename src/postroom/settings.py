@@ -27,10 +27,24 @@ def _check_secret(secret: str) -> str:
     return secret
 
 
+def resolve_secret(reference: str) -> list[str]:
+    """Return the value of `env:NAME`, or the words of `file:PATH` without its `# comments`."""
+    kind, _, place = reference.partition(":")
+    try:
+        if kind == "env":
+            return [os.environ[place].strip()]
+        return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
+    except (KeyError, FileNotFoundError):
+        raise ValueError(f"there is no {reference}") from None
+    except (OSError, ValueError) as error:
+        raise ValueError(f"{reference} cannot be read: {error}") from None
+
+
 def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
     names = [table.name for table in tables]
     if repeated := sorted({name for name in names if names.count(name) > 1}):
-        raise ValueError(f"two {info.field_name}s have the same name: {', '.join(repeated)}")
+        noun = "notification target" if info.field_name == "notify" else info.field_name
+        raise ValueError(f"two {noun}s have the same name: {', '.join(repeated)}")
     return tables
 
 
@@ -132,6 +146,24 @@ class Runner(Table):
     """The same for input plus output tokens, for programs that report no cost."""
 
 
+NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "done"]
+
+
+class NotifyTarget(Table):
+    """`[[notify]]`: where a person receives notifications."""
+
+    name: AgentName
+    """Name of the target in errors and traces."""
+    url: Annotated[str, Field(repr=False)]
+    """Apprise URL, such as `ntfys://HOST/TOPIC`, or a reference to one: `env:NAME` or `file:PATH`."""
+    events: tuple[NotifyEvent, ...] = ("question", "approval", "runner", "dead", "stuck")
+    """Events to send."""
+    queues: tuple[QueueName, ...] = ()
+    """Limits events about todos to these queues. All queues if empty."""
+    base_url: Annotated[str, Field(pattern=r"^(https?://\S+)?$")] = ""
+    """Address of the web pages in links. The daemon's local address if empty."""
+
+
 class Settings(Table):
     """The daemon's settings."""
 
@@ -161,6 +193,8 @@ class Settings(Table):
     """Remote agents that receive messages as outgoing webhooks."""
     runner: Annotated[list[Runner], UNIQUE_NAMES] = []
     """Agent programs that are started automatically for todos. Reloaded when the file changes."""
+    notify: Annotated[list[NotifyTarget], UNIQUE_NAMES] = []
+    """Targets of notifications. Reloaded when the file changes."""
 
     @property
     def database_url(self) -> str:

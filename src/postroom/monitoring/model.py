@@ -67,7 +67,7 @@ class MailStatus:
 class Problem:
     """Something that does not go on by itself."""
 
-    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer"]
+    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer", "runner"]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str
     """The queue, agent or source."""

@@ -1,6 +1,7 @@
 """The current state of queues and mail, and the problems that need a person."""
 
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, field
 from importlib.metadata import version
 
 from postroom.auth import model
@@ -32,6 +33,8 @@ class Monitor:
     webhooks: Webhooks
     runners: Runners
     outbox: Outbox
+    checks: list[Callable[[], list[Problem]]] = field(default_factory=list)
+    """Further sources of problems for admins, added by higher parts."""
 
     async def status(self, caller: model.Caller) -> Status:
         """Return the state of everything, and what does not go on by itself."""
@@ -54,6 +57,7 @@ class Monitor:
                 what, _, why = f"{runner.name} {runner.state}".partition(": ")
                 if why:
                     problems.append(Problem("agent", runner.name, what, why, None, "postroom config"))
+            problems += [problem for check in self.checks for problem in check()]
             if wrong := self.webhooks.problem:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))

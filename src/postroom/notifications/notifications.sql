@@ -1,0 +1,19 @@
+-- See todos.sql for the marks in braces.
+
+-- name: see
+insert into seen_problems (key, first_seen_at, last_seen_at)
+select key, {now}, {now} from {rows: key text}
+where true
+on conflict (key) do update set last_seen_at = excluded.last_seen_at
+where abs(excluded.last_seen_at - seen_problems.last_seen_at) > 30000;
+
+-- name: take_due
+-- Of several daemons, only one gets the row back.
+update seen_problems set notified = true
+from {rows: key text, after_ms bigint}
+where seen_problems.key = rows.key and not notified and first_seen_at <= {now} - rows.after_ms
+returning seen_problems.key;
+
+-- name: forget
+delete from seen_problems
+where last_seen_at < {now} - :after_ms;
