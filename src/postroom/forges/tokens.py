@@ -1,0 +1,53 @@
+"""Resolve a token reference: `env:NAME`, `file:PATH` or `gh`."""
+
+import os
+import re
+import subprocess
+from urllib.parse import urlsplit
+
+from postroom.files import expand_path, read_text
+from postroom.forges.errors import BadToken
+
+GH = "gh"
+GH_TIMEOUT_S = 10
+
+
+def check_reference(reference: str) -> str:
+    """Raise ValueError for anything but a reference. The value is not quoted, since it may be a pasted token."""
+    reference = reference.strip()
+    if not re.fullmatch(rf"|{GH}|(env|file):.+", reference):
+        raise ValueError("write env:NAME, file:PATH or gh here, not the token itself")
+    return reference
+
+
+def read_token(reference: str, url: str) -> str:
+    """Return the token for the service at `url`, or raise BadToken."""
+    kind, _, place = (part.strip() for part in reference.partition(":"))
+    if kind == GH:
+        return _ask_gh(urlsplit(url).netloc)
+    if kind == "env":
+        text, hint = os.environ.get(place, ""), f"Set {place} in the daemon's environment, and restart the daemon."
+    else:
+        hint = f"Save the token in {place}."
+        try:
+            text = re.sub(r"(?<!\S)#.*", "", read_text(expand_path(place)))
+        except (OSError, ValueError) as error:
+            raise BadToken(f"the token in {reference} cannot be read: {error}", hint=hint) from None
+    words = text.split()
+    if len(words) != 1:
+        raise BadToken(f"{reference} contains {'more than a' if words else 'no'} token", hint=hint)
+    return words[0]
+
+
+def _ask_gh(host: str) -> str:
+    command, hint = [GH, "auth", "token", "--hostname", host], f"Run: gh auth login --hostname {host}"
+    try:
+        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=GH_TIMEOUT_S)
+    except OSError as error:
+        hint = 'Put gh on the PATH of the daemon, or use token = "file:PATH".'
+        raise BadToken(f"gh cannot be started: {error.strerror}", hint=hint) from None
+    except subprocess.TimeoutExpired:
+        raise BadToken(f"gh auth token did not finish within {GH_TIMEOUT_S} s", hint="Unlock the keyring.") from None
+    if done.returncode or not done.stdout.strip():
+        raise BadToken(f"gh has no token for {host}", hint=hint)
+    return done.stdout.strip()

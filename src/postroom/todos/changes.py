@@ -1,0 +1,36 @@
+"""Changes to existing todos inside another part's transaction."""
+
+from postroom.db import Row
+from postroom.todos.service import Todos
+from postroom.todos.store import TodoStore
+from postroom.todos.transitions import TodoTransaction
+
+
+class TodoChanges:
+    """Each method returns whether the todo's state allowed the change. Authorization is up to the caller."""
+
+    def __init__(self, todos: Todos, tx: TodoTransaction) -> None:
+        self.transitions = todos.transitions
+        self.tx = tx
+
+    async def cancel(self, id: str, *, note: str) -> bool:
+        """Cancel an unfinished todo."""
+        return await self._report(await self.tx.run("todos.cancel", id=id, note=note))
+
+    async def answer(self, id: str, answer: str, *, by: str) -> bool:
+        """Answer the question that blocks a todo."""
+        if changed := await self.tx.run("blocking.resume", id=id):
+            await self.tx.run("blocking.answer", id=id, name=by, answer=answer)
+        return await self._report(changed)
+
+    async def approve(self, id: str, *, event_id: str | None, by: str) -> bool:
+        """Trust a todo, if its text is still from this event."""
+        was_blocked = await self.tx.run("blocking.awaits_approval", id=id)
+        changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id)
+        return await self._report(changed, is_transition=bool(was_blocked))
+
+    async def _report(self, changed: list[Row], *, is_transition: bool = True) -> bool:
+        if is_transition:
+            await self.transitions.report_rows(self.tx, changed)
+        self.tx.replaced += await TodoStore(self.tx).load([id for id, *_ in changed])
+        return bool(changed)
