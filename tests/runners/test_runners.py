@@ -132,7 +132,8 @@ async def test_an_agent_may_name_its_branch(data: Path, shop: Path) -> None:
     configure(data, shop, "git branch -m fix/cart; echo x > x")
     with serve(data):
         _, [run] = await wait_for_end(data, await create(data, id="td_a:b..c"))
-    assert (run["outcome"], run["branch"], git(shop, "show", "fix/cart:x")) == ("done", "fix/cart", "x")
+    assert (run["outcome"], run["other_branches"], git(shop, "show", "fix/cart:x")) == ("done", ["fix/cart"], "x")
+    assert git(shop, "show", f"{run['branch']}:x") == "x"
 
 
 async def test_pages_and_doctor_show_runners(data: Path, shop: Path) -> None:
@@ -147,8 +148,8 @@ async def test_pages_and_doctor_show_runners(data: Path, shop: Path) -> None:
         async with httpx2.AsyncClient(transport=transport, base_url=link.partition("/sign-in")[0]) as browser:
             await browser.get(link)
             todo, agents, overview = [(await browser.get(path)).text for path in (f"/todos/{id}", "/agents", "/")]
-            [log] = re.findall(r'href="(/runs/.*?)"', todo)
-            assert (await browser.get(log)).text == "It is �[31mfixed"
+            log, *_ = re.findall(r'href="(/runs/[^"]*\.log)"', todo)
+            assert "It is �[31mfixed" in (await browser.get(log)).text
         doctor = run_command(data, "doctor")
     assert f"<code data-copy>{run['branch']}</code>" in todo
     assert "All that you may do" in agents
@@ -164,10 +165,10 @@ async def test_pages_and_doctor_show_runners(data: Path, shop: Path) -> None:
         ("(setsid sleep 1000 &); exit 3", "", "exit code 3"),
         ("trap '' TERM; while :; do sleep 1; done", "time_limit_s = 1", "it took longer than 1 s"),
         ("exec yes", "", "it wrote more than 67108864 bytes"),
-        ("true", "base = 'no-branch'", "fatal: not a valid object name: 'no-branch'"),
-        ("true", "environment = { PATH = '/nowhere' }", "[Errno 2] No such file or directory: 'sh'"),
+        ("echo hello; sleep 1000", "silence_limit_s = 1", "it printed nothing for 1 s"),
+        ("(POSTROOM_RUN=other setsid sleep 1000 &); exit 3", "", "exit code 3"),
     ],
-    ids=["fails", "forks away", "ignores SIGTERM", "floods", "has no branch", "is missing"],
+    ids=["fails", "forks away", "ignores SIGTERM", "floods", "falls silent", "hides"],
 )
 async def test_a_program_that_misbehaves_is_a_failed_attempt(
     data: Path, shop: Path, script: str, more: str, note: str
@@ -214,12 +215,12 @@ async def test_a_report_on_which_the_daemon_fails_is_sent_again(data: Path, shop
     with serve(data):
         id = await create(data)
         await until(lambda: find_processes(data))
-    alter("add column unknown")
+    alter("rename column summary to unknown")
     (data / "go").touch()
     with serve(data):
         await until(lambda: not find_processes(data))
         await asyncio.sleep(3)  # it reports each second
-    alter("drop column unknown")
+    alter("rename column unknown to summary")
     with serve(data):
         _, [run] = await wait_for_end(data, id)
     assert (run["outcome"], run["note"]) == ("done", "It is built")
@@ -229,7 +230,7 @@ async def test_a_supervisor_that_is_killed_is_replaced(data: Path, shop: Path) -
     configure(data, shop, "echo half > half; exec sleep 1000")
     with serve(data):
         id = await create(data)
-        await until(lambda: list(data.glob("worktrees/*/half")))
+        await until(lambda: list(data.glob("worktrees/*/*/half")))
         kill_supervisor(data)
         todo, [run] = await wait_for_end(data, id)
     assert (todo["state"], todo["note"], find_processes(data)) == ("failed", "its supervisor was killed", [])
@@ -259,4 +260,4 @@ async def test_after_three_failures_a_runner_waits(data: Path, shop: Path, datab
                 runner = await boss.request("GET", "/v1/runners")
             assert (await boss.get(id))["state"] == "pending"
             steps = (await boss.request("GET", f"/v1/trace/{id}"))["steps"]
-    assert steps[-1]["text"] == "fixer waits 15 minutes, since its last three runs failed"
+    assert re.fullmatch("fixer is paused until .* UTC: its last three runs failed", steps[-1]["text"])

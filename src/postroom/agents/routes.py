@@ -29,6 +29,9 @@ async def _agents(request: Request) -> Agents:
 async def identify(request: Request) -> model.Caller:
     """Return which agent sent a request; raise Unauthenticated if it has no valid token."""
     caller = await postroom.auth.routes.identify(request)
+    if caller.run:  # the token names the agent, whatever the request says
+        await (await _agents(request)).register_run(caller.name)
+        return caller
     return replace(caller, name=await (await _agents(request)).identify(caller, await _own_origin(request)))
 
 

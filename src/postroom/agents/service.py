@@ -13,6 +13,7 @@ from postroom.agents.gita import find_repositories
 from postroom.agents.model import NOWHERE, Address, Agent, AgentView, Attachment, Origin, find_branch
 from postroom.agents.store import AgentStore
 from postroom.auth.model import Caller
+from postroom.auth.service import ADMIN
 from postroom.db import Change, Database, Transaction
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.fields import AGENT_NAME
@@ -56,6 +57,12 @@ class Agents:
         self.saw(self.names[key])
         return self.names[key]
 
+    async def register_run(self, name: str) -> None:
+        """Make a runner's agent known, so that it can send and receive messages. The name outlives the run's token."""
+        if name not in self.seen:
+            await self.store.use(name, ADMIN, NOWHERE)
+        self.saw(name)
+
     async def drop_inherited(self, origin: Origin, process_id: str) -> Origin:
         """Return the origin without the ids and the name that the calling process has only inherited from an agent."""
         process = find_process(process_id)
@@ -93,7 +100,10 @@ class Agents:
         """Return the name of the agent with this name or id; raise Forbidden if it belongs to another token."""
         known = await self.store.by_ids([name])
         name = known[name].name if known else name
-        if caller.role != "admin" and await self.store.owner(name) not in (None, caller.token):
+        if caller.run:
+            if name != caller.name:
+                raise Forbidden(f"this run may act only as {caller.name}", field="agent")
+        elif caller.role != "admin" and await self.store.owner(name) not in (None, caller.token):
             raise Forbidden(f"{name} belongs to another token", field="agent")
         return name
 

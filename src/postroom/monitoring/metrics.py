@@ -1,7 +1,7 @@
 """Prometheus: the text of `/metrics`, and the middleware that measures requests."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import product
 
@@ -20,10 +20,12 @@ class Scrape:
     """A collector of all metrics, limited to the queues in one caller's status."""
 
     status: Status
+    runners: Sequence[Metric] = ()
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauges of the database, then the counters and histograms of this process."""
         yield from self._gauges()
+        yield from self.runners
         queues = {queue.queue for queue in self.status.queues}
         values = {**metrics.LABEL_VALUES, "queue": tuple(queues)}
         for metric, labels in metrics.LABELLED.items():

@@ -18,6 +18,7 @@ from postroom.monitoring.model import Status, Trace
 from postroom.monitoring.status import Monitor
 from postroom.monitoring.stream import kind_of, watch
 from postroom.monitoring.trace import Tracer
+from postroom.runners.metrics import measure
 
 router = APIRouter(route_class=StrictRoute, tags=["state"])
 
@@ -58,7 +59,8 @@ async def stream(
 @router.get("/metrics", response_class=Response)
 async def metrics(monitor: Service, caller: Caller) -> Response:
     """Get metrics in the Prometheus text format."""
-    return Response(generate_latest(Scrape(await monitor.status(caller))), media_type="text/plain; version=0.0.4")
+    scrape = Scrape(await monitor.status(caller), await measure(monitor.runners) if caller.role == "admin" else ())
+    return Response(generate_latest(scrape), media_type="text/plain; version=0.0.4")
 
 
 @router.get("/ready")

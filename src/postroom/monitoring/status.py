@@ -53,10 +53,7 @@ class Monitor:
             for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
                 problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
-            for runner in self.runners.list_runners():
-                what, _, why = f"{runner.name} {runner.state}".partition(": ")
-                if why:
-                    problems.append(Problem("agent", runner.name, what, why, None, "postroom config"))
+            problems += await self._runner_problems()
             problems += [problem for check in self.checks for problem in check()]
             if wrong := self.webhooks.problem:
                 what = "the newest settings are not used"
@@ -68,6 +65,30 @@ class Monitor:
         if queue == OUTBOX:
             return await self.outbox.find_dead()
         return [id for (id,) in await self.db.run("status.dead_in", queue=queue)]
+
+    async def _runner_problems(self) -> list[Problem]:
+        problems = []
+        for name, runner in {each.runner: each for each in self.runners.list_runners()}.items():
+            if runner.fault:
+                what, why, since, fix = f"{name} cannot start", runner.fault, None, "postroom config"
+            elif pause := runner.pause:
+                what, why, since = f"{name} is paused", f"{pause.reason} (until {pause.until})", pause.started_at
+                fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
+            else:
+                continue
+            problems.append(Problem(kind="runner", name=name, what=what, why=why, since=since, fix=fix))
+        return problems + [
+            Problem(
+                kind="work",
+                name=each.queue,
+                what=f"{_count(each.count, 'todo')} about {each.repository[:200]} waiting in {each.queue}",
+                why="no runner of the queue has this repository as a remote or in `serves`",
+                since=each.since,
+                fix="postroom config",
+                count=each.count,
+            )
+            for each in await self.runners.list_unroutable()
+        ]
 
     async def _blocked(self, queues: dict[str, QueueStatus]) -> list[Problem]:
         return [

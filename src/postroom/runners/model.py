@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from postroom.fields import Input, Note, Time
+from postroom.fields import Input, Note, Time, to_datetime
 
 Phase = Literal["prepare", "setup", "agent", "check", "save"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -70,6 +70,8 @@ class Run:
     cost_usd: float | None = None
     """None if the program reports no cost."""
     stopped_by: str | None = None
+    title: str = ""
+    """Not a column: the title of its todo."""
 
     def __post_init__(self) -> None:
         self.changed = bool(self.changed)  # SQLite returns a number
@@ -86,6 +88,10 @@ class Pause:
     reason: str
     started_at: Time | None
     ends_at: Time
+
+    @property
+    def until(self) -> str:
+        return f"{to_datetime(self.ends_at):%Y-%m-%d %H:%M} UTC"
 
 
 @dataclass
@@ -104,6 +110,8 @@ class RunnerView:
     pause: Pause | None = None
     fault: str | None = None
     """What a broken runner lacks, such as its program."""
+    daily_budget_usd: float | None = None
+    daily_budget_tokens: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

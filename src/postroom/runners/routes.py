@@ -2,14 +2,15 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from postroom.auth.model import Caller
 from postroom.auth.routes import identify
 from postroom.edges.http import StrictRoute
-from postroom.fields import Id
-from postroom.runners.model import Report, Run, RunnerView
-from postroom.runners.service import Runners
+from postroom.fields import AgentName, Id
+from postroom.runners.job import Directive
+from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView
+from postroom.runners.service import PAGE, Runners
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
 
@@ -26,23 +27,69 @@ Service = Annotated[Runners, Depends(_open)]
 
 @router.get("/runners")
 async def list_runners(runners: Service) -> list[RunnerView]:
-    """List the agents that start when work comes."""
+    """List the agents of all runners, with their status."""
     return runners.list_runners()
 
 
+@router.get("/runners/costs")
+async def list_costs(runners: Service, days: Annotated[int, Query(ge=1, le=3660)] = 30) -> list[DailyCost]:
+    """List tokens and cost by runner and UTC day, newest first."""
+    return await runners.list_costs(days)
+
+
+@router.post("/runners/{name}/resume")
+async def resume(name: AgentName, runners: Service) -> list[RunnerView]:
+    """End a runner's pause early."""
+    return await runners.resume(name)
+
+
 @router.get("/runs")
-async def list_runs(runners: Service, todo_id: Id | None = None) -> list[Run]:
-    """List the runs for a todo, or else the last 50, newest first."""
-    return await runners.list_runs(todo_id)
+async def list_runs(
+    runners: Service,
+    request: Request,
+    response: Response,
+    todo_id: Id | None = None,
+    runner: AgentName | None = None,
+    cursor: Annotated[Id | None, Query(description="The id of the last run on the previous page.")] = None,
+    limit: Annotated[int | None, Query(ge=1, le=1000, description="By default 50, or all runs of a todo.")] = None,
+) -> list[Run]:
+    """List runs, newest first. A full page has a `Link` header for the next one."""
+    runs = await runners.list_runs(todo_id, runner=runner, cursor=cursor, limit=limit)
+    if len(runs) == (limit or PAGE):
+        following = request.url.include_query_params(cursor=runs[-1].id)
+        response.headers["link"] = f'<{following.path}?{following.query}>; rel="next"'
+    return runs
+
+
+@router.get("/runs/{id}")
+async def get_run(id: Id, runners: Service) -> Run:
+    """Get a run with its commit, check result and cost."""
+    return await runners.get(id)
 
 
 @router.get("/runs/{id}/log")
 async def read_log(id: Id, runners: Service) -> str:
-    """Get the end of what the program of a run has written."""
+    """Get the last 64 KiB of a run's log."""
     return await runners.read_log(id)
+
+
+@router.post("/runs/{id}/stop")
+async def stop(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)]) -> Run:
+    """Stop a run within seconds. Its work is saved and its todo is cancelled."""
+    return await runners.stop(caller, id)
+
+
+@router.post("/runs/{id}/progress")
+async def progress(id: Id, runners: Service, progress: Progress) -> Directive:
+    """For supervisors: renew a run's lease, record its progress, and fetch the outcome that its agent proposes."""
+    return await runners.reports.progress(await runners.get(id), progress)
 
 
 @router.post("/runs/{id}")
 async def report(id: Id, runners: Service, report: Report | None = None) -> str:
-    """Keep the claim of a run, or report its end. The answer is `claimed`, `done` or `lost`."""
-    return await runners.report(id, report)
+    """For supervisors: report a run's end or, without a body, renew its lease. Returns `claimed`, `done` or `lost`."""
+    run = await runners.get(id)
+    if report is None:
+        return await runners.reports.renew(run)
+    await runners.reports.finish(run, report)
+    return "done"

@@ -1,60 +1,223 @@
 -- name: start
--- Nothing is started while another run for this todo has not ended: both would work in one folder.
-insert into runs (id, runner, agent, todo_id, lease_id, started_at)
-values (:id, :runner, :agent, :todo_id, :lease_id, {now})
+-- Unique indexes allow one unfinished run for each agent, todo and subject.
+insert into runs (id, runner, agent, todo_id, lease_id, started_at, subject, program, repository, workspace, base,
+                  check_command, phase)
+values (:id, :runner, :agent, :todo_id, :lease_id, {now}, :subject, :program, :repository, :workspace, :base,
+        :check_command, 'prepare')
 on conflict do nothing
 returning id;
 
--- name: finish
--- What the agent has said itself by `complete`, `fail` or `release` counts more than how its program ended.
--- A daemon on another machine may have given the run up meanwhile.
-update runs
-set ended_at = {now}, branch = :branch, session = :session,
-    outcome = case when exists (select 1 from todos where id = todo_id and lease_id = runs.lease_id and state = 'done') then 'done'
-              else coalesce((select outcome from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :outcome) end,
-    note = coalesce((select note from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :note)
-where id = :id and (ended_at is null or outcome = 'expired');
+-- name: lock
+-- A daemon on another machine may have given the run up meanwhile; its report still counts.
+select * from runs
+where id = :id and (ended_at is null or outcome = 'expired')
+{for update};
 
--- name: pause
--- Why an agent starts nothing now, and its run that has not ended. After three failures in a row there is one try in 15 minutes.
-select case
-  when exists (select 1 from runs where agent = :agent and ended_at is null) then 'is at work'
-  when :most <= (select count(*) from runs where runner = :runner and started_at > {now} - 3600000)
-    then 'waits, since it had all its runs for this hour'
-  when (
-    select count(*) = 3 and max(ended_at) > {now} - 900000
-    from (
-      select outcome, ended_at from runs
-      where runner = :runner and ended_at is not null
-      order by started_at desc
-      limit 3
-    ) as latest
-    where outcome = 'failed'
-  ) then 'waits 15 minutes, since its last three runs failed'
-end, (select id from runs where agent = :agent and ended_at is null);
+-- name: observe
+-- A supervisor that replaces a killed one knows neither session nor usage, so these never go back.
+update runs
+set phase = :phase, session = coalesce(:session, session), summary = :summary, branch = :branch,
+    base_commit = :base_commit, head_commit = :commit, changed = :changed, other_branches = :other_branches,
+    check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
+    rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
+    cost_usd = :cost_usd
+where id = :id;
+
+-- name: finish
+-- The todo's record of this lease wins, since somebody else may have ended the attempt.
+update runs
+set ended_at = {now}, phase = null,
+    outcome = case
+      when exists (select 1 from todos where id = todo_id and lease_id = runs.lease_id and state = 'done') then 'done'
+      when exists (select 1 from questions where todo_id = runs.todo_id and lease_id = runs.lease_id) then 'asked'
+      else coalesce((select outcome from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :outcome)
+    end,
+    note = coalesce((select note from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :note)
+where id = :id and (ended_at is null or outcome = 'expired')
+returning outcome;
+
+-- name: stop
+update runs set stopped_by = coalesce(stopped_by, :name)
+where id = :id and ended_at is null;
 
 -- name: forget
 -- A run without a job file, say after a restored backup, lasts as long as its claim: it may be on another machine.
 -- Only the tick decides that a claim is over, since it knows whether the clock was set.
-update runs set ended_at = {now}, outcome = 'expired'
+update runs set ended_at = {now}, outcome = 'expired', phase = null
 where id = :id and ended_at is null and not exists (
   select 1 from todos where id = todo_id and lease_id = runs.lease_id and state = 'claimed'
 );
 
 -- name: get
 -- Of the last 50 a part of the id is enough.
-select * from runs
+select *, (select title from todos where todos.id = todo_id) from runs
 where id = :id
 union all
-select * from (select * from runs order by id desc limit 50) as latest
+select *, (select title from todos where todos.id = todo_id) from (select * from runs order by id desc limit 50) as latest
 where id <> :id and length(:id) >= 6 and id like '%' || replace(:id, 'run_', '');
 
--- name: latest
-select * from runs
+-- name: page
+select *, (select title from todos where todos.id = todo_id) from runs
+where id < coalesce(:cursor, 's') and (runner = :runner or cast(:runner as text) is null)
 order by id desc
-limit 50;
+limit :limit;
 
--- name: for_todo
+-- name: page_for_todo
+select *, (select title from todos where todos.id = todo_id) from runs
+where todo_id = :todo_id and id < coalesce(:cursor, 's') and (runner = :runner or cast(:runner as text) is null)
+order by id desc
+limit :limit;
+
+-- name: for_subject
+select runs.*, title from runs
+join todos on todos.id = todo_id
+where runs.subject = :subject
+order by runs.id;
+
+-- name: unfinished
 select * from runs
-where todo_id = :todo_id
-order by id desc;
+where ended_at is null;
+
+-- name: add_token
+insert into run_tokens (run_id, digest) values (:id, :digest);
+
+-- name: remove_token
+delete from run_tokens
+where run_id = :id;
+
+-- name: by_token
+select runs.* from run_tokens
+join runs on id = run_id
+where digest = :digest and ended_at is null;
+
+-- name: propose
+update run_tokens set proposal = :proposal, proposals = proposals + 1
+where run_id = :id and exists (
+  select 1 from runs
+  join todos on todos.id = todo_id and todos.lease_id = runs.lease_id
+  where runs.id = :id and todo_id = :todo_id and runs.lease_id = :lease_id and stopped_by is null
+)
+returning run_id;
+
+-- name: proposal
+select proposals, proposal from run_tokens
+where run_id = :id and proposal is not null;
+
+-- name: add_cost
+insert into runner_costs (runner, day, runs, input_tokens, cached_tokens, output_tokens, cost_usd)
+values (:runner, {now} / 86400000, :runs, :input_tokens, :cached_tokens, :output_tokens, :cost_usd)
+on conflict (runner, day) do update
+set runs = runner_costs.runs + excluded.runs, input_tokens = runner_costs.input_tokens + excluded.input_tokens,
+    cached_tokens = runner_costs.cached_tokens + excluded.cached_tokens,
+    output_tokens = runner_costs.output_tokens + excluded.output_tokens,
+    cost_usd = coalesce(runner_costs.cost_usd + excluded.cost_usd, runner_costs.cost_usd, excluded.cost_usd);
+
+-- name: costs
+select * from runner_costs
+where day > {now} / 86400000 - :days
+order by day desc, runner;
+
+-- name: total_costs
+select runner, cast(sum(runs) as bigint), cast(sum(input_tokens) as bigint), cast(sum(cached_tokens) as bigint),
+       cast(sum(output_tokens) as bigint), coalesce(sum(cost_usd), 0)
+from runner_costs
+group by runner;
+
+-- name: pause
+-- A reset time in the past or over 32 days away is ignored. A longer pause stays. If the same trouble
+-- comes back within five minutes, the pause keeps its start.
+insert into runner_pauses (runner, cause, reason, started_at, ends_at)
+values (:runner, :cause, :reason, {now}, case
+  when cast(:ends_at as bigint) between {now} and {now} + 2764800000 then cast(:ends_at as bigint) else {now} + :default_ms
+end)
+on conflict (runner) do update
+set cause = excluded.cause, reason = excluded.reason, ends_at = excluded.ends_at,
+    started_at = case when runner_pauses.cause = excluded.cause and runner_pauses.ends_at > {now} - 300000
+                 then runner_pauses.started_at else excluded.started_at end
+where excluded.ends_at > runner_pauses.ends_at;
+
+-- name: resume
+delete from runner_pauses
+where runner = :runner;
+
+-- name: last_outcomes
+select outcome from runs
+where runner = :runner and ended_at is not null
+order by started_at desc
+limit :limit;
+
+-- name: pauses
+-- Stored pauses, and those that follow from each runner's limits. The one that ends last comes last.
+select runner, cause, reason, started_at, ends_at from runner_pauses
+where ends_at > {now}
+union all
+select runner, 'rate_limit', 'it had all its runs for this hour', max(started_at), min(started_at) + 3600000
+from {rows: name text, runs_an_hour bigint}
+join runs on runner = name and started_at > {now} - 3600000
+group by runner, runs_an_hour
+having count(*) >= runs_an_hour
+union all
+select runner, 'budget', 'its daily budget is used up', null, (day + 1) * 86400000
+from {rows: name text, daily_budget_usd float, daily_budget_tokens bigint}
+join runner_costs on runner = name and day = {now} / 86400000
+where cost_usd >= daily_budget_usd or input_tokens + output_tokens >= daily_budget_tokens
+order by 5;
+
+-- name: queues_with_work
+select name from queues
+where name {in queues} and not paused
+  and exists (select 1 from todos where queue = name and state = 'pending' and available_at is null);
+
+-- name: unstarted
+-- What this daemon has claimed without starting a run, say because it was killed in between.
+select owner, id from todos
+where state = 'claimed' and owner {in agents} and claim_key = :claim_key
+  and not exists (select 1 from runs where todo_id = todos.id and lease_id = todos.lease_id);
+
+-- name: next [sqlite]
+-- The next todo for an agent, apart from those about other repositories or with a run that is still saving.
+select priority, id, repository from (
+  select priority, id, subject,
+         coalesce(payload -> 'repository' ->> 'full_name', cast(payload ->> 'repository' as text), '') as repository
+  from todos
+  where queue = :queue and state = 'pending' and available_at is null and trusted and (assignee is null or assignee = :agent)
+) as waiting
+where not (repository {in skipped})
+  and not exists (select 1 from runs where ended_at is null and subject = coalesce(waiting.subject, 'todo:' || waiting.id))
+order by priority desc, id
+limit 1;
+
+-- name: next [postgresql]
+select priority, id, repository from (
+  select priority, id, subject,
+         coalesce(cast(payload as json) -> 'repository' ->> 'full_name', cast(cast(payload as json) ->> 'repository' as text), '') as repository
+  from todos
+  where queue = :queue and state = 'pending' and available_at is null and trusted and (assignee is null or assignee = :agent)
+) as waiting
+where not (repository {in skipped})
+  and not exists (select 1 from runs where ended_at is null and subject = coalesce(waiting.subject, 'todo:' || waiting.id))
+order by priority desc, id
+limit 1;
+
+-- name: waiting_repositories [sqlite]
+-- Among the next 1,000 todos of a queue. Those that no runner takes gather at its head.
+select repository, count(*), min(created_at) from (
+  select coalesce(payload -> 'repository' ->> 'full_name', cast(payload ->> 'repository' as text), '') as repository,
+         created_at
+  from todos
+  where queue = :queue and state = 'pending' and available_at is null and (assignee is null or assignee {in agents})
+  order by priority desc, id
+  limit 1000
+) as waiting
+group by repository;
+
+-- name: waiting_repositories [postgresql]
+select repository, count(*), min(created_at) from (
+  select coalesce(cast(payload as json) -> 'repository' ->> 'full_name', cast(cast(payload as json) ->> 'repository' as text), '') as repository,
+         created_at
+  from todos
+  where queue = :queue and state = 'pending' and available_at is null and (assignee is null or assignee {in agents})
+  order by priority desc, id
+  limit 1000
+) as waiting
+group by repository;

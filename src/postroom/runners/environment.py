@@ -1,0 +1,84 @@
+"""Decide which of the daemon's variables a run inherits, and which values are redacted from its output."""
+
+import os
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+from urllib.parse import unquote
+
+from postroom.caller import SESSIONS
+from postroom.files import expand_path, read_text
+from postroom.runners.job import Environment
+from postroom.runners.redaction import Redactor
+
+_WITHHELD = re.compile(
+    r"POSTROOM_.*|PG[A-Z]+|APPRISE_.*|.*WEBHOOK.*|SSH_AUTH_SOCK|(GIT|SSH)_ASKPASS|CLAUDECODE|TMUX|TMUX_PANE"
+    r"|(.*_)?(GH|GITHUB|GL|GLAB|GITLAB|CI|GITEA|FORGEJO|BITBUCKET|SLACK|LINEAR|SENTRY|NTFY)"
+    r"(_.*)?_(TOKEN|PAT|SECRET|PASSWORD|KEY)"
+)
+_SECRET_NAME = re.compile(r"(token|secrets?|password|_key|_pat)$", re.IGNORECASE)
+_PASSWORD = re.compile(r"://[^/:@\s]*:([^@\s]+)@|\bpassword=([^&\s]+)")
+
+
+class Secrets:
+    """The secrets that the daemon's settings hold or refer to. Those of earlier settings are remembered."""
+
+    def __init__(self) -> None:
+        self._values: set[str] = set()
+        self._variables: set[str] = set()
+
+    def learn(self, setting: Any, path: str = "") -> None:
+        """Collect the secrets in the content of a settings file."""
+        match setting:
+            case dict():
+                for key, value in setting.items():
+                    if path or key != "runner":
+                        self.learn(value, f"{path}.{key}")
+            case list():
+                for value in setting:
+                    self.learn(value, path)
+            case str() if _SECRET_NAME.search(path) or path.endswith(("url", "urls", ".database")):
+                for value in self._resolve(setting):
+                    self._values.update(_passwords(value))
+                    if _SECRET_NAME.search(path) or path.startswith((".notif", ".database")):
+                        self._values.add(value)
+
+    def environment(self, configured: Mapping[str, str]) -> Environment:
+        """Return what a run gets, given its runner's `environment` setting."""
+        redactor = Redactor(self._values)
+        inherited = {
+            name: value
+            for name, value in os.environ.items()
+            if not (_WITHHELD.fullmatch(name) or name in SESSIONS or name in self._variables)
+            and (name in ("PATH", "HOME") or redactor.text(value) == value)
+        }
+        own = {
+            name: os.environ.get(value.removeprefix("env:"), "") if value.startswith("env:") else value
+            for name, value in configured.items()
+        }
+        secrets = set(self._values)
+        for name, value in (*os.environ.items(), *own.items()):
+            secrets.update([value] if _SECRET_NAME.search(name) else _passwords(value))
+        return Environment(variables=inherited | own, secrets=sorted(secrets))
+
+    def _resolve(self, setting: str) -> list[str]:
+        kind, _, place = setting.partition(":")
+        if kind == "env":
+            self._variables.add(place)
+            return [os.environ.get(place, "")]
+        if kind == "file":
+            with suppress(OSError, ValueError):  # the part that owns the setting reports this
+                return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
+        return [setting]
+
+
+def find_unset(configured: Mapping[str, str]) -> list[str]:
+    """Return the variables that `env:NAME` values refer to and that the daemon lacks."""
+    names = [value.removeprefix("env:") for value in configured.values() if value.startswith("env:")]
+    return [name for name in names if name not in os.environ]
+
+
+def _passwords(url: str) -> list[str]:
+    found = ["".join(groups) for groups in _PASSWORD.findall(url)]
+    return [*found, *map(unquote, found)]

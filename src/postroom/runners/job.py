@@ -1,0 +1,123 @@
+"""What the daemon and a supervisor exchange. Only the standard library is used, so that supervisors start quickly."""
+
+import json
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+from typing import Any, Literal
+
+Ending = Literal["done", "failed", "released", "asked"]
+ClaimState = Literal["claimed", "done", "lost"]
+MIN_FREE_BYTES = 32 * 1024 * 1024
+"""With less free space, the disk counts as full."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Job:
+    """Everything the supervisor needs to execute one run. It holds no secret of the daemon."""
+
+    id: str
+    title: str
+    agent: str
+    data: str
+    lease_s: int
+    repository: str
+    workspace: str
+    branch: str
+    base: str
+    runner: str = ""
+    token: str = ""
+    prompt: str = ""
+    history: str = ""
+    """A summary of the subject's earlier runs, for a new conversation."""
+    session: str | None = None
+    spent: dict[str, Any] = field(default_factory=dict)
+    """The fields of `Usage`, summed over the earlier runs of `session`."""
+    program: str = ""
+    arguments: list[str] = field(default_factory=list)
+    wrapper: list[str] = field(default_factory=list)
+    fetch: bool = False
+    merge: list[str] = field(default_factory=list)
+    copy: list[str] = field(default_factory=list)
+    setup: str = ""
+    check: str = ""
+    check_rounds: int = 1
+    time_limit_s: int = 0
+    command_limit_s: int = 0
+    silence_limit_s: int | None = None
+
+    @classmethod
+    def read(cls, file: Path) -> "Job":
+        """Read a job file. Of one from release 0.2, take what is needed to save its work."""
+        values = json.loads(file.read_text())
+        if "worktree" not in values:
+            return cls(**values)
+        return cls(
+            **{key: values[key] for key in ("id", "title", "agent", "data", "lease_s", "branch")},
+            repository=values["runner"]["repository"],
+            base=values["runner"]["base"],
+            workspace=values["worktree"],
+        )
+
+    @property
+    def files(self) -> "RunFiles":
+        return RunFiles(Path(self.data), self.id)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Environment:
+    """A run's variables, and the values to redact from its output. Passed on stdin, and never stored."""
+
+    variables: dict[str, str]
+    secrets: list[str]
+
+
+@dataclass(kw_only=True)
+class Observations:
+    """What a supervisor has seen so far. The daemon validates this as `Progress`."""
+
+    phase: str | None = "prepare"
+    session: str | None = None
+    summary: str = ""
+    branch: str | None = None
+    base_commit: str | None = None
+    commit: str | None = None
+    changed: bool = False
+    other_branches: list[str] = field(default_factory=list)
+    check_exit_code: int | None = None
+    check_output: str | None = None
+    rounds: int = 0
+    warnings: list[str] = field(default_factory=list)
+    input_tokens: int = 0
+    cached_tokens: int = 0
+    output_tokens: int = 0
+    cost_usd: float | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Directive:
+    """The daemon's answer to a supervisor's heartbeat."""
+
+    claim: ClaimState
+    proposals: int = 0
+    """How many outcomes the agent has proposed. The other fields describe the last one."""
+    outcome: Ending | None = None
+    note: str = ""
+    retry: bool = True
+
+
+class RunFiles:
+    """The files of one run in the data folder."""
+
+    def __init__(self, data: Path, id: str) -> None:
+        self.job = data / "runs" / f"{id}.json"
+        """Locked while a supervisor lives, and deleted once the daemon has its report."""
+        self.log = self.job.with_suffix(".log")
+        self.started = self.job.with_suffix(".started")
+        """Exists once a supervisor has started."""
+        self.report = self.job.with_suffix(".report")
+        """The report, until the daemon has it."""
+
+    def write_job(self, job: Job) -> None:
+        self.job.parent.mkdir(exist_ok=True)
+        self.log.touch()
+        self.job.write_text(json.dumps(asdict(job)))

@@ -1,0 +1,50 @@
+"""Start supervisor processes, and delete the files of old runs."""
+
+import fcntl
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import Path
+
+from postroom.caller import SESSIONS
+from postroom.runners.job import Environment, RunFiles
+
+KEEP_S = 14 * 86_400
+
+
+def ensure_supervisor(data: Path, run_id: str, environment: Callable[[], Environment]) -> None:
+    """Start a run's supervisor unless it has one. The supervisor inherits the lock on the job file."""
+    files = RunFiles(data, run_id)
+    with suppress(FileNotFoundError, BlockingIOError, BrokenPipeError), files.job.open() as job:
+        fcntl.flock(job, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        files.job.stat()  # the last holder of the lock may have finished
+        # Unlike the run, the supervisor keeps the credentials that `git fetch` may need.
+        variables = {key: os.environ[key] for key in os.environ if not key.startswith(("POSTROOM_", *SESSIONS))}
+        was_killed = files.started.exists()
+        command = [sys.executable, "-P", "-m", "postroom.runners.supervisor", run_id, *["lost"] * was_killed]
+        with files.log.open("ab") as log:
+            supervisor = subprocess.Popen(
+                command,
+                env=variables | {"POSTROOM_DATA": str(data)},
+                stdin=subprocess.PIPE,
+                stdout=log,
+                stderr=log,
+                pass_fds=[job.fileno()],
+                start_new_session=True,
+            )
+        assert supervisor.stdin
+        with supervisor.stdin as pipe:
+            pipe.write(json.dumps(asdict(environment())).encode())
+
+
+def delete_old_files(data: Path) -> None:
+    """Delete logs after 14 days. The log of a run that has not reported is kept."""
+    for log in data.glob("runs/*.log"):
+        with suppress(FileNotFoundError):
+            if log.stat().st_mtime < time.time() - KEEP_S and not RunFiles(data, log.stem).job.exists():
+                log.unlink()

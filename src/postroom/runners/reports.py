@@ -1,0 +1,98 @@
+"""What reaches the daemon from a run: its agent's proposals, and its supervisor's heartbeats and report."""
+
+from collections.abc import Sequence
+
+from postroom.auth.model import Caller, RunScope
+from postroom.errors import Conflict, Forbidden, PostroomError
+from postroom.runners.job import ClaimState, Directive
+from postroom.runners.model import Progress, Report, Run
+from postroom.runners.redaction import Redactor
+from postroom.runners.scheduler import Scheduler
+from postroom.todos.model import Lease, Outcome
+from postroom.todos.service import Refusals
+
+
+class Reports:
+    """Only a supervisor's report ends a run's attempt."""
+
+    def __init__(self, scheduler: Scheduler) -> None:
+        self.scheduler = scheduler
+        self.store = scheduler.store
+        self.todos = scheduler.todos
+
+    async def identify(self, digest: str) -> Caller | None:
+        """Return the agent of the unfinished run with this token."""
+        for run in await self.store.find("by_token", digest=digest):
+            member = self.scheduler.fleet.members.get(run.runner)
+            delegate_to = frozenset(member.settings.delegate_to if member else ())
+            scope = RunScope(id=run.id, runner=run.runner, todo_id=run.todo_id, delegate_to=delegate_to)
+            return Caller(name=run.agent, role="agent", token=f"run:{run.agent}", run=scope, trusted_only=True)
+        return None
+
+    async def propose(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals | None:
+        """Store a run's outcomes instead of applying them. Return None for any other caller."""
+        return [await self._propose(caller.run, outcome) for outcome in outcomes] if caller.run else None
+
+    async def renew(self, run: Run) -> ClaimState:
+        """Renew the run's lease. A stopped run keeps it until its work is saved."""
+        if await self._holds_lease(run):
+            return "lost" if run.stopped_by else "claimed"
+        todo = await self.todos.get(_agent(run), run.todo_id)
+        return "done" if todo.state == "done" else "lost"
+
+    async def progress(self, run: Run, progress: Progress) -> Directive:
+        claim = await self.renew(run)
+        if any(value != getattr(run, key) for key, value in progress.model_dump(mode="json").items()):
+            await self.store.observe(run.id, progress)
+            self.scheduler.announce(run.runner, "progressed", run.id)
+        count, proposal = await self.store.proposal(run.id)
+        if proposal is None:
+            return Directive(claim=claim)
+        note = proposal.note or (proposal.result if isinstance(proposal.result, str) else "")
+        return Directive(claim=claim, proposals=count, outcome=proposal.outcome, note=note, retry=proposal.retry)
+
+    async def finish(self, run: Run, report: Report) -> None:
+        """Store the observations, then end the attempt, then the run. A repeated report does the remaining steps."""
+        await self.store.observe(run.id, report, report.pause)
+        outcome, note = ("stopped", f"stopped by {run.stopped_by}") if run.stopped_by else (report.outcome, report.note)
+        if run.stopped_by:
+            if await self._holds_lease(run):
+                await self.todos.cancel(Caller(run.stopped_by, "admin"), run.todo_id, "its run was stopped")
+        elif await self.todos.finish(_agent(run), [await self._outcome(run, report)]) != [None]:
+            outcome, note = "stopped", "its todo was taken back"
+        elif not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
+            await self.todos.refuse(run.todo_id, report.note)
+        await self.store.finish(run, outcome=outcome, note=note)
+        await self.scheduler.refresh()
+        self.scheduler.announce(run.runner, "ended", run.id)
+
+    async def _outcome(self, run: Run, report: Report) -> Outcome:
+        _, proposal = await self.store.proposal(run.id)
+        accepted = proposal if proposal and proposal.outcome == report.outcome else None
+        observed = {"summary": report.note, "branch": report.branch, "session": report.session}
+        return Outcome(
+            id=run.todo_id,
+            lease_id=run.lease_id,
+            outcome=report.outcome,
+            note=report.note,
+            retry=report.retry,
+            result=accepted.result if accepted and accepted.result is not None else observed,
+            delay_s=accepted.delay_s if accepted else None,
+        )
+
+    async def _propose(self, run: RunScope, outcome: Outcome) -> PostroomError | None:
+        if outcome.id != run.todo_id:
+            return Forbidden(f"this run may report only on todo {run.todo_id}")
+        redactor = Redactor(self.scheduler.environment(run.runner).secrets)
+        redacted = {"note": redactor.text(outcome.note), "result": redactor.value(outcome.result)}
+        if await self.store.propose(run.id, outcome.model_copy(update=redacted)):
+            return None
+        hint = "use the lease_id of the latest task; if you did, the todo was taken back: end your turn"
+        return Conflict(f"todo {outcome.id} is not yours under this lease_id", hint=hint)
+
+    async def _holds_lease(self, run: Run) -> bool:
+        return await self.todos.heartbeat(_agent(run), [Lease(id=run.todo_id, lease_id=run.lease_id)]) == [None]
+
+
+def _agent(run: Run) -> Caller:
+    return Caller(run.agent, "agent")

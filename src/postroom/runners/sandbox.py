@@ -1,0 +1,41 @@
+"""Expand a runner's `wrapper`, and make the daemon reachable from inside it. See docs/sandbox.md."""
+
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+from postroom.daemon import SOCKET
+from postroom.runners.workspace import Workspace
+
+SHARED_SOCKET = "shared/socket"
+"""A hard link to the daemon's socket, alone in a folder. A mount of the socket itself would go stale at a restart."""
+
+
+def share_socket(data: Path) -> None:
+    """Point the shared socket at this daemon."""
+    link = data / SHARED_SOCKET
+    if not (link.exists() and link.samefile(data / SOCKET)):
+        link.parent.mkdir(exist_ok=True)
+        link.unlink(missing_ok=True)
+        link.hardlink_to(data / SOCKET)
+
+
+def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path) -> list[str]:
+    """Fill in the placeholders. An item with a list placeholder is split at spaces and repeated for each path."""
+    mounts = workspace.mounts()
+    installation = dict.fromkeys([Path(sys.base_prefix), Path(sys.prefix), Path(__file__).parents[1]])
+    lists = {
+        "{writable}": mounts.writable,
+        "{read_only}": [
+            *(path for path in installation if not data.is_relative_to(path.resolve())),
+            *mounts.read_only,
+            (data / SHARED_SOCKET).parent,
+        ],
+    }
+    words = []
+    for item in wrapper:
+        if name := next((name for name in lists if name in item), None):
+            words += [word.replace(name, str(path)) for path in lists[name] for word in item.split()]
+        else:
+            words.append(item.replace("{workspace}", str(workspace.folder)).replace("{home}", str(Path.home())))
+    return words

@@ -1,0 +1,187 @@
+"""Give waiting todos to idle runners, and keep a supervisor alive for each unfinished run."""
+
+import asyncio
+import logging
+import time
+from collections import defaultdict
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+
+from postroom.agents.model import local_reach
+from postroom.auth.model import Caller
+from postroom.auth.service import digest_of
+from postroom.db import Change
+from postroom.errors import Conflict, NotFound, Unavailable
+from postroom.runners import launch, sandbox
+from postroom.runners.environment import Secrets
+from postroom.runners.fleet import Fleet, Member
+from postroom.runners.job import Environment, RunFiles
+from postroom.runners.model import Pause, Run, StartDecision
+from postroom.runners.planning import plan
+from postroom.runners.store import RunStore
+from postroom.settings import Runner
+from postroom.todos.model import Outcome, Todo
+from postroom.todos.service import Todos
+
+LEASE_S = 300
+"""How long an agent works on without the daemon, unless its queue sets a lease duration."""
+INSPECT_EVERY_S = 5.0
+HOOK_TIMEOUT_S = 60.0
+HOOK_RETRY_S = 60.0
+TOPIC = "runner"
+
+logger = logging.getLogger(__name__)
+
+
+class Scheduler:
+    """One loop for all runners, so that idle ones cost no queries of their own."""
+
+    def __init__(
+        self, *, todos: Todos, fleet: Fleet, data: Path, decide: Callable[[Runner, Todo], Awaitable[StartDecision]]
+    ) -> None:
+        self.db = todos.db
+        self.todos = todos
+        self.store = RunStore(todos.db)
+        self.data = data
+        self.fleet = fleet
+        self.secrets = Secrets()
+        self.running: dict[str, Run] = {}
+        """The unfinished runs by agent, as of the last refresh."""
+        self.pauses: dict[str, Pause] = {}
+        self._decide = decide
+        self._claim_key = f"{local_reach()}:{data}"[:256]
+        self._starting: dict[str, asyncio.Task[None]] = {}
+        """By runner. Each starts one run at a time, so that its limits hold."""
+        self._foreign: defaultdict[str, set[str]] = defaultdict(set)
+        """By queue, the repositories that some runner has passed over."""
+        self._inspect_at = 0.0
+
+    async def run(self) -> None:
+        """Schedule after each signal and once a second, until cancelled."""
+        if (self.data / sandbox.SHARED_SOCKET).exists():  # a sandboxed run may have outlived its runner's settings
+            with suppress(OSError):
+                sandbox.share_socket(self.data)
+        async with asyncio.TaskGroup() as tasks:
+            while not self.db.signals.ending:
+                with self.db.signals.listen([TOPIC, *(f"queue:{name}" for name in self.fleet.queues)]) as changed:
+                    await _survive(self._schedule(tasks))
+                    with suppress(TimeoutError):
+                        async with asyncio.timeout(1):
+                            await changed.wait()
+
+    async def refresh(self) -> None:
+        """Read the runs, then the pauses: a run's pause is stored before its end."""
+        runners = [member.settings for member in self.fleet.members.values()]
+        running = {run.agent: run for run in await self.store.find("unfinished")}
+        self.running, self.pauses = running, await self.store.pauses(runners) if runners else {}
+
+    def environment(self, runner: str) -> Environment:
+        member = self.fleet.members.get(runner)
+        return self.secrets.environment(member.settings.environment if member else {})
+
+    def announce(self, runner: str, state: str, run_id: str = "") -> None:
+        """Wake the schedulers and the open pages."""
+        self.db.signals.publish([Change(f"{TOPIC}:{runner}", run_id, state, runner)])
+
+    async def _schedule(self, tasks: asyncio.TaskGroup) -> None:
+        fleet = self.fleet
+        self._starting = {name: task for name, task in self._starting.items() if not task.done()}
+        if fleet.members and time.monotonic() > self._inspect_at:
+            self._inspect_at = time.monotonic() + INSPECT_EVERY_S
+            await asyncio.to_thread(fleet.inspect, self.data)
+        await self.refresh()
+        for run in self.running.values():
+            if not RunFiles(self.data, run.id).job.exists():
+                await self.db.run("runners.forget", id=run.id)
+            elif run.runner not in self._starting:
+                await asyncio.to_thread(
+                    launch.ensure_supervisor, self.data, run.id, partial(self.environment, run.runner)
+                )
+        idle = {
+            agent: member
+            for name, member in fleet.members.items()
+            for agent in member.agents
+            if not (member.fault or name in self.pauses or agent in self.running)
+        }
+        if not idle:
+            return
+        held: dict[str, str] = dict(
+            await self.db.run("runners.unstarted", agents=list(idle), claim_key=self._claim_key)
+        )
+        queues = {name for (name,) in await self.db.run("runners.queues_with_work", queues=fleet.queues)}
+        self._foreign = defaultdict(set, {queue: self._foreign[queue] for queue in queues})
+        for agent, member in idle.items():
+            runner, caller = member.settings, Caller(agent, "agent")
+            if runner.name not in self._starting:
+                todo = await (
+                    self.todos.get(caller, held[agent]) if agent in held else self._claim(caller, member, queues)
+                )
+                if todo and todo.lease_id:
+                    self._starting[runner.name] = tasks.create_task(_survive(self._start(caller, runner, todo)))
+
+    async def _claim(self, agent: Caller, member: Member, queues: set[str]) -> Todo | None:
+        candidates = []
+        for queue in queues.intersection(member.settings.queues):
+            skipped = {
+                name for name in self._foreign[queue] if not self.fleet.takes(member, queue=queue, repository=name)
+            }
+            while rows := await self.db.run("runners.next", queue=queue, agent=agent.name, skipped=skipped):
+                [(priority, id, repository)] = rows
+                if self.fleet.takes(member, queue=queue, repository=repository):
+                    candidates.append((-priority, id, queue))
+                    break
+                skipped.add(repository)
+                self._foreign[queue].add(repository)
+        for _, id, queue in sorted(candidates):
+            lease_s = (await self.todos.queues.get(queue)).lease_s or LEASE_S
+            with suppress(Conflict, NotFound):  # somebody was faster, or the queue is at its limit
+                todo = await self.todos.claim(agent, id, lease_s, claim_key=self._claim_key)
+                if todo.claim_key == self._claim_key:  # another daemon may have an agent of the same name
+                    return todo
+        return None
+
+    async def _start(self, agent: Caller, runner: Runner, todo: Todo) -> None:
+        decision = await self._ask_hook(runner, todo)
+        if decision.veto is None:
+            await self._launch(agent, runner, todo, decision)
+        elif decision.retry_in_s is None:
+            with suppress(Conflict):
+                await self.todos.cancel(Caller(agent.name, "admin"), todo.id, decision.veto)
+        else:
+            await self._release(agent, todo, note=decision.veto, delay_s=decision.retry_in_s)
+        self.announce(runner.name, "scheduled")
+
+    async def _ask_hook(self, runner: Runner, todo: Todo) -> StartDecision:
+        try:
+            async with asyncio.timeout(min(HOOK_TIMEOUT_S, (todo.lease_s or LEASE_S) / 2)):
+                return await self._decide(runner, todo)
+        except Exception:
+            logger.exception("the start of %s could not be confirmed", todo.id)
+            return StartDecision(veto="its start could not be confirmed; see the daemon's log", retry_in_s=HOOK_RETRY_S)
+
+    async def _launch(self, agent: Caller, runner: Runner, todo: Todo, decision: StartDecision) -> None:
+        earlier = await self.store.find("for_subject", subject=todo.thread)
+        job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
+        job.files.write_job(job)
+        if await self.store.start(job, todo, digest=digest_of(job.token)):
+            environment = partial(self.secrets.environment, runner.environment)
+            await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, environment)
+            await asyncio.to_thread(launch.delete_old_files, self.data)
+        else:
+            job.files.job.unlink()
+            await self._release(agent, todo, note="another run has not ended yet", delay_s=0)
+
+    async def _release(self, agent: Caller, todo: Todo, *, note: str, delay_s: float) -> None:
+        outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="released", note=note, delay_s=delay_s)
+        await self.todos.finish(agent, [outcome])
+
+
+async def _survive(work: Awaitable[None]) -> None:
+    try:
+        await work
+    except Unavailable:  # the tick logs outages
+        pass
+    except Exception:
+        logger.exception("scheduling runs failed; trying again in a second")

@@ -1,0 +1,124 @@
+"""Runs, their tokens, pauses and costs in the database."""
+
+from collections.abc import Collection
+from datetime import date, timedelta
+
+from postroom.db import Database, Transaction
+from postroom.runners.job import Job
+from postroom.runners.model import DailyCost, Pause, PauseRequest, Progress, Run
+from postroom.runners.programs import Usage
+from postroom.settings import Runner
+from postroom.todos.model import Outcome, Todo
+
+PAUSE_MS = 900_000
+"""The length of a pause without a reset time."""
+MAX_FAILURES = 3
+_TOKENS = ("input_tokens", "cached_tokens", "output_tokens")
+_LIMITS = {"name", "runs_an_hour", "daily_budget_usd", "daily_budget_tokens"}
+
+
+class RunStore:
+    """Each method is one statement or one transaction."""
+
+    def __init__(self, db: Database) -> None:
+        self.db = db
+
+    async def start(self, job: Job, todo: Todo, *, digest: str) -> bool:
+        """Record a run, unless its agent, todo or subject has an unfinished one."""
+
+        async def start(tx: Transaction) -> bool:
+            started = await tx.run(
+                "runners.start",
+                id=job.id,
+                runner=job.runner,
+                agent=job.agent,
+                todo_id=todo.id,
+                lease_id=todo.lease_id,
+                subject=todo.thread,
+                program=job.program,
+                repository=job.repository,
+                workspace=job.workspace,
+                base=job.base,
+                check_command=job.check or None,
+            )
+            if started:
+                await tx.run("runners.add_token", id=job.id, digest=digest)
+                await tx.run("runners.add_cost", runner=job.runner, runs=1, **vars(Usage()))
+            return bool(started)
+
+        return await self.db.transaction(start)
+
+    async def observe(self, id: str, progress: Progress, pause: PauseRequest | None = None) -> None:
+        """Store what a supervisor saw, and add the increase in usage to today's totals. Idempotent."""
+
+        async def observe(tx: Transaction) -> None:
+            for row in await tx.run("runners.lock", id=id):
+                run, values = Run(*row), progress.model_dump(include=set(Progress.model_fields))
+                values |= {key: max(values[key], getattr(run, key)) for key in (*_TOKENS, "rounds")}
+                cost = max((cost for cost in (progress.cost_usd, run.cost_usd) if cost is not None), default=None)
+                await tx.run("runners.observe", id=id, **values | {"cost_usd": cost})
+                added = {key: values[key] - getattr(run, key) for key in _TOKENS}
+                added["cost_usd"] = cost and cost - (run.cost_usd or 0)
+                if any(added.values()):
+                    await tx.run("runners.add_cost", runner=run.runner, runs=0, **added)
+                if pause:
+                    await _pause(tx, run.runner, pause)
+
+        await self.db.transaction(observe)
+
+    async def finish(self, run: Run, *, outcome: str, note: str) -> None:
+        """End a run and its token. Repeated failures pause the runner."""
+
+        async def finish(tx: Transaction) -> None:
+            ended = await tx.run("runners.finish", id=run.id, outcome=outcome, note=note)
+            await tx.run("runners.remove_token", id=run.id)
+            latest = await tx.run("runners.last_outcomes", runner=run.runner, limit=MAX_FAILURES)
+            if ended and [outcome for (outcome,) in latest] == ["failed"] * MAX_FAILURES:
+                await _pause(tx, run.runner, PauseRequest(cause="failures", reason="its last three runs failed"))
+
+        await self.db.transaction(finish)
+
+    async def find(self, statement: str, **values: object) -> list[Run]:
+        return [Run(*row) for row in await self.db.run(f"runners.{statement}", **values)]
+
+    async def propose(self, id: str, outcome: Outcome) -> bool:
+        """Store an outcome if it names the run's todo and current lease."""
+        held = {"todo_id": outcome.id, "lease_id": outcome.lease_id}
+        return bool(await self.db.run("runners.propose", id=id, proposal=outcome.model_dump_json(), **held))
+
+    async def proposal(self, id: str) -> tuple[int, Outcome | None]:
+        """Return the number of a run's proposals, and the last one."""
+        rows = await self.db.run("runners.proposal", id=id)
+        return (rows[0][0], Outcome.model_validate_json(rows[0][1])) if rows else (0, None)
+
+    async def pauses(self, runners: Collection[Runner]) -> dict[str, Pause]:
+        limits = [runner.model_dump(include=_LIMITS) for runner in runners]
+        return {
+            runner: Pause(cause=cause, reason=reason, started_at=started_at, ends_at=ends_at)
+            for runner, cause, reason, started_at, ends_at in await self.db.run("runners.pauses", rows=limits)
+        }
+
+    async def costs(self, days: int) -> list[DailyCost]:
+        return [
+            DailyCost(
+                runner=runner,
+                day=date(1970, 1, 1) + timedelta(days=day),
+                runs=runs,
+                input_tokens=input,
+                cached_tokens=cached,
+                output_tokens=output,
+                cost_usd=cost,
+            )
+            for runner, day, runs, input, cached, output, cost in await self.db.run("runners.costs", days=days)
+        ]
+
+
+async def _pause(tx: Transaction, runner: str, pause: PauseRequest) -> None:
+    await tx.run(
+        "runners.pause",
+        runner=runner,
+        cause=pause.cause,
+        reason=" ".join(pause.reason.split()),
+        ends_at=int(1000 * min(max(pause.resets_at or 0, 0), 1e12)),
+        default_ms=PAUSE_MS,
+    )

@@ -1,0 +1,32 @@
+"""What a run's token may create and read: untrusted text neither enters nor leaves a run as trusted."""
+
+from dataclasses import replace
+
+from postroom.auth.model import Caller
+from postroom.todos.model import Created, NewTodo, Page, Todo, TodoFilter
+from postroom.todos.service import Todos
+
+
+async def create(todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    if not caller.run:
+        return await todos.create(caller, new)
+    new = [todo if caller.may_vouch(todo.queue) else todo.model_copy(update={"trusted": False}) for todo in new]
+    return [
+        each if each.created else replace(each, todo=_withhold(caller, each.todo))
+        for each in await todos.create(caller, new)
+    ]
+
+
+async def get(todos: Todos, caller: Caller, id: str) -> Todo:
+    return _withhold(caller, await todos.get(caller, id))
+
+
+async def find(todos: Todos, caller: Caller, wanted: TodoFilter) -> Page:
+    page = await todos.find(caller, wanted)
+    return replace(page, todos=[_withhold(caller, todo) for todo in page.todos])
+
+
+def _withhold(caller: Caller, todo: Todo) -> Todo:
+    if todo.trusted or not caller.trusted_only:
+        return todo
+    return replace(todo, title="(withheld until approved)", payload=None, idempotency_key=None)
