@@ -9,10 +9,12 @@ import httpx2
 from postroom.forges.errors import BadResponse, UnknownForge
 from postroom.forges.forge import Forge
 from postroom.forges.gitea import Gitea
+from postroom.forges.github import GitHub
+from postroom.forges.gitlab import GitLab
 from postroom.forges.http import create_client, exchange
 from postroom.forges.model import ForgeKind, Location
 
-FORGES: dict[ForgeKind, type[Forge]] = {"gitea": Gitea}
+FORGES: dict[ForgeKind, type[Forge]] = {"github": GitHub, "gitlab": GitLab, "gitea": Gitea}
 _HOSTED: dict[str, ForgeKind] = {
     "https://github.com": "github",
     "https://gitlab.com": "gitlab",

@@ -3,13 +3,14 @@
 import hashlib
 import time
 from abc import ABC, abstractmethod
-from contextlib import suppress
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Self
 
 from postroom.forges import git
 from postroom.forges.cursor import Backlog, Cursor
-from postroom.forges.errors import BadResponse, Denied, ForgeError, Missing, Moved, Rejected
+from postroom.forges.errors import BadResponse, Denied, ForgeError, Locked, Missing, Moved, Rejected
 from postroom.forges.http import Http, Query, exchange
 from postroom.forges.markup import marker_of, plain, shorten, with_marker
 from postroom.forges.model import (
@@ -192,19 +193,24 @@ class Forge(ABC):
     async def find_comment(self, ref: Ref, marker: str) -> Comment | None:
         """Return the oldest comment by the token's account that carries this marker."""
         account = await self.account()
-        comments = await self._http.pages(self._comments_path(ref), lambda raw: self._comment(ref, raw), self._page)
+        async with self._diagnosing(ref):
+            comments = await self._http.pages(self._comments_path(ref), lambda raw: self._comment(ref, raw), self._page)
         ours = [each for each in comments if each.author == account and marker_of(each.body) == marker]
         return min(ours, key=lambda each: each.id, default=None)
 
     async def create_comment(self, ref: Ref, body: str, *, marker: str) -> Comment:
         """Post a comment. Not idempotent: after a crash or a Temporary error, call `find_comment` first."""
         content = {"body": with_marker(body, marker)}
-        return await self._http.write("POST", self._comments_path(ref), lambda raw: self._comment(ref, raw), content)
+        async with self._diagnosing(ref):
+            return await self._http.write(
+                "POST", self._comments_path(ref), lambda raw: self._comment(ref, raw), content
+            )
 
     async def edit_comment(self, ref: Ref, comment_id: int, body: str, *, marker: str) -> Comment:
         """Replace a comment's text. Raise Missing if the comment was deleted."""
         path, content = self._comment_path(ref, comment_id), {"body": with_marker(body, marker)}
-        return await self._http.write(self._edit_method, path, lambda raw: self._comment(ref, raw), content)
+        async with self._diagnosing(ref):
+            return await self._http.write(self._edit_method, path, lambda raw: self._comment(ref, raw), content)
 
     # Git
 
@@ -221,6 +227,24 @@ class Forge(ABC):
         return git.classify(output, self._token)
 
     # Shared steps
+
+    @asynccontextmanager
+    async def _diagnosing(self, ref: Ref) -> AsyncIterator[None]:
+        """Name the cause of a vague error: Gitea answers 500 for a deleted issue, GitLab a bare 403 for a lock."""
+        try:
+            yield
+        except Denied as error:
+            repository = await self.repository()
+            if repository.archived:
+                raise Locked(f"{repository.name} is archived", hint="Unarchive it.", status=error.status) from None
+            if not repository.can_push and (await self.issue(ref)).locked:
+                hint = "Unlock the conversation, or give the account write access."
+                raise Locked(f"{repository.name}{ref} is locked", hint=hint, status=error.status) from None
+            raise
+        except ForgeError as error:
+            if error.status == 500:
+                await self.issue(ref)
+            raise
 
     async def _advance(self, cursor: Cursor) -> list[Activity]:
         """Read the next batch of updated issues, and move the cursor past it."""

@@ -164,10 +164,10 @@ class Http:
             shown = str(target.copy_with(query=None, fragment=None, userinfo=b"")).replace(self._token, "[token]")
             if tail and target.scheme in ("https", url.scheme):
                 url = target
+            elif renamed and (method == "GET" or response.status not in (302, 303)):
+                url = target.copy_with(query=url.query or None)
             elif response.status in (302, 303):  # typically a login or maintenance page
                 raise BadResponse(f"{name} was redirected to {shown[:300]}", hint=CHECK_URL, status=response.status)
-            elif renamed:
-                url = target.copy_with(query=url.query or None)
             else:
                 raise Moved(f"{name} has moved to {shown[:300]}", hint=UPDATE_LOCATION, status=response.status)
         raise BadResponse(f"{name} was redirected {MAX_REDIRECTS} times", hint=CHECK_URL)

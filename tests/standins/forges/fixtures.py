@@ -4,6 +4,10 @@ import pytest
 
 from requirements import require
 from standins.forges.gitea import serve_gitea
+from standins.forges.github import GitHubServer
+from standins.forges.gitlab import GitLabServer
+from standins.forges.openapi import DESCRIPTION
+from system_packages import in_ci
 
 
 @pytest.fixture(scope="session")
@@ -17,6 +21,20 @@ def gitea(gitea_server):
     return gitea_server.create_repository()
 
 
-@pytest.fixture(params=["gitea"])
+@pytest.fixture
+def github():
+    if not DESCRIPTION.exists() and not in_ci():
+        pytest.skip("GitHub's API description is not installed: make tests/payloads/node_modules")
+    with GitHubServer.serve() as server:
+        yield server.create_repository()
+
+
+@pytest.fixture
+def gitlab():
+    with GitLabServer.serve() as server:
+        yield server.create_repository()
+
+
+@pytest.fixture(params=["gitea", "github", "gitlab"])
 def hosted(request):
     return request.getfixturevalue(request.param)

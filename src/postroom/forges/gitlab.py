@@ -1,0 +1,207 @@
+"""GitLab: https://docs.gitlab.com/api/rest/"""
+
+from contextlib import suppress
+from datetime import datetime
+from functools import partial
+from typing import Any
+from urllib.parse import quote
+
+from postroom.forges.errors import Denied, Missing, Rejected
+from postroom.forges.forge import Forge, login, timestamp
+from postroom.forges.gitlab_notes import note_activities, read_note
+from postroom.forges.markup import shorten
+from postroom.forges.model import Action, Activity, Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
+
+DEVELOPER = 30
+_ACTIONS = {
+    "add": Action.LABELLED,
+    "remove": Action.UNLABELLED,
+    "closed": Action.CLOSED,
+    "reopened": Action.REOPENED,
+    "merged": Action.MERGED,
+}
+_CHECK_STATES = {
+    "success": CheckState.PASSED,
+    "failed": CheckState.FAILED,
+    "canceled": CheckState.NEUTRAL,
+    "skipped": CheckState.NEUTRAL,
+    "manual": CheckState.NEUTRAL,
+}
+_OPEN = ("opened", "locked")
+"""A merge request is locked while it is being merged."""
+
+
+class GitLab(Forge):
+    scopes = "the scope api"
+    token_page = "/-/user_settings/personal_access_tokens"
+    _edit_method = "PUT"
+
+    async def repository(self) -> Repository:
+        def read(raw: Any) -> Repository:
+            roles = [each["access_level"] for each in raw["permissions"].values() if each]
+            return Repository(
+                name=raw["path_with_namespace"],
+                url=raw["web_url"],
+                clone_url=f"{self.url}/{quote(raw['path_with_namespace'])}.git",
+                default_branch=raw.get("default_branch"),
+                private=raw["visibility"] != "public",
+                archived=raw["archived"],
+                can_push=max(roles, default=0) >= DEVELOPER,
+            )
+
+        repository = await self._http.get("", read)
+        if repository.can_push:
+            return repository
+        # `permissions` leaves out access through an invited group.
+        return repository.model_copy(update={"can_push": await self.can_write(await self.account())})
+
+    async def can_write(self, account: str) -> bool:
+        with suppress(Missing, Denied):
+            if account and (ids := await self._http.pages("/users", lambda raw: int(raw["id"]), {"username": account})):
+                return await self._http.get(f"members/all/{ids[0]}", lambda raw: bool(raw["access_level"] >= DEVELOPER))
+        return False
+
+    async def issue(self, ref: Ref) -> Issue:
+        return await self._http.get(_path(ref), _read_issue)
+
+    async def pull_request(self, number: int) -> PullRequest:
+        return await self._http.get(f"merge_requests/{number}", _read_pull)
+
+    async def update_pull_request(self, number: int, *, body: str, title: str | None = None) -> PullRequest:
+        content = {"description": shorten(body)} | ({"title": title} if title else {})
+        return await self._http.write("PUT", f"merge_requests/{number}", _read_pull, content)
+
+    async def checks(self, sha: str) -> list[Check]:
+        checks = await self._http.pages(f"repository/commits/{quote(sha)}/statuses", _read_check, self._page)
+        return list({check.name: check for check in sorted(checks, key=lambda each: each.job_id or 0)}.values())
+
+    async def delete_branch(self, branch: str) -> None:
+        with suppress(Missing):
+            await self._http.request("DELETE", f"repository/branches/{quote(branch, safe='')}")
+
+    async def _token_can_comment(self) -> bool:
+        try:
+            return await self._http.get("/personal_access_tokens/self", lambda raw: "api" in raw["scopes"])
+        except (Missing, Rejected):  # an OAuth token
+            return True
+
+    def _api_url(self) -> str:
+        return f"{self.url}/api/v4"
+
+    def _repository_path(self) -> str:
+        return f"/projects/{quote(self.location.repository, safe='')}"
+
+    def _comments_path(self, ref: Ref) -> str:
+        return f"{_path(ref)}/notes"
+
+    def _comment_path(self, ref: Ref, comment_id: int) -> str:
+        return f"{_path(ref)}/notes/{comment_id}"
+
+    def _log_path(self, job_id: int) -> str:
+        return f"jobs/{job_id}/trace"
+
+    def _comment(self, ref: Ref, raw: Any) -> Comment:
+        return Comment(
+            id=raw["id"],
+            author=login(raw["author"]),
+            body=raw["body"],
+            url=f"{self.url}/{self.location.repository}/-/{_path(ref)}#note_{raw['id']}",
+            created_at=raw["created_at"],
+            updated_at=raw["updated_at"],
+        )
+
+    async def _updated_issues(self, since: datetime) -> list[Issue]:
+        query = {"updated_after": timestamp(since), "scope": "all", **self._page}
+        pulls = await self._http.pages("merge_requests", _read_issue, query)
+        return pulls + await self._http.pages("issues", _read_issue, query)
+
+    async def _open_issues(self, label: str) -> list[Issue]:
+        return await self._http.pages(
+            "issues", _read_issue, {"state": "opened", "labels": label, "scope": "all", **self._page}
+        )
+
+    async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
+        path, found = _path(issue.ref), []
+        for events in ("resource_label_events", "resource_state_events"):
+            found += await self._http.pages(f"{path}/{events}", partial(_read_event, issue), self._page)
+        now, query = self._http.date, {"order_by": "created_at", "sort": "asc", **self._page}
+        notes = await self._http.pages(
+            f"{path}/notes", lambda raw: read_note(raw, self._comment(issue.ref, raw)), query
+        )
+        return found + note_activities(issue, notes, now=now)
+
+    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
+        pulls = await self._http.pages(
+            "merge_requests", _read_pull, {"source_branch": head, "scope": "all", **self._page}
+        )
+        return [each for each in pulls if each.open != closed]
+
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
+        content = {"source_branch": head, "target_branch": base, "title": title, "description": body}
+        return await self._http.write("POST", "merge_requests", _read_pull, content)
+
+
+def _path(ref: Ref) -> str:
+    return f"{'merge_requests' if ref.pull else 'issues'}/{ref.number}"
+
+
+def _read_issue(raw: Any) -> Issue:
+    return Issue(
+        ref=Ref(number=raw["iid"], pull="source_branch" in raw),
+        title=raw["title"],
+        body=raw["description"],
+        author=login(raw["author"]),
+        url=raw["web_url"],
+        open=raw["state"] in _OPEN,
+        locked=bool(raw["discussion_locked"]),
+        labels=raw["labels"],
+        assignees=tuple(map(login, raw["assignees"])),
+        created_at=raw["created_at"],
+        updated_at=raw["updated_at"],
+    )
+
+
+def _read_pull(raw: Any) -> PullRequest:
+    checked = raw["state"] in _OPEN and raw.get("detailed_merge_status") not in ("unchecked", "checking", "preparing")
+    return PullRequest(
+        number=raw["iid"],
+        title=raw["title"],
+        body=raw["description"],
+        author=login(raw["author"]),
+        url=raw["web_url"],
+        open=raw["state"] in _OPEN,
+        merged=raw["state"] == "merged",
+        draft=raw["draft"],
+        head=raw["source_branch"],
+        head_sha=raw["sha"],
+        base=raw["target_branch"],
+        fork=raw["source_project_id"] != raw["target_project_id"],
+        conflict=raw["has_conflicts"] if checked else None,
+    )
+
+
+def _read_event(issue: Issue, raw: Any) -> Activity | None:
+    """Read a label event or a state event. A deleted label is null."""
+    action, label = _ACTIONS.get(raw.get("action") or raw["state"]), raw.get("label", {"name": ""})
+    if not action or not label:
+        return None
+    return Activity(
+        key=str(raw["id"]),
+        action=action,
+        issue=issue,
+        actor=login(raw["user"]),
+        at=raw["created_at"],
+        target=label["name"],
+    )
+
+
+def _read_check(raw: Any) -> Check:
+    state = _CHECK_STATES.get(raw["status"], CheckState.PENDING)
+    return Check(
+        id=f"status:{raw['id']}",
+        name=raw["name"],
+        state=CheckState.NEUTRAL if state is CheckState.FAILED and raw["allow_failure"] else state,
+        description=raw["description"],
+        url=raw["target_url"],
+        job_id=raw["id"],
+    )

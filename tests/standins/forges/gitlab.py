@@ -1,0 +1,231 @@
+"""A stand-in for GitLab, modelled on its API entities and system notes."""
+
+import re
+from datetime import datetime, timedelta
+from urllib.parse import unquote
+
+from postroom.forges.gitlab_notes import REVIEW_GAP
+from postroom.forges.model import Ref
+from standins.forges.driver import ACCOUNTS
+from standins.forges.standin import StandIn, refuse, route
+from standins.forges.web import Reply
+
+ROLES = {"owner": {"access_level": 50}, "bot": {"access_level": 30}, "stranger": {"access_level": 20}}
+STATES = {"pending": "running", "passed": "success", "failed": "failed"}
+SYSTEM_NOTES = {
+    "assigned": "assigned to @{}",
+    "unassigned": "unassigned @{}",
+    "review_requested": "requested review from @{}",
+    "approved": "approved this merge request",
+    "changes_requested": "requested changes",
+}
+
+
+class GitLabServer(StandIn):
+    kind = "gitlab"
+    api = "/api/v4"
+    owner = "owner/team"
+    shared_numbers = False
+    unauthorised = "401 Unauthorized"
+    quota_prefix = "ratelimit-"
+    settle_s = REVIEW_GAP.total_seconds() + 1
+    """The clock jumps after a note on a merge request, so that tests need not wait for the rest of a review."""
+
+    def touch(self, item, event):
+        note = event.kind in ("commented", "reviewed")
+        if not note or self.now() - item.updated_at > timedelta(minutes=1):  # GitLab's ThrottledTouch
+            super().touch(item, event)
+        if note and item.ref.pull:
+            self.let_pass(self.settle_s)
+
+    def select_repository(self, call, path):
+        if not (found := re.fullmatch("/projects/([^/]+)(.*)", path)):
+            return path
+        call.repository = self.lookup(unquote(found[1]))
+        if unquote(found[1]) == call.repository.former_name:
+            if call.request.method != "GET":
+                raise refuse(405, "Non GET methods are not allowed for moved projects")
+            raise Reply(301, headers={"location": f"{self.url}{self.api}/projects/{call.repository.id}{found[2]}"})
+        return found[2][1:]
+
+    def handle(self, handler, call, arguments):
+        if call.request.method != "GET":
+            if call.read_only:
+                raise Reply(403, {"error": "insufficient_scope", "scope": "api"})
+            if call.repository.archived:
+                raise refuse(403, "403 Forbidden")
+        for name in ("body", "description") if call.request.body else ():
+            assert not re.search(r"(?m)^/\w+( |$)", call.body.get(name, "")), "GitLab would run a quick action"
+        return handler(self, call, *arguments)
+
+    @route("GET", "/user")
+    def get_user(self, call):
+        return Reply(200, show_user(call.account))
+
+    @route("GET", "/users")
+    def list_users(self, call):
+        return self.page(
+            call, [show_user(name) for name in ACCOUNTS if name == call.query.get("username", name).lower()]
+        )
+
+    @route("GET", "/personal_access_tokens/self")
+    def get_token(self, call):
+        return Reply(200, {"scopes": ["read_api" if call.read_only else "api"]})
+
+    @route("GET", "")
+    def get_project(self, call):
+        project = {
+            "path_with_namespace": call.repository.name,
+            "web_url": f"{self.url}/{call.repository.name}",
+            "default_branch": "main",
+            "visibility": "public",
+            "archived": call.repository.archived,
+            "permissions": {"project_access": ROLES[call.account], "group_access": None},
+        }
+        return Reply(200, project)
+
+    @route("GET", "members/all/{user_id}")
+    def get_member(self, call, user_id):
+        return Reply(200, ROLES[ACCOUNTS[int(user_id) - 1]])
+
+    @route("GET", "labels")
+    def list_labels(self, call):
+        return self.page(call, [{"name": name} for name in call.repository.labels()])
+
+    @route("POST", "labels")
+    def create_label(self, call):
+        if not re.fullmatch("#[0-9a-f]{6}", call.body["color"]):
+            raise refuse(400, {"color": ["must be a valid color code"]})
+        call.repository.label_names.append(call.body["name"])
+        return Reply(201, call.body)
+
+    @route("GET", "(issues|merge_requests)")
+    def list_items(self, call, kind):
+        query = call.query
+        items = call.repository.find(pull=kind != "issues", label=query.get("labels"), head=query.get("source_branch"))
+        since = datetime.fromisoformat(query.get("updated_after", "1970-01-01T00:00Z"))
+        shown = [show_item(call, item) for item in items if item.updated_at >= since]
+        return self.page(call, [each for each in shown if query.get("state") in (None, each["state"])])
+
+    @route("GET", "(issues|merge_requests)/{iid}")
+    def get_item(self, call, kind, number):
+        item = find(call, kind, number)
+        shown = show_item(call, item)
+        if item.ref.pull:
+            conflict = not call.repository.merged_tree(item)
+            shown |= {"has_conflicts": conflict, "detailed_merge_status": "conflict" if conflict else "mergeable"}
+        return Reply(200, shown)
+
+    @route("GET", "{kind}/{iid}/resource_label_events")
+    def list_label_events(self, call, kind, number):
+        actions = {"labeled": "add", "unlabeled": "remove"}
+        events = [each for each in find(call, kind, number).events if each.kind in actions]
+        return self.page(
+            call, [show_event(each, action=actions[each.kind], label={"name": each.target}) for each in events]
+        )
+
+    @route("GET", "{kind}/{iid}/resource_state_events")
+    def list_state_events(self, call, kind, number):
+        events = [each for each in find(call, kind, number).events if each.kind in ("closed", "reopened", "merged")]
+        return self.page(call, [show_event(each, state=each.kind) for each in events])
+
+    @route("GET", "{kind}/{iid}/notes")
+    def list_notes(self, call, kind, number):
+        notes = [note for event in find(call, kind, number).events for note in show_notes(event)]
+        return self.page(call, notes if call.query.get("sort") == "asc" else notes[::-1])
+
+    @route("POST", "{kind}/{iid}/notes")
+    def create_note(self, call, kind, number):
+        item = find(call, kind, number)
+        if item.locked and call.account == "stranger":
+            raise refuse(403, "403 Forbidden")
+        event = call.repository.record(item.ref, "commented", call.account, body=call.body["body"])
+        return Reply(201, show_notes(event)[0])
+
+    @route("PUT", "{kind}/{iid}/notes/{note_id}")
+    def update_note(self, call, kind, number, note_id):
+        item, event = self.change_comment(call, note_id)
+        assert item is find(call, kind, number), "the note belongs to another issue"
+        return Reply(200, show_notes(event)[0])
+
+    @route("POST", "merge_requests")
+    def create_merge_request(self, call):
+        repository, head, base = call.repository, call.body["source_branch"], call.body["target_branch"]
+        if repository.find(head=head, base=base, state="open", fork=False):
+            raise refuse(409, ["Another open merge request already exists for this source branch"])
+        if head not in repository.branches():
+            raise refuse(400, {"source_branch": ["does not exist"]})
+        ref = repository.open_pull(head, call.body["title"], call.body["description"], by=call.account, base=base)
+        return Reply(201, show_item(call, repository.items[ref]))
+
+    @route("PUT", "merge_requests/{iid}")
+    def update_merge_request(self, call, number):
+        item = find(call, "merge_requests", number)
+        call.repository.edit(item.ref, title=call.body.get("title", item.title), body=call.body["description"])
+        return Reply(200, show_item(call, item))
+
+    @route("GET", "repository/commits/{sha}/statuses")
+    def list_statuses(self, call, sha):
+        statuses = [
+            {"id": each.id, "name": each.name, "status": STATES[each.state], "description": each.description or None}
+            for each in call.repository.statuses.get(sha, ())
+        ]
+        return self.page(call, [each | {"target_url": None, "allow_failure": False} for each in statuses])
+
+    @route("GET", "jobs/{job_id}/trace")
+    def get_trace(self, call, job_id):
+        return self.job_log(call.repository, job_id)
+
+    @route("DELETE", "repository/branches/{branch}")
+    def delete_branch(self, call, branch):
+        return self.remove_branch(call, branch, missing=refuse(404, "404 Branch Not Found"))
+
+
+def find(call, kind, number):
+    if item := call.repository.items.get(Ref(number=number, pull=kind == "merge_requests")):
+        return item
+    raise refuse(404, "404 Not found")
+
+
+def show_user(name):
+    return {"id": ACCOUNTS.index(name) + 1, "username": name}
+
+
+def show_item(call, item):
+    repository, kind = call.repository, "merge_requests" if item.ref.pull else "issues"
+    shown = {
+        "iid": item.ref.number,
+        "title": item.title,
+        "description": item.body or None,
+        "author": show_user(item.by),
+        "web_url": f"{repository.url}/{repository.name}/-/{kind}/{item.ref.number}",
+        "state": item.state.replace("open", "opened"),
+        "discussion_locked": item.locked or None,
+        "labels": sorted(item.labels),
+        "assignees": [show_user(name) for name in sorted(item.assignees)],
+        "created_at": item.created_at.isoformat(),
+        "updated_at": item.updated_at.isoformat(),
+    }
+    if item.ref.pull:
+        shown |= {"source_branch": item.head, "target_branch": item.base, "sha": item.sha, "draft": False}
+        shown |= {"source_project_id": 1 if item.fork else repository.id, "target_project_id": repository.id}
+        shown |= {"has_conflicts": False, "detailed_merge_status": "unchecked"}
+    return shown
+
+
+def show_event(event, **fields):
+    return {"id": event.id, "user": show_user(event.by), "created_at": event.at.isoformat(), **fields}
+
+
+def show_notes(event):
+    notes = [
+        {"type": "DiffNote", "body": body, "position": {"old_path": path, "new_path": path, "new_line": line}}
+        for path, line, body in event.lines
+    ]
+    if event.body:
+        notes.append({"body": event.body})
+    if text := SYSTEM_NOTES.get(event.verdict or event.kind):
+        notes.append({"body": text.format(event.target), "system": True})
+    common = {"author": show_user(event.by), "type": None, "system": False, "internal": False}
+    common |= {"created_at": event.at.isoformat(), "updated_at": (event.edited_at or event.at).isoformat()}
+    return [common | note | {"id": number} for number, note in enumerate(notes, event.id)]

@@ -1,0 +1,210 @@
+"""The state behind the GitHub and GitLab stand-ins: issues in memory, and a real bare repository."""
+
+import itertools
+import re
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from postroom.forges.model import Ref
+from standins.forges.driver import Hosted, SeenComment, SeenPull, git
+
+ids = itertools.count(1000)
+
+
+@dataclass(kw_only=True)
+class Event:
+    kind: str
+    """As in GitHub's timeline."""
+    by: str
+    at: datetime
+    id: int = field(default_factory=lambda: 1000 * next(ids))
+    """Leaves room for the ids of a review's line comments."""
+    edited_at: datetime | None = None
+    target: str = ""
+    body: str = ""
+    verdict: str = ""
+    lines: tuple = ()
+
+
+@dataclass(kw_only=True)
+class Item:
+    ref: Ref
+    title: str
+    body: str
+    by: str
+    created_at: datetime
+    updated_at: datetime
+    state: str = "open"
+    locked: bool = False
+    labels: set = field(default_factory=set)
+    assignees: set = field(default_factory=set)
+    events: list = field(default_factory=list)
+    head: str = ""
+    base: str = "main"
+    sha: str = ""
+    fork: bool = False
+
+
+@dataclass(kw_only=True)
+class Status:
+    id: int
+    name: str
+    state: str
+    description: str
+    log: str | None
+
+
+class SimulatedRepository(Hosted):
+    def __init__(self, server, name):
+        self.server, self.name, self.kind, self.url, self.tokens = server, name, server.kind, server.url, server.tokens
+        self.id = next(ids)
+        self.former_name = None
+        self.archived = False
+        self.items, self.deleted, self.statuses, self.label_names = {}, set(), {}, []
+        self.folder = server.folder / f"{self.id}.git"
+        work = server.folder / str(self.id)
+        git("/", "init", "--initial-branch=main", work)
+        (work / "README.md").write_text("# Shop\n")
+        git(work, "add", ".")
+        git(work, "commit", "-m", "Initial commit")
+        git("/", "clone", "--bare", work, self.folder)
+
+    def branches(self):
+        refs = git(self.folder, "for-each-ref", "--format=%(refname:lstrip=2) %(objectname)", "refs/heads")
+        return dict(map(str.split, refs.splitlines()))
+
+    def pushed(self):
+        branches = self.branches()
+        for item in self.find(pull=True, state="open"):
+            if not item.fork and branches.get(item.head, item.sha) != item.sha:
+                item.sha, item.updated_at = branches[item.head], self.server.now()
+
+    def merged_tree(self, item):
+        """Return None for a conflict."""
+        try:
+            return git(self.folder, "merge-tree", "--write-tree", item.base, item.sha).strip()
+        except ChildProcessError:
+            return None
+
+    def find(self, *, pull=None, label=None, **fields):
+        """Return matching items, newest first. None matches everything."""
+        return [
+            item
+            for item in reversed(list(self.items.values()))
+            if pull in (None, item.ref.pull)
+            and label in (None, *item.labels)
+            and all(value in (None, getattr(item, name)) for name, value in fields.items())
+        ]
+
+    def record(self, ref, kind, by, **fields):
+        event = Event(kind=kind, by=by, at=self.server.now(), **fields)
+        self.items[ref].events.append(event)
+        self.server.touch(self.items[ref], event)
+        return event
+
+    def _open(self, *, pull, **fields):
+        taken = [ref for ref in (*self.items, *self.deleted) if self.server.shared_numbers or ref.pull == pull]
+        ref, now = Ref(number=len(taken) + 1, pull=pull), self.server.now()
+        self.items[ref] = Item(ref=ref, created_at=now, updated_at=now, **fields)
+        return ref
+
+    def open_issue(self, title="Fix the cart", body="", *, by="owner"):
+        return self._open(pull=False, title=title, body=body, by=by)
+
+    def open_pull(self, head, title="A change", body="", *, by="owner", base="main"):
+        return self._open(pull=True, title=title, body=body, by=by, head=head, base=base, sha=self.branches()[head])
+
+    def open_fork_pull(self, head, title="A change", body=""):
+        sha = git(self.folder, "commit-tree", "-p", "main", "-m", title, "main^{tree}", author="stranger").strip()
+        return self._open(pull=True, title=title, body=body, by="stranger", head=head, sha=sha, fork=True)
+
+    def edit(self, ref, *, by="owner", **fields):
+        vars(self.items[ref]).update(fields, updated_at=self.server.now())
+
+    def label(self, ref, name="postroom", *, by="owner"):
+        if name not in self.label_names:
+            self.label_names.append(name)
+        if name not in self.items[ref].labels:
+            self.items[ref].labels.add(name)
+            self.record(ref, "labeled", by, target=name)
+
+    def unlabel(self, ref, name="postroom", *, by="owner"):
+        self.items[ref].labels.remove(name)
+        self.record(ref, "unlabeled", by, target=name)
+
+    def assign(self, ref, account="bot", *, by="owner"):
+        self.items[ref].assignees.add(account)
+        self.record(ref, "assigned", by, target=account)
+
+    def unassign(self, ref, account="bot", *, by="owner"):
+        self.items[ref].assignees.remove(account)
+        self.record(ref, "unassigned", by, target=account)
+
+    def request_review(self, ref, account="bot", *, by="owner"):
+        self.record(ref, "review_requested", by, target=account)
+
+    def comment(self, ref, body, *, by="owner"):
+        return self.record(ref, "commented", by, body=body).id
+
+    def edit_comment(self, ref, comment_id, body, *, by="owner"):
+        [event] = [each for each in self.items[ref].events if each.id == comment_id]
+        if (self.server.now() - event.at).total_seconds() < 1:
+            self.server.let_pass(1)
+        event.body, event.edited_at = body, self.server.now()
+        self.server.touch(self.items[ref], event)
+
+    def delete_comment(self, ref, comment_id):
+        self.items[ref].events = [each for each in self.items[ref].events if each.id != comment_id]
+
+    def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
+        self.record(ref, "reviewed", by, body=body, verdict=verdict, lines=tuple(lines))
+
+    def set_status(self, sha, state, *, name="ci", description="", log=None):
+        status = Status(id=next(ids), name=name, state=state, description=description, log=log)
+        self.statuses[sha] = [*(each for each in self.statuses.get(sha, ()) if each.name != name), status]
+
+    def close(self, ref, *, by="owner"):
+        self.items[ref].state = "closed"
+        self.record(ref, "closed", by)
+
+    def reopen(self, ref, *, by="owner"):
+        self.items[ref].state = "open"
+        self.record(ref, "reopened", by)
+
+    def merge(self, ref, *, by="owner"):
+        item = self.items[ref]
+        sha = git(self.folder, "commit-tree", "-p", item.base, "-m", item.title, self.merged_tree(item)).strip()
+        git(self.folder, "update-ref", f"refs/heads/{item.base}", sha)
+        item.state = "merged"
+        self.record(ref, "merged", by)
+        for number in re.findall(r"(?i)\b(?:close|fixe?|resolve)[sd]?:? \S*(?:#|/issues/)(\d+)", item.body):
+            for issue in self.find(ref=Ref(number=number), state="open"):
+                self.close(issue.ref, by=by)
+
+    def lock(self, ref):
+        self.items[ref].locked = True
+
+    def delete_issue(self, ref):
+        self.deleted.add(self.items.pop(ref).ref)
+
+    def protect(self, branch):
+        git(self.folder, "config", "--add", "receive.hideRefs", f"refs/heads/{branch}")
+
+    def archive(self):
+        self.archived = True
+
+    def rename(self):
+        self.former_name, self.name = self.name, f"{self.name}-renamed"
+
+    def labels(self):
+        return list(self.label_names)
+
+    def comments(self, ref):
+        events = self.items[ref].events
+        return [SeenComment(id=each.id, author=each.by, body=each.body) for each in events if each.kind == "commented"]
+
+    def pulls(self):
+        return [
+            SeenPull(ref=each.ref, title=each.title, body=each.body, head=each.head, state=each.state)
+            for each in reversed(self.find(pull=True))
+        ]
