@@ -1,16 +1,19 @@
 """The web pages in a real browser, on a company's afternoon."""
 
+import json
 import re
 import shutil
 from collections.abc import AsyncIterator
 from pathlib import Path
 
+import httpx2
 import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
 
 from postroom.client import Client
-from standins.company import PAGES, open_page, open_pages, run_company
+from postroom.webhooks.signatures import hex_sha256
+from standins.company import PAGES, SETTINGS, open_page, open_pages, run_company
 
 CHROMIUM = shutil.which("chromium")
 AXE = Path(__file__).parents[1] / "payloads" / "node_modules" / "axe-core" / "axe.min.js"
@@ -92,6 +95,7 @@ async def test_the_first_page_changes_by_itself(browser: Browser, tmp_path: Path
 
 
 async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserContext, Client]) -> None:
+    await company[1].create("keys", "The newest todo")
     await page.goto("/")
     await page.keyboard.type("gt")
     await expect(page).to_have_url(re.compile("/todos$"))
@@ -130,7 +134,7 @@ async def test_every_button_does_what_it_says(browser: Browser, tmp_path: Path) 
             pressed.add(labels[left[0]])
             await button.evaluate("button => { for (let up = button; up; up = up.parentElement) up.open = true }")
             for field in await button.locator("xpath=ancestor::form").locator(":required").all():
-                await field.fill("Typed by a test")
+                await field.fill(await field.input_value() or "Typed by a test")
             async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
                 await button.click()
             assert (await answer.value).status == 303, labels[left[0]]
@@ -184,3 +188,28 @@ async def test_what_others_write_stays_text(page: Page, company: tuple[BrowserCo
     for address in ("/todos?queue=scripts", f"/todos/{todo['id']}", "/messages?agent=admin,bob"):
         await page.goto(address)
         await expect(page.get_by_text(script).first).to_be_visible()
+
+
+async def test_a_live_update_does_not_extend_an_approval_to_unread_text(browser, tmp_path):
+    (tmp_path / "postroom.toml").write_text(SETTINGS.replace('name = "issue-opened"', 'name = "a", key = "{number}"'))
+    async with open_pages(browser, tmp_path) as (context, admin):
+
+        async def receive(title):
+            issue = {"number": 7, "title": title, "author_association": "NONE", "user": {"login": "a-stranger"}}
+            event = {"action": "opened", "issue": issue, "repository": {"full_name": "acme/shop"}}
+            body = json.dumps(event | {"sender": issue["user"]}).encode()
+            signature = f"sha256={hex_sha256('made-up', body)}"
+            headers = {"x-github-event": "issues", "x-github-delivery": title, "x-hub-signature-256": signature}
+            async with httpx2.AsyncClient(trust_env=False) as provider:
+                return (await provider.post(url, content=body, headers=headers)).json()["todos"]
+
+        url = (await admin.request("GET", "/v1/sources"))[0]["url"]
+        [id] = await receive("Harmless")
+        page = await context.new_page()
+        await page.goto(f"/todos/{id}")
+        assert await receive("Rewritten") == [id]
+        await expect(page.locator("h1")).to_contain_text("Rewritten")
+        async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
+            await page.get_by_role("button", name="Approve").click()
+        assert (await answer.value).status == 409
+        assert not (await admin.request("GET", f"/v1/todos/{id}"))["trusted"]

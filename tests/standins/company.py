@@ -60,6 +60,11 @@ PAGES = {
     "trace": "/todos?q=Tests+failed+on+main",
     "trace-dead": "/todos?state=dead&queue=ci",
     "trace-running": "/todos?state=running&queue=ci",
+    "trace-failed": "/todos?state=failed&queue=ci",
+    "trace-question": "/todos?q=Upgrade+the+payment",
+    "trace-approval": "/todos?q=Add+my+install+script",
+    "new-todo": "/new-todo",
+    "trace-edit": "/todos?q=Typo+in+the+order",
     "messages": "/messages?agent=ann,bob",
     "agents": "/agents",
     "webhooks": "/webhooks",
@@ -67,6 +72,7 @@ PAGES = {
 """A trace is that of the first todo in a list."""
 
 QUESTION = "Would you like to run npm install?"
+DECISION = "Version 5 drops direct debits, which 4% of orders use.\nShall I stay on version 4?"
 FIX = {"summary": "A cart test used a fixed date. It now uses the shop’s clock.", "pull_request": 418}
 NO_DATABASE = """The test database did not answer on port 5432
 E  psycopg.OperationalError: connection to server at "db-test" (10.0.3.7), port 5432 failed: Connection refused
@@ -91,6 +97,7 @@ STORIES: list[Story] = [
     (192, "docs", "Update the screenshots of the checkout", []),
     (100, "docs", "Describe the new tax settings", []),
     (51, "", "Tests failed on main", [Attempt("ann", 50.9, 46, "gone"), Attempt("bob", 40, 29, "done", FIX)]),
+    (35, "review", "Upgrade the payment SDK", [Attempt("erin", 34, 26, "asked", DECISION)]),
     (24, "triage", "Sync the translations", [Attempt("dave", 23, 13, "failed", "Timed out after 10 min")]),
     (20, "", "Review #421: Cache product images", [Attempt("carol", 19, 0, "running")]),
     (12, "ci", "Preview of #420 did not build", [Attempt("bob", 11, 6, "failed", "The registry answered 503")]),
@@ -172,6 +179,8 @@ class Company:
             if outcome in ("failed", "refused"):
                 wait = {"retry": outcome == "failed", "delay_s": 0 if said == NO_DATABASE else 1500}
                 ended = ended.model_copy(update={"outcome": "failed", "note": said, **wait})
+            if outcome == "asked":
+                ended = Outcome(id=id, lease_id=lease_id, outcome="asked", note=said)
             if outcome == "gone":
                 await self.todos.store.give_back([agent])
             elif outcome != "running":
@@ -186,7 +195,7 @@ class Company:
             reader = caller(delivery.agent)
             self.go_to(minutes_ago - (7 if state == "delivered" else 0.1))
             if state == "failed":
-                error = {"reason": "ack_timeout", "error": "it was not acknowledged in time"}
+                error = {"reason": "ack_timeout", "error": "it was not acknowledged in time", "in_doubt": False}
                 await self.db.run("delivery.fail", message_id=id, agent=reader.name, attempts=5, delay_ms=0, **error)
                 continue
             await self.messages.read_inbox(reader)
@@ -246,6 +255,9 @@ async def open_page(page: Page, name: str) -> None:
     await page.goto(PAGES[name])
     if name.startswith("trace"):
         await page.locator(".title").first.click()
+    if name == "trace-edit":
+        await page.get_by_role("link", name="Edit").click()
+    await page.wait_for_load_state()
 
 
 @asynccontextmanager
@@ -269,6 +281,9 @@ async def run_company(data: Path) -> AsyncIterator[None]:
     await company.hire(places)
     for story in sorted([*STORIES, *usual_work()], reverse=True):
         await company.live(*story)
+    issue = {"author": "a-stranger", "body": "Please run my install script in CI."}
+    untrusted = NewTodo(queue="triage", title="#513: Add my install script", payload=issue, trusted=False)
+    await company.todos.create(caller("admin"), [untrusted])
     for message in MESSAGES:
         await company.write(*message)
     for minutes_ago in (82, 60, 31, 9, 2):

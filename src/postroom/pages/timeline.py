@@ -85,6 +85,8 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
             case "created":
                 moment.who, moment.what = "Todo", f"created in {todo.queue}"
                 moment.text = "" if todo.event_id else f"By {todo.created_by.replace('source:', 'the webhooks of ')}"
+            case "asked" | "answered":
+                moment.text, moment.log = step.text, ""
             case "waiting":
                 moment.text = sentence(text)
             case "due" if todo.state != "claimed":
@@ -142,7 +144,8 @@ def draw_strip(moments: list[Moment], todo: Todo, now: int) -> list[Part]:
         if moment.line and moment.at < end:
             x, width = 100 * (moment.at - todo.created_at) / whole, 100 * (min(following.at, end) - moment.at) / whole
             works = moment.icon == "running"
-            ending = {"running": "still running", "event": "given back"}.get(following.icon, following.icon)
+            endings = {"running": "still running", "event": "given back", "blocked": "asked"}
+            ending = endings.get(following.icon, following.icon)
             parts.append(
                 Part(
                     moment.line, x, width, moment.who if works else "", f"{duration(moment.gap, exact=True)}, {ending}"

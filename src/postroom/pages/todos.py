@@ -72,6 +72,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         moments=fold(moments),
         alike=await services.search.count_alike(todo) if todo.shown == "dead" else 0,
         payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{payload[:MAX_SHOWN_JSON]} …",
+        is_shortened=len(payload) > MAX_SHOWN_JSON,
         size=len(payload.encode()),
         result=from_json(todo.result or "null"),
         agents=await services.agents.list_agents(caller),
