@@ -8,6 +8,7 @@ from tempfile import TemporaryDirectory
 from playwright.async_api import Page, async_playwright
 
 from standins.company import PAGES, open_page, open_pages, run_company
+from standins.night_shift import run_night_shift
 
 ROOT = Path(__file__).parent.parent
 FOLDER = ROOT / ".cache" / "screenshots"
@@ -31,6 +32,12 @@ async def main() -> None:
                 page = await context.new_page()
                 for name in PAGES:
                     await open_page(page, name)
+                    await take(page, name)
+        with TemporaryDirectory(prefix="postroom-") as data:
+            async with run_night_shift(browser, Path(data)) as shift:
+                page = await shift.context.new_page()
+                for name, address in shift.pages.items():
+                    await page.goto(address)
                     await take(page, name)
     shutil.copy(FOLDER / "overview-1280-light.png", ROOT / "docs" / "overview.png")
     print(f"The pictures are in {FOLDER}.")

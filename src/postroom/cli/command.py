@@ -16,7 +16,15 @@ from postroom.errors import Invalid, NotFound, PostroomError
 from postroom.files import EncodingError, expand_path, read_stdin, read_text
 from postroom.text import read_json
 
-ALIASES = {"add": "create", "ls": "list", "rm": "remove", "next": "claim-next", "edit": "update", "who": "agents"}
+ALIASES = {
+    "add": "create",
+    "ls": "list",
+    "rm": "remove",
+    "next": "claim-next",
+    "edit": "update",
+    "who": "agents",
+    "cost": "costs",
+}
 UNITS = {
     0.001: "ms msec millisecond milliseconds",
     1: "s sec secs second seconds",
@@ -27,7 +35,7 @@ UNITS = {
 }
 SECONDS = {unit: seconds for seconds, units in UNITS.items() for unit in units.split()}
 NUMBER = r"\d+(?:\.\d+)?|\.\d+"
-KINDS = {"td": "todo", "msg": "message", "ev": "event"}
+KINDS = {"td": "todo", "msg": "message", "ev": "event", "run": "run"}
 MOST_TERMINALS = 50
 
 
@@ -210,14 +218,16 @@ class Id(click.ParamType[str]):
         if value != "@last":
             return value
         shown = _read_last().get(_terminal(), {})
-        if id := shown.get(self.kind) or (shown and self.kind == "any" and list(shown.values())[-1]):
+        traceable = [id for kind, id in shown.items() if kind != "run"]
+        if id := shown.get(self.kind) or (traceable and self.kind == "any" and traceable[-1]):
             return str(id)
         kind = "todo" if self.kind == "any" else self.kind
-        raise NotFound(f"this terminal has shown no {kind} yet", hint=f"postroom {kind} list")
+        hint = "postroom runner runs" if kind == "run" else f"postroom {kind} list"
+        raise NotFound(f"this terminal has shown no {kind} yet", hint=hint)
 
 
 def remember(id: str) -> None:
-    """Let `@last` mean this todo, message or event in this terminal."""
+    """Let `@last` mean this todo, message, event or run in this terminal."""
     terminals, file = _read_last(), _last_file()
     shown = terminals.pop(_terminal(), {})
     kind = KINDS.get(id.partition("_")[0], "message")  # whose senders may choose any id

@@ -1,11 +1,23 @@
-"""`postroom runner`: runners and their runs."""
+"""`postroom runner`: runners, their runs and their costs."""
+
+import time
+from collections.abc import Iterator
+from typing import Any
 
 import click
 
 from postroom.cli import output
-from postroom.cli.command import Group, Id
+from postroom.cli.command import Group, Id, Name, remember
 from postroom.cli.connect import call
-from postroom.cli.output import Column, age, short
+from postroom.cli.output import Column, age, ago, short
+from postroom.errors import Unavailable
+from postroom.money import dollars
+from postroom.text import printable
+
+POLL_S = 0.5
+RESULT_LINES = 10
+"""How many lines of a tool result `log` prints without `--full`."""
+RUNNER = Name("/v1/runners")
 
 RUNNERS = [
     Column("RUNNER", lambda runner: runner["name"]),
@@ -21,30 +33,182 @@ RUNS = [
     Column("STATE", lambda run: run["outcome"] or "running"),
     Column("WHAT IT SAID", lambda run: run["note"].partition("\n")[0] or " ", text=True),
 ]
+COSTS = [
+    Column("DAY (UTC)", lambda cost: cost["day"]),
+    Column("RUNNER", lambda cost: cost["runner"], text=True),
+    Column("RUNS", lambda cost: cost["runs"], rank=1),
+    Column("INPUT", lambda cost: f"{cost['input_tokens']:,}"),
+    Column("CACHED", lambda cost: f"{cost['cached_tokens']:,}", rank=2),
+    Column("OUTPUT", lambda cost: f"{cost['output_tokens']:,}"),
+    Column("COST", lambda cost: dollars(cost["cost_usd"])),
+]
+
+run_argument = click.argument("run", type=Id("run"))
 
 
 @click.group(cls=Group)
 def runner() -> None:
-    """See the agents that start by themselves when work comes."""
+    """Inspect and control runners, which start agents for todos."""
 
 
 @runner.command("list")
 def list_runners() -> None:
-    """List the runners, what each one does, or why it waits."""
-    output.table(call("GET", "/v1/runners"), RUNNERS, "Add a [[runner]] to postroom.toml, and restart the daemon.")
+    """List runners with their state, and the reason for any pause."""
+    output.table(call("GET", "/v1/runners"), RUNNERS, "No runners. Add a [[runner]] to postroom.toml.")
 
 
 @runner.command()
 @click.argument("todo", type=Id("todo"), required=False)
-def runs(todo: str | None) -> None:
-    """List the last runs: all, or those for one todo."""
-    todo_id = call("GET", f"/v1/todos/{todo}")["id"] if todo else None
-    output.table(call("GET", "/v1/runs", todo_id=todo_id), RUNS, "Nothing was started yet.")
+@click.option("--runner", "name", type=RUNNER, help="Only this runner.")
+@click.option("-n", "--limit", type=click.IntRange(1, 200), help="Page size. By default 50, or all runs of TODO.")
+@click.option("--cursor", metavar="ID", help="Continue after the run with this full id.")
+def runs(todo: str | None, name: str | None, limit: int | None, cursor: str | None) -> None:
+    """List runs, newest first: all, or those of one todo."""
+    filters = {"todo_id": call("GET", f"/v1/todos/{todo}")["id"] if todo else None, "runner": name}
+    page = call("GET", "/v1/runs", **filters, limit=limit, cursor=cursor)
+    output.table(page, RUNS, "No runs.")
+    if page:
+        remember(page[0]["id"])
+        if not output.as_json() and call("GET", "/v1/runs", **filters, limit=1, cursor=page[-1]["id"]):
+            click.echo(f"For older runs add: --cursor {page[-1]['id']}", err=True)
 
 
 @runner.command()
-@click.argument("run")
-def log(run: str) -> None:
-    """Print the end of what the program of a run has written."""
-    text = call("GET", f"/v1/runs/{run}/log")
-    output.answer(text, "\n".join(map(output.clean, text.splitlines())))
+@run_argument
+def show(run: str) -> None:
+    """Show a run with its branch, check result, cost and warnings."""
+    found = call("GET", f"/v1/runs/{run}")
+    remember(found["id"])
+    output.answer(found, _describe_run(found))
+
+
+@runner.command()
+@run_argument
+@click.option("-f", "--follow", is_flag=True, help="Print new output until the run ends.")
+@click.option("--full", is_flag=True, help="Do not shorten tool results.")
+@click.option("--raw", is_flag=True, help="Print the program's own output, such as JSON events.")
+def log(run: str, follow: bool, full: bool, raw: bool) -> None:
+    """Print a run's transcript.
+
+    --json alone prints the last 64 KiB of the raw log as one string. With another option, it prints the whole log as
+    one JSON object per chunk.
+    """
+    if output.as_json() and not (follow or full or raw):
+        click.echo(output.to_json(call("GET", f"/v1/runs/{run}/log")))
+        return
+    for chunk in _read_chunks(run, follow=follow, raw=raw):
+        if output.as_json():
+            click.echo(output.to_json(chunk, spaces=None))
+        elif raw:
+            click.echo(printable(chunk["text"].replace("\r\n", "\n")), nl=False)
+        else:
+            for entry in chunk["entries"]:
+                click.echo(_describe_entry(entry, full=full))
+
+
+@runner.command()
+@run_argument
+def stop(run: str) -> None:
+    """Stop a run, save its work and cancel its todo."""
+    found = call("POST", f"/v1/runs/{run}/stop")
+    remember(found["id"])
+    output.answer(found, f"{short(found['id'])} {_describe_state(found)}: {output.clean(found['title'])}")
+
+
+@runner.command()
+@click.argument("name", type=RUNNER)
+def resume(name: str) -> None:
+    """End a runner's pause, for example after logging in again."""
+    output.table(call("POST", f"/v1/runners/{name}/resume"), RUNNERS, "")
+
+
+@runner.command()
+@click.option("--days", type=click.IntRange(1, 366), default=30, show_default=True, help="Days to include.")
+def costs(days: int) -> None:
+    """List tokens and cost by runner and UTC day, with the daily budget."""
+    budgets = {each["runner"]: _describe_budget(each) for each in call("GET", "/v1/runners")}
+    columns = [*COSTS, Column("BUDGET", lambda cost: budgets.get(cost["runner"]))]
+    output.table(call("GET", "/v1/runners/costs", days=days), columns, "No runs in this period.")
+
+
+def _read_chunks(run: str, *, follow: bool, raw: bool) -> Iterator[dict[str, Any]]:
+    """Yield the log's chunks up to its current end or, with `follow`, until the run has ended."""
+    path = f"/v1/runs/{run}/transcript"
+    chunk = call("GET", path, raw=raw)
+    while True:
+        if chunk["next_offset"] > chunk["offset"] or chunk["finished"]:
+            yield chunk
+        elif follow:
+            time.sleep(POLL_S)
+        else:
+            return
+        if chunk["finished"]:
+            return
+        query = {"offset": chunk["next_offset"], "raw": raw}
+        chunk = _get_when_available(path, query) if follow else call("GET", path, **query)
+
+
+def _get_when_available(path: str, query: dict[str, Any]) -> Any:
+    """Wait out a restart of the daemon, which a run survives."""
+    should_warn = not output.as_json()
+    while True:
+        try:
+            return call("GET", path, **query)
+        except Unavailable as error:
+            if should_warn:
+                output.warn(f"{error}; retrying")
+            should_warn = False
+            time.sleep(POLL_S)
+
+
+def _describe_entry(entry: dict[str, Any], *, full: bool) -> str:
+    text = printable(entry["text"])
+    match entry["kind"]:
+        case "step":
+            return click.style(f"== {text}", bold=True)
+        case "tool_call":
+            return f"> {click.style(output.clean(entry['tool']), bold=True)} {text}"
+        case "tool_result":
+            lines = text.splitlines()
+            if not full and len(lines) > RESULT_LINES + 1:
+                lines[RESULT_LINES:] = [f"… {len(lines) - RESULT_LINES} more lines (--full shows them)"]
+            return click.style(output.indent("\n".join(lines)), dim=True)
+        case "error":
+            return f"{click.style('error:', fg='red', bold=True)} {text}"
+    return text
+
+
+def _describe_state(run: dict[str, Any]) -> str:
+    if run["outcome"]:
+        return str(run["outcome"])
+    return "stopping" if run["stopped_by"] else f"running ({run['phase'] or 'prepare'})"
+
+
+def _describe_run(run: dict[str, Any]) -> str:
+    code = run["check_exit_code"]
+    verdict = {None: "no result", 0: "passed"}.get(code, f"failed with exit code {code}")
+    tokens = "{input_tokens:,} in ({cached_tokens:,} cached), {output_tokens:,} out".format_map(run)
+    fields = {
+        "state": _describe_state(run),
+        "stopped by": run["stopped_by"],
+        "todo": short(run["todo_id"]),
+        "agent": run["agent"],
+        "started": ago(run["started_at"]),
+        "ended": ago(run["ended_at"]),
+        "branch": run["branch"],
+        "more work": ", ".join(run["other_branches"]),
+        "diff": run["branch"] and run["commit"] and f"git diff {run['base_commit']:.12} {run['commit']:.12}",
+        "check": run["check_command"] and f"{verdict}: {run['check_command']}",
+        "rounds": run["rounds"],
+        "tokens": (run["input_tokens"] or run["output_tokens"]) and tokens,
+        "cost": dollars(run["cost_usd"]),
+        "session": run["session"],
+    }
+    blocks = {"note": run["note"], "warnings": "\n".join(run["warnings"]), "check output": code and run["check_output"]}
+    lines = [f"  {click.style(name, dim=True)}\n{output.indent(text)}" for name, text in blocks.items() if text]
+    return "\n".join([output.details(f"{short(run['id'])} {run['title']}", fields), *lines])
+
+
+def _describe_budget(runner: dict[str, Any]) -> str:
+    tokens = runner["daily_budget_tokens"]
+    return ", ".join(filter(None, [dollars(runner["daily_budget_usd"]), tokens and f"{tokens:,} tokens"]))

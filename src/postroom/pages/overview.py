@@ -11,6 +11,7 @@ from postroom.agents.model import AgentView
 from postroom.fields import QueueName
 from postroom.messages.model import NewMessage
 from postroom.monitoring.activity import SPAN_MS, Running, Work
+from postroom.pages.runs import find_resumable
 from postroom.pages.view import Form, Visit, clock, router
 from postroom.queues.model import QueueChanges
 
@@ -49,7 +50,16 @@ async def overview(view: Visit) -> Response:
         "hours": _mark_times(status.now, 12 * HOUR_MS, minutes=180),
         "half_hours": _mark_times(status.now, STRIP_MS, minutes=30),
     }
-    return await view.show("overview.html", "Overview", status, agents=agents, **charts)
+    runners = view.services.runners.list_runners()
+    return await view.show(
+        "overview.html",
+        "Overview",
+        status,
+        agents=agents,
+        run_ids={runner.name: runner.run_id for runner in runners},
+        resumable=find_resumable(runners),
+        **charts,
+    )
 
 
 @router.post("/")
@@ -60,6 +70,8 @@ async def act(view: Visit, form: Form) -> Response:
     if queue := form.get("pause") or form.get("resume"):
         name = TypeAdapter(QueueName).validate_python(queue)
         await view.services.queues.update(view.caller, name, QueueChanges(paused="pause" in form))
+    if "resume_runner" in form:
+        await view.services.runners.resume(form["resume_runner"])
     if "talk" in form:
         await view.services.messages.send(view.caller, NewMessage(recipient=form["talk"], body="Go on."))
     if "listen" in form:

@@ -14,7 +14,6 @@ from postroom.fields import Id
 from postroom.monitoring.model import Status
 from postroom.pages.timeline import describe, draw_strip, fold
 from postroom.pages.view import HEADERS, Form, Visit, router
-from postroom.text import printable
 from postroom.todos.model import Search, Text, Todo
 
 STATES = ("waiting", "running", "failed", "dead", "done")
@@ -112,13 +111,6 @@ async def show_payload(view: Visit, id: Id) -> Response:
     """Show the payload as it is stored."""
     todo = await view.services.todos.get(view.caller, id)
     return Response(todo.payload or "null", media_type="application/json", headers=HEADERS)
-
-
-@router.get("/runs/{id}.log")
-async def show_log(view: Visit, id: str) -> Response:
-    """Show the end of what the program of a run has written."""
-    text = await view.services.runners.read_log(id)
-    return Response("\n".join(map(printable, text.splitlines())), media_type="text/plain", headers=HEADERS)
 
 
 def _count(status: Status) -> dict[str, int]:

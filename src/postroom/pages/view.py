@@ -21,6 +21,7 @@ from postroom.edges import http
 from postroom.edges.body import read_form
 from postroom.errors import Forbidden, Invalid
 from postroom.fields import to_datetime
+from postroom.money import dollars
 from postroom.monitoring.model import Status
 from postroom.text import printable
 
@@ -31,7 +32,7 @@ HEADERS = {
     "x-content-type-options": "nosniff",
     "cache-control": "no-store",
 }
-CHANGES = ("queue", "todos", "agent", "message")
+CHANGES = ("queue", "todos", "agent", "message", "runner")
 """The kinds of topics whose changes pages show."""
 REFRESH_S = 30
 """How often a page is refreshed if nothing happens, since it shows how long things take."""
@@ -82,6 +83,7 @@ templates = jinja2.Environment(
     finalize=_show,
 )
 templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
+templates.filters["dollars"] = dollars
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": version("postroom"), "started": STARTED}
 

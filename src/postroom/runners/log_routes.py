@@ -1,0 +1,22 @@
+"""HTTP: a run's log in chunks, for admins."""
+
+import asyncio
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+
+from postroom.edges.http import StrictRoute
+from postroom.fields import Id
+from postroom.runners.logs import LogChunk, RunLog
+from postroom.runners.routes import Service
+
+router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
+
+
+@router.get("/runs/{id}/transcript")
+async def read_transcript(
+    id: Id, runners: Service, offset: Annotated[int, Query(ge=0)] = 0, raw: bool = False
+) -> LogChunk:
+    """Read a chunk of a run's log from a byte offset. Continue at `next_offset` until `finished` is true."""
+    run = await runners.get(id)
+    return await asyncio.to_thread(RunLog(run, runners.log_file(run)).read, offset, raw=raw)
