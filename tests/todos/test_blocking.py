@@ -118,3 +118,14 @@ async def test_a_follow_up_waits_for_its_todo(post, anna):
     new = await claim(anna)
     assert (new["title"], new["subject"]) == ("Add a test", f"todo:{todo['id']}")
     assert new["payload"] == {"repository": "acme/shop", "text": "Add a test\nfor Mondays", "follow_up_of": todo["id"]}
+
+
+async def test_a_retried_todo_waits_for_its_running_follow_up(anna, bob):
+    todo = await anna.create("q", "first")
+    await act(anna, await claim(anna), "fail", retry=False)
+    await post_to(anna, todo, "follow-up", text="Try another way")
+    follow_up = await claim(anna)
+    await post_to(anna, todo, "retry")
+    assert await bob.claim_next() == []
+    await act(anna, follow_up, "complete")
+    assert (await claim(bob))["id"] == todo["id"]

@@ -36,6 +36,12 @@ where id in (
 ) and coalesce(blocked, '') = 'subject'
 returning *;
 
+-- name: join_follow_ups
+-- Before a retry, a todo without a subject takes that of its follow-ups, or it could run beside one on the same branch.
+update todos set subject = 'todo:' || id
+where id {in ids} and subject is null and reason is not null
+  and exists (select 1 from todos as later where later.subject = 'todo:' || todos.id);
+
 -- name: needs_approval
 select 1 from todos
 where not trusted and state = 'pending' and available_at is null and queue {in queues}

@@ -257,6 +257,7 @@ class Todos:
         """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
 
         async def retry(tx: Transaction) -> list[Row]:
+            await tx.run("blocking.join_follow_ups", ids=ids)
             return [row for id in ids for row in await tx.run("todos.retry", id=id)]
 
         while True:
