@@ -80,7 +80,7 @@ async def test_on_gitea_only_a_new_label_approves(anna):
     assert not (await label("Empty", "bug"))["trusted"]
     assert (await label("Empty", "bug", "postroom"))["trusted"]
     assert not (await label("Changed", "bug", "postroom", "urgent"))["trusted"]
-    assert not (await label("Changed", "postroom"))["trusted"]
+    assert await label("Changed", "postroom") is None
 
 
 async def test_appending_never_makes_untrusted_text_trusted(anna):

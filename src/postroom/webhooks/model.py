@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from postroom.fields import Input, Key, QueueName, Time
+from postroom.forges.model import Action
 from postroom.todos.model import NewTodo
 
 SourceName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._-]{0,63}$")]
@@ -30,8 +31,28 @@ class Provenance:
     code: Code = "own"
     """The origin of the code that the event is about."""
     added_labels: Sequence[str] = ()
-    relabelled: bool = False
-    """Labels may have changed, but the payload does not say which."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class IssueState:
+    """What an event did to its issue, pull request or thread, and the state afterwards."""
+
+    actions: Sequence[Action] = ()
+    is_closed: bool = False
+    is_deleted: bool = False
+    labels: Sequence[str] = ()
+    assignees: Sequence[str] = ()
+    added: Sequence[str] = ()
+    """The labels or assignees that the event added."""
+    removed: Sequence[str] = ()
+    is_vague: bool = False
+    """Labels or assignees may have changed, but the payload does not say which."""
+    at: int | None = None
+    """For a polled event, the latest time at which it can have happened."""
+
+    def did(self, *actions: Action) -> bool:
+        """Return whether the event is any of these actions."""
+        return any(action in self.actions for action in actions)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,9 +100,10 @@ class Facts:
     stops: str = ""
     """In a stop signal, the `item` whose todos are cancelled."""
     provenance: Annotated[Provenance, Field(exclude=True)] = field(default_factory=Provenance)
+    issue: Annotated[IssueState, Field(exclude=True)] = field(default_factory=IssueState)
 
 
-FACTS = frozenset(each.name for each in fields(Facts)) - {"id", "new_text", "old_text", "stops", "provenance"}
+FACTS = frozenset(each.name for each in fields(Facts)) - {"id", "new_text", "old_text", "stops", "provenance", "issue"}
 """What rules can match, and titles can name."""
 
 
@@ -105,6 +127,29 @@ class OpenTodo:
     event_id: str | None
     payload: Any
     trusted: bool
+
+
+@dataclass(kw_only=True)
+class IssueTodo:
+    """A todo that came from an issue's events or has its subject."""
+
+    id: str
+    queue: str
+    kind: str
+    title: str
+    key: str | None
+    subject: str | None
+    payload: Any
+    is_live: bool
+    is_started: bool
+    was_assigned: bool
+    """An assignment asked for it."""
+    counts_today: bool
+    """An event made it in the last 24 hours, and a runner may start it."""
+
+    def is_about(self, subject: str) -> bool:
+        """Return whether the todo has this subject, or a variant of it for a queue or assignee."""
+        return f"{self.subject}@".startswith(f"{subject}@")
 
 
 @dataclass
@@ -194,3 +239,5 @@ class SourceShown:
     """And how many of them made no todo."""
     refused: int = 0
     secret: str | None = None
+    polls: bool = False
+    accepts_webhooks: bool = True

@@ -114,19 +114,26 @@ def decide(
     *,
     visible: Facts | None = None,
     untrusted: str = "",
+    vetoes: Mapping[str, str] | None = None,
 ) -> Decision:
     """Go through the rules. `words` has the source, its queue, the provider and the delivery's key.
 
-    Rules match `facts`, hidden comments included. Todos are made from `visible`.
+    Rules match `facts`, hidden comments included. Todos are made from `visible`. `vetoes` says, by name, why a rule
+    is passed over even if it matches.
     """
     if facts.stops:
         return Decision(todos=[], steps=["stop signal: cancels the session's todos"])
     decision = Decision(
         todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append), untrusted=untrusted
     )
+    outcome = "no rule matches"
     for rule in rules or [Rule(name="every event")]:
         if why := _mismatch(rule, facts, accounts):
             decision.steps.append(f"{rule.name}: {why}")
+            continue
+        if veto := (vetoes or {}).get(rule.name):
+            decision.steps.append(f"{rule.name}: {veto}")
+            outcome = veto
             continue
         if not rule.drop:
             decision.todos.append((rule.name, _make_todo(rule, visible or facts, words, trusted=not untrusted)))
@@ -134,7 +141,7 @@ def decide(
         if not rule.goes_on:
             return decision
     if not decision.todos:
-        decision.steps.append("no rule matches")
+        decision.steps.append(outcome)
     return decision
 
 
@@ -189,7 +196,7 @@ def _make_todo(rule: Rule, facts: Facts, words: Mapping[str, str], *, trusted: b
         or words["queue"],
         kind=re.sub(r"[^A-Za-z0-9_.:/-]+", "-", rule.kind.format_map(known)).strip(".")[:128],
         title=rule.title.format_map(known).strip(": ")[:500] or facts.kind or "event",
-        payload=_payload(facts),
+        payload=make_payload(facts),
         idempotency_key=fit_key(key),
         assignee=assignee if re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", assignee) else None,
         priority=rule.priority,
@@ -213,7 +220,7 @@ def fit_key(key: str) -> str:
     return key if re.fullmatch(r"[^\x00-\x1f\x7f]{0,256}", key) else hashlib.sha256(key.encode()).hexdigest()
 
 
-def _payload(facts: Facts) -> dict[str, Any]:
+def make_payload(facts: Facts) -> dict[str, Any]:
     """Return what a todo says of its event. A long text is cut; the event has all of it."""
     known = {name: value for name, value in vars(facts).items() if value and name in FACTS and name != "subject"}
     if len(text := facts.text.encode()) > MAX_TEXT_BYTES:

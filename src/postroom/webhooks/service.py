@@ -7,7 +7,7 @@ import secrets
 import time
 import uuid
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,18 +19,19 @@ from postroom.db import Batch, Change, Database
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
 from postroom.ids import new_id
 from postroom.text import clean
-from postroom.todos.blocking import Blocking
 from postroom.todos.service import Todos
 from postroom.todos.transitions import TodoTransaction
-from postroom.webhooks.approval import LabelApproval
 from postroom.webhooks.bodies import parse
+from postroom.webhooks.connections import Connections
 from postroom.webhooks.hidden import remove_comments_in
 from postroom.webhooks.intake import Intake, plan
+from postroom.webhooks.lookups import find_difference, find_writers
 from postroom.webhooks.model import FACTS, Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
 from postroom.webhooks.providers.provider import Body, values
+from postroom.webhooks.recorder import Arrival, Stored, record
 from postroom.webhooks.rules import Decision, Rule
 from postroom.webhooks.signatures import Refused, Signed, WebhookRequest
-from postroom.webhooks.sources import Genuine, Source, check_provider, edit_sources, fingerprint, load_sources, redact
+from postroom.webhooks.sources import Source, check_provider, edit_sources, fingerprint, load_sources, redact
 from postroom.webhooks.store import WebhookStore
 
 DAY_S = 86_400
@@ -40,12 +41,9 @@ MAX_REFUSALS_PER_S = 10
 """Nobody can fill the disk with forged requests."""
 MAX_REFUSED_BODY = 4096
 SAMPLES = Path(__file__).parent / "samples"
+SAMPLE_ACCOUNT = "shop-bot"
 
 logger = logging.getLogger(__name__)
-
-
-Arrival = tuple[str, str, WebhookRequest, Genuine]
-"""What has to be stored: the event's id, the name of its source, the request, and what was found out about it."""
 
 
 class Webhooks:
@@ -55,7 +53,9 @@ class Webhooks:
         self.db = db
         self.store = WebhookStore(db)
         self.todos = todos
-        self.approval = LabelApproval(self.store, Blocking(todos))
+        self.forges = Connections(self.source)
+        self.wake_poller: Callable[[Source, str], Awaitable[None]] | None = None
+        """Set by polling. Called with the repository of each webhook that is also polled."""
         self.file = file
         self.port = port
         self.sources: dict[str, Source] = {}
@@ -75,23 +75,34 @@ class Webhooks:
 
         Raise Unauthenticated for any other, always with the same words.
         """
-        source = self.source(name)
+        return await self._receive(self.source(name), request)
+
+    async def _receive(self, source: Source, request: WebhookRequest) -> Received | str:
         try:
             genuine = await asyncio.to_thread(source.receive, request, time.time())  # long Markdown takes a second
         except Refused as refusal:
             await self.refuse(source, request, str(refusal))
             raise Unauthenticated("the request could not be verified") from None
-        genuine = await self.approval.find_added_labels(source, genuine)
-        await self.todos.add_queues([new.queue for _, new in genuine.decision.todos])
         new_event, shown = new_id("ev"), request._replace(headers=redact(request, source.secrets))
-        id, todos = await self.record((new_event, name, shown, genuine))
+        arrival = await self._complete(Arrival(id=new_event, source=source, request=shown, genuine=genuine))
+        await self.add_queues([arrival])
+        id, todos = await self.record(arrival)
         if id == new_event:
-            self._announce(source, id)
+            self.announce(source, id)
         if genuine.facts.stops:  # also for a redelivery, in case the first delivery was interrupted here
             await self._stop(source, id, genuine.facts)
-        await self.approval.approve_waiting(source, genuine.facts)
+        if self.wake_poller and source.polls(genuine.facts.repository):
+            await self.wake_poller(source, genuine.facts.repository)
         received = Received(id, [todo.id for todo in todos or await self.store.todos([id])], duplicate=id != new_event)
         return received if genuine.answer is None else genuine.answer
+
+    async def add_queues(self, arrivals: Sequence[Arrival]) -> None:
+        """Create the queues that `record_in` will need."""
+        await self.todos.add_queues([new.queue for each in arrivals for _, new in each.genuine.decision.todos])
+
+    async def record_in(self, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]:
+        """Store events with their todos in the caller's transaction. Call `announce` after the commit."""
+        return await record(self.todos, tx, arrivals)
 
     async def replay(self, caller: Caller, id: str) -> Received:
         """Make the todos that today's rules want for a stored event, where none lives under their keys."""
@@ -106,7 +117,7 @@ class Webhooks:
             return await Intake(self.todos, tx).replay(plan(decision, event_id=event.id, source=source.name))
 
         todos = await self.todos.transaction(decide_again)
-        self._announce(source, event.id)
+        self.announce(source, event.id)
         return Received(event.id, [todo.id for todo in todos])
 
     async def explain(self, caller: Caller, id: str) -> Explained:
@@ -209,7 +220,8 @@ class Webhooks:
         def rotate(found: AoT) -> None:
             for table in found:
                 if table["name"] == name:
-                    table["secrets"] = [new or table["secrets"][0], *([] if drop_old else table["secrets"])]
+                    known = [*([new] if new else []), *table.get("secrets", [])]
+                    table["secrets"] = known[:1] if drop_old else known
 
         self.sources = edit_sources(self.file, rotate)
         return self._show(name, secret=new)
@@ -224,13 +236,16 @@ class Webhooks:
         """Receive a request as the provider would send it now, signed with the source's newest secret."""
         caller.check_admin()
         source = self.source(name)
+        if not source.secrets:
+            source = source.model_copy(update={"secrets": [secrets.token_hex(32)]})
         provider, id, now = source.contract, uuid.uuid4().hex, str(int(time.time()))
         text = (SAMPLES / f"{source.provider}.json").read_text().replace("{id}", id).replace('"{now_ms}"', f"{now}000")
-        sample = json.loads(text)
+        account = source.accounts[0].removesuffix("[bot]") if source.accounts else SAMPLE_ACCOUNT
+        sample = json.loads(text.replace(SAMPLE_ACCOUNT, json.dumps(account.replace("*", "x"))[1:-1]))
         signed = Signed(json.dumps(sample["body"]).encode(), id, now)
         headers = {**dict.fromkeys(provider.id_headers[:1], id), provider.time_header: now, **sample["headers"]}
         proof = provider.sign(source.secrets[0], signed)
-        return await self.receive(name, WebhookRequest(headers | proof, signed.body, is_sample=True))
+        return await self._receive(source, WebhookRequest(headers | proof, signed.body, is_sample=True))
 
     async def tick(self) -> None:
         """Read the settings file if it has changed, and delete old events. Called every second, by every daemon."""
@@ -248,16 +263,23 @@ class Webhooks:
         async with self.stored_body:
             return await _read(self.source(event.source), await self.store.request(event.id), event.key)
 
-    async def _record(self, arrivals: Sequence[Arrival]) -> list[tuple[str, list[EventTodo]]]:
-        """Store requests that came at the same moment in one transaction, with the todos of those that are new."""
+    async def _complete(self, arrival: Arrival) -> Arrival:
+        """Leave a webhook to the poll that will report the same thing, or else look up what its payload lacks."""
+        source, facts = arrival.source, arrival.genuine.facts
+        if arrival.request.is_sample:
+            return arrival
+        if facts.issue.actions and source.polls(facts.repository):
+            return arrival.skip("starts a poll")
+        if facts.issue.is_vague:
+            facts = await find_difference(self.store, source, facts)
+        decision = arrival.genuine.decision
+        if decision.untrusted and (decision.todos or facts.issue.actions):
+            facts = await find_writers(self.forges, source, facts)
+        return arrival if facts is arrival.genuine.facts else await asyncio.to_thread(arrival.with_facts, facts)
 
-        async def work(tx: TodoTransaction) -> list[tuple[str, list[EventTodo]]]:
-            ids = [await WebhookStore(tx).record(*each) for each in arrivals]
-            new = [plan(genuine.decision, event_id=id, source=name) for id, name, _, genuine in arrivals if id in ids]
-            todos = await Intake(self.todos, tx).receive([todo for planned in new for todo in planned])
-            return [(id, [todo for todo in todos if todo.event_id == id]) for id in ids]
-
-        return await self.todos.transaction(work)
+    async def _record(self, arrivals: Sequence[Arrival]) -> list[Stored]:
+        """Store requests that came at the same moment in one transaction."""
+        return await self.todos.transaction(lambda tx: self.record_in(tx, arrivals))
 
     async def refuse(self, source: Source, request: WebhookRequest, reason: str) -> None:
         """Keep a refused request for the operator, unless too many come."""
@@ -278,14 +300,26 @@ class Webhooks:
                 with suppress(Conflict):  # it has just finished
                     await self.todos.cancel(caller, id, reason=f"stop signal {event_id}")
 
-    def _announce(self, source: Source, event_id: str) -> None:
+    def announce(self, source: Source, event_id: str) -> None:
+        """Signal a committed event to live views."""
         self.db.signals.publish([Change(f"todos:{source.queue}", event_id, "received")])
 
     def _show(self, name: str, *, events: Sequence[Event] = (), secret: str | None = None) -> SourceShown:
         source, url = self.sources[name], f"http://127.0.0.1:{self.port}/hooks/{name}"
         last = events[0] if events else None
-        is_newest = last is not None and last.secret == fingerprint(source.secrets[0])
-        return SourceShown(name, source.provider, source.queue, url, str(self.file), last, is_newest, secret=secret)
+        is_newest = last is not None and last.secret in map(fingerprint, source.secrets[:1])
+        return SourceShown(
+            name=name,
+            provider=source.provider,
+            queue=source.queue,
+            url=url,
+            file=str(self.file),
+            last=last,
+            uses_newest_secret=is_newest,
+            secret=secret,
+            polls=source.poll,
+            accepts_webhooks=bool(source.secrets),
+        )
 
 
 async def _read(source: Source, request: WebhookRequest, key: str) -> tuple[Facts, Decision]:

@@ -20,6 +20,8 @@ class WebhookRequest(NamedTuple):
     body: bytes
     is_sample: bool = False
     """Postroom made the request itself, for an admin."""
+    is_polled: bool = False
+    """The body holds facts from a poll, rather than a payload of the provider."""
 
     @classmethod
     def read(cls, lines: Iterable[tuple[bytes, bytes]], body: bytes) -> Self:

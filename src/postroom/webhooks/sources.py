@@ -13,21 +13,23 @@ from typing import Annotated, Any, NamedTuple, Self
 
 import tomlkit
 from markdown_it import MarkdownIt
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationInfo, model_validator
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, TypeAdapter, ValidationInfo, model_validator
 from tomlkit.items import AoT
 
 from postroom import settings
 from postroom.errors import Invalid
 from postroom.fields import QueueName
 from postroom.files import expand_path, read_text
+from postroom.webhooks.access import DEFAULT_URLS, FORGE_KINDS, ApiSettings
 from postroom.webhooks.bodies import parse
 from postroom.webhooks.hidden import remove_comments
+from postroom.webhooks.issues import IssuePolicy, is_own
 from postroom.webhooks.model import Facts, SourceName
 from postroom.webhooks.providers import OTHER_NAMES, PROVIDERS
 from postroom.webhooks.providers.generic import Signature
 from postroom.webhooks.providers.provider import Body, Provider, first_line, text
 from postroom.webhooks.rules import Decision, Rule, check_facts, decide, fit_key, load_preset, matches, name_accounts
-from postroom.webhooks.signatures import Signed, WebhookRequest, check_time, contains, verify
+from postroom.webhooks.signatures import Refused, Signed, WebhookRequest, check_time, contains, verify
 from postroom.webhooks.trust import EVERYONE, TrustPolicy
 
 CREDENTIAL = re.compile("signature|token|secret|auth|cookie|api-?key")
@@ -41,6 +43,7 @@ SILENT = {"code", "pre", "tt", "blockquote", "a", "script", "style"}
 
 NAME = re.compile(r"(?<![A-Za-z0-9_/@.+-])@([A-Za-z0-9_][A-Za-z0-9_.-]*(?:/[A-Za-z0-9_][A-Za-z0-9_.-]*)*)")
 
+_polled_facts = TypeAdapter(Facts)
 _markdown = MarkdownIt("commonmark", {"html": True}).disable("text_join")
 _markdown.add_render_rule("text_special", lambda self, tokens, at, options, env: " ")  # \@name is no mention
 
@@ -111,8 +114,8 @@ def check_author(name: str) -> str:
     return name
 
 
-class Source(BaseModel):
-    """`[[source]]`: a named endpoint for one provider's webhooks, with its secrets and rules."""
+class Source(ApiSettings, BaseModel):
+    """`[[source]]`: one provider whose events arrive by webhook or polling, with its credentials and rules."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, hide_input_in_errors=True)
 
@@ -120,8 +123,8 @@ class Source(BaseModel):
     """Name of the source. Its endpoint is `/hooks/NAME`."""
     provider: Annotated[str, AfterValidator(check_provider)]
     """Provider whose signature scheme and payload format apply, such as `github` or `generic`."""
-    secrets: Annotated[list[str], AfterValidator(read_secrets), Field(min_length=1, repr=False)]
-    """Signing secrets, newest first; all are accepted. Each is a literal, `env:NAME` or `file:PATH`."""
+    secrets: Annotated[list[str], AfterValidator(read_secrets), Field(repr=False)] = []
+    """Accepted signing secrets, newest first. Each is a literal, `env:NAME` or `file:PATH`. Optional with `poll`."""
     queue: QueueName = "inbox"
     """Queue for todos whose rule names none."""
     accounts: list[str] = []
@@ -132,6 +135,10 @@ class Source(BaseModel):
     """Accounts whose work needs no approval, or `["*"]`. Unset, a source without public authors trusts everyone."""
     trigger_label: str = "postroom"
     """The label with which a trusted person approves an issue or pull request, or `""` for none."""
+    require_label: bool = False
+    """Whether the built-in rules take only issues and pull requests that have the trigger label."""
+    todos_per_issue: Annotated[int, Field(ge=1)] = 10
+    """How many trusted todos an issue's events may create in 24 hours. Further todos need approval."""
     preset: bool = True
     """Whether the provider's built-in rules apply after the source's own."""
     rule: list[Rule] = []
@@ -148,6 +155,11 @@ class Source(BaseModel):
     @model_validator(mode="after")
     def check(self) -> Self:
         """Raise ValueError if a secret cannot sign, or a rule can never match."""
+        self.check_api(self.provider)
+        if not (self.secrets or self.poll):
+            raise ValueError("a source needs at least 1 entry in secrets, or poll = true")
+        if self.require_label and not (self.is_forge and self.trust.label):
+            raise ValueError("require_label needs a forge and a trigger_label")
         for secret in self.secrets:
             self.contract.sign(secret, Signed(b""))
         last = ""
@@ -179,8 +191,33 @@ class Source(BaseModel):
         """Whose events may start a runner."""
         return TrustPolicy(authors=self.trusted_authors, accounts=self.accounts, label=self.trigger_label.strip())
 
+    @cached_property
+    def issues(self) -> IssuePolicy:
+        """What starts and stops work on an issue."""
+        return IssuePolicy(label=self.trust.label, require_label=self.require_label, accounts=self.accounts)
+
+    @property
+    def is_forge(self) -> bool:
+        """Whether the provider hosts repositories."""
+        return self.provider in FORGE_KINDS
+
+    @property
+    def base_url(self) -> str:
+        """The provider's address, without a trailing slash."""
+        return self.url or DEFAULT_URLS.get(self.provider, "")
+
+    def is_preset(self, rule: str) -> bool:
+        """Return whether the rule of this name is built in."""
+        return self.preset and all(own.name != rule for own in self.rules[: len(self.rule)])
+
+    def ignores(self, author: str) -> bool:
+        """Return whether an account is in `ignore_authors`."""
+        return bool(author) and any(matches(author, name) for name in self.ignore_authors)
+
     def receive(self, request: WebhookRequest, now: float) -> Genuine:
         """Find out who has sent a request, and only then read it. Raise Refused if it is not genuine."""
+        if not self.secrets:
+            raise Refused("this source has no secrets, so it accepts no webhooks")
         headers, provider = request.headers, self.contract
         id = next((headers[name] for name in provider.id_headers if name in headers), "")
         found = re.search(r"\b\d{10,13}\b", headers.get(provider.time_header, ""))
@@ -203,13 +240,17 @@ class Source(BaseModel):
         except ValueError as error:
             facts = Facts(kind="unreadable", title=f"unreadable: {error}"[:200])
             return {}, replace(facts, provenance=self.contract.provenance(facts, {}))
-        facts = self.contract.read(request.headers, body)
+        facts = _polled_facts.validate_python(body) if request.is_polled else self.contract.read(request.headers, body)
         more: dict[str, Any] = {"kind": first_line(facts.kind), "mentions": self._mentions(facts)}
         more |= {name: found for name, path in self.facts.items() if (found := text(body, path))}
         facts = replace(facts, **more, new_text="", old_text="")
         about = facts.subject or self.contract.subject(facts)
         subject = about and fit_key(f"{self.provider}:{about}")
-        return body, replace(facts, subject=subject, provenance=self.contract.provenance(facts, body))
+        if not request.is_polled:
+            facts = replace(
+                facts, provenance=self.contract.provenance(facts, body), issue=self.contract.issue(facts, body)
+            )
+        return body, replace(facts, subject=subject)
 
     def visible(self, facts: Facts) -> Facts:
         """Return the facts without hidden comments, unless the source trusts its events unchecked."""
@@ -219,11 +260,23 @@ class Source(BaseModel):
         """Return the todos that an event becomes."""
         if facts.kind in self.contract.no_work:
             return Decision([], [f"{facts.kind} makes no work"])
-        if facts.author and any(matches(facts.author, name) for name in self.ignore_authors):
+        if any(is_own(action, facts.text) for action in facts.issue.actions):
+            return Decision([], ["Postroom wrote this"])
+        if self.ignores(facts.author):
             return Decision([], [f"the author {facts.author} is ignored"])
         words = {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
         untrusted = "" if is_sample or self.trust.approves(facts.provenance) else self.trust.objection(facts.provenance)
-        return decide(self.rules, facts, words, self.accounts, visible=self.visible(facts), untrusted=untrusted)
+        vetoes = {} if is_sample else self._vetoes(facts)
+        return decide(
+            self.rules, facts, words, self.accounts, visible=self.visible(facts), untrusted=untrusted, vetoes=vetoes
+        )
+
+    def _vetoes(self, facts: Facts) -> dict[str, str]:
+        """Return, by name, why built-in rules make no todo even if they match."""
+        objection = self.issues.objection(facts)
+        no_accounts = "" if self.accounts else "the source has no accounts to be mentioned"
+        preset = [rule for rule in self.rules if self.is_preset(rule.name)]
+        return {rule.name: objection or (no_accounts if "mentions" in rule.when else "") for rule in preset}
 
     def _mentions(self, facts: Facts) -> list[str]:
         """Return whom a text calls and did not call before. Markdown is slow: it is read only if a rule may match."""

@@ -1,6 +1,7 @@
 """The statements of `webhooks.sql` as methods."""
 
 import hashlib
+import json
 import time
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -9,9 +10,10 @@ from typing import Any
 from pydantic_core import from_json
 
 from postroom.db import Database, Row, Transaction
+from postroom.forges.model import Action
 from postroom.ids import new_id
 from postroom.todos.model import NewTodo
-from postroom.webhooks.model import Event, EventTodo, OpenTodo, Refusal
+from postroom.webhooks.model import Event, EventTodo, IssueState, IssueTodo, OpenTodo, Refusal
 from postroom.webhooks.signatures import WebhookRequest
 from postroom.webhooks.sources import Genuine
 
@@ -26,7 +28,7 @@ class WebhookStore:
         """Store a request as an event, or count the one that has its source and key. Return the id of that event."""
         said = {"kind": genuine.facts.kind, "title": genuine.facts.title, "decision": genuine.decision.summary}
         proof = {"key": genuine.key, "secret": genuine.secret, "may_be_copied": genuine.may_be_copied}
-        sent = {"digest": hashlib.sha256(request.body).hexdigest(), **request._asdict()}
+        sent = {"digest": hashlib.sha256(request.body).hexdigest(), **request._asdict(), **_lists(genuine.facts.issue)}
         [(stored,)] = await self.db.run(
             "webhooks.record", id=id, source=source, subject=genuine.facts.subject or None, **said, **proof, **sent
         )
@@ -49,8 +51,8 @@ class WebhookStore:
 
     async def request(self, id: str) -> WebhookRequest:
         """Return an event's request: the headers without secrets, the body byte for byte."""
-        [(headers, body, is_sample)] = await self.db.run("webhooks.request", id=id)
-        return WebhookRequest(from_json(headers), body, is_sample=bool(is_sample))
+        [(headers, body, is_sample, is_polled)] = await self.db.run("webhooks.request", id=id)
+        return WebhookRequest(from_json(headers), body, is_sample=bool(is_sample), is_polled=bool(is_polled))
 
     async def find(self, source: str | None, cursor: str | None, limit: int) -> list[Event]:
         """Return events, newest first."""
@@ -83,6 +85,19 @@ class WebhookStore:
         """Return the unfinished untrusted todos that events about this subject created, oldest first."""
         return [_open_todo(row) for row in await self.db.run("webhooks.unapproved", source=source, subject=subject)]
 
+    async def issue_todos(self, source: str, subject: str) -> list[IssueTodo]:
+        """Return a source's todos about an issue, newest first."""
+        return [_issue_todo(row) for row in await self.db.run("webhooks.issue_todos", source=source, subject=subject)]
+
+    async def questions(self, ids: Collection[str], *, before: int | None) -> list[tuple[str, str | None]]:
+        """Return the todo id and the answer of each question of these todos, oldest first."""
+        return await self.db.run("webhooks.questions", ids=ids, before=before) if ids else []
+
+    async def previous_lists(self, source: str, subject: str) -> tuple[list[str] | None, list[str] | None]:
+        """Return an issue's labels and assignees after the latest events that set them; None if unknown."""
+        [(labels, assignees)] = await self.db.run("webhooks.previous_lists", source=source, subject=subject)
+        return from_json(labels or "null"), from_json(assignees or "null")
+
     async def is_trusted(self, id: str) -> bool:
         """Return whether a trusted todo has its current text from this event."""
         return bool(await self.db.run("webhooks.is_trusted", id=id))
@@ -109,6 +124,33 @@ class WebhookStore:
     async def _with_todos(self, rows: list[Row]) -> list[Event]:
         todos = await self.todos([row[0] for row in rows])
         return [replace(Event(*row), todos=tuple(todo for todo in todos if todo.event_id == row[0])) for row in rows]
+
+
+def _lists(issue: IssueState) -> dict[str, str | None]:
+    """Other events have these lists too, but may show a change before the event that reports it."""
+    sets_labels = issue.did(Action.OPENED, Action.LABELLED, Action.UNLABELLED)
+    sets_assignees = issue.did(Action.OPENED, Action.ASSIGNED, Action.UNASSIGNED)
+    return {
+        "labels": json.dumps(issue.labels) if sets_labels else None,
+        "assignees": json.dumps(issue.assignees) if sets_assignees else None,
+    }
+
+
+def _issue_todo(row: Row) -> IssueTodo:
+    id, queue, kind, title, key, subject, payload, is_live, is_started, was_assigned, counts_today = row
+    return IssueTodo(
+        id=id,
+        queue=queue,
+        kind=kind,
+        title=title,
+        key=key,
+        subject=subject,
+        payload=from_json(payload or "null"),
+        is_live=bool(is_live),
+        is_started=bool(is_started),
+        was_assigned=bool(was_assigned),
+        counts_today=bool(counts_today),
+    )
 
 
 def _open_todo(row: Row) -> OpenTodo:

@@ -39,6 +39,10 @@ class TrustPolicy:
         """Return whether a trusted person has added the trigger label with this event."""
         return has_name(event.added_labels, self.label) and self._trusts(event.actor, event)
 
+    def trusts_actor(self, event: Provenance) -> bool:
+        """Return whether the person who caused the event is trusted, whoever wrote the rest."""
+        return not self.applies_to(event) or self._trusts(event.actor, event)
+
     def _trusts(self, name: str, event: Provenance) -> bool:
         listed = self.authors or ()
         return EVERYONE in listed or has_name([*listed, *event.writers], name)

@@ -1,10 +1,10 @@
 -- name: record
 -- A request that is known already is only counted, when the first one is stored.
 insert into events (id, source, key, kind, title, decision, secret, copy_of, received_at, digest, headers, body,
-                    subject, is_sample)
+                    subject, is_sample, is_polled, labels, assignees)
 values (:id, :source, :key, :kind, :title, :decision, :secret,
         (select min(id) from events where :may_be_copied and source = :source and digest = :digest and key <> :key),
-        {now}, :digest, :headers, :body, :subject, :is_sample)
+        {now}, :digest, :headers, :body, :subject, :is_sample, :is_polled, :labels, :assignees)
 on conflict (source, key) do update set deliveries = events.deliveries + 1
 returning id;
 
@@ -36,6 +36,40 @@ join todos on todos.id = todo_id and todos.event_id = events.id
 where events.source = :source and events.subject = :subject and not trusted and state <> 'done' and reason is null
 order by todos.id;
 
+-- name: issue_todos
+-- Newest first. Follow-ups have the subject but no event; a rule's todos may have a variant of the subject, or another.
+with linked as (
+  select todo_id, rule from events
+  join event_todos on event_todos.event_id = events.id
+  where events.source = :source and events.subject = :subject
+)
+select id, queue, kind, title, idempotency_key, subject, payload, state <> 'done' and reason is null, lease_id is not null,
+       id in (select todo_id from linked where rule = 'issue-assigned'),
+       trusted and id in (select todo_id from linked) and created_at > {now} - 86400000
+from todos
+where id in (
+  select id from (
+    select todo_id as id from linked
+    union
+    select id from todos
+    where source = :source and subject in (
+      select cast(:subject as text) union select subject from todos where id in (select todo_id from linked)
+    ) and substr(subject, 1, length(:subject)) = :subject
+  ) as found
+)
+order by id desc;
+
+-- name: questions
+select todo_id, answer from questions
+where todo_id {in ids} and asked_at <= coalesce(:before, asked_at)
+order by asked_at;
+
+-- name: previous_lists
+-- `id || ''` keeps the planner from reading all events in the order of their ids.
+select
+  (select labels from events where source = :source and subject = :subject and labels is not null order by id || '' desc limit 1),
+  (select assignees from events where source = :source and subject = :subject and assignees is not null order by id || '' desc limit 1);
+
 -- name: is_trusted
 select 1 from event_todos
 join todos on todos.id = todo_id and todos.event_id = event_todos.event_id
@@ -66,7 +100,7 @@ where id in (
 limit 5;
 
 -- name: request
-select headers, body, is_sample from events
+select headers, body, is_sample, is_polled from events
 where id = :id;
 
 -- name: find

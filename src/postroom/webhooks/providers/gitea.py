@@ -3,12 +3,14 @@
 from dataclasses import replace
 from urllib.parse import unquote_to_bytes
 
-from postroom.webhooks.model import Facts, Provenance
+from postroom.forges.model import Action
+from postroom.webhooks.model import Facts, IssueState, Provenance
 from postroom.webhooks.providers import github
 from postroom.webhooks.providers.provider import Body, Headers, Provider, numbered, prose, text, texts
 from postroom.webhooks.signatures import Signed, hex_sha256
 
 REVIEWS = {"approved": "approved", "rejected": "changes_requested", "comment": "commented"}
+ACTIONS = {"label_updated": Action.LABELLED, "label_cleared": Action.UNLABELLED, "reviewed": Action.REVIEW}
 
 
 def sign(secret: str, signed: Signed) -> dict[str, str]:
@@ -37,13 +39,22 @@ def provenance(facts: Facts, body: Body) -> Provenance:
     found = github.provenance(facts, {**body, "review": None})
     if found.is_check and found.code != "fork":
         return replace(found, code="own" if text(body, "workflow_run.event") in github.OWN_TRIGGERS else "unknown")
-    return replace(found, relabelled=facts.action == "label_updated")
+    return found
+
+
+def issue(facts: Facts, body: Body) -> IssueState:
+    """Read what an event did. `label_updated` also comes for a removal, and when nothing changed."""
+    state = github.issue(facts, body)
+    if facts.action in ACTIONS:
+        state = replace(state, actions=[ACTIONS[facts.action]])
+    return replace(state, is_vague=state.did(Action.LABELLED, Action.UNLABELLED, Action.ASSIGNED, Action.UNASSIGNED))
 
 
 provider = Provider(
     sign=sign,
     read=read,
     provenance=provenance,
+    issue=issue,
     subject=numbered,
     id_headers=("x-gitea-delivery",),
     setup="In the repository, open Settings > Webhooks.",

@@ -1,6 +1,7 @@
 """GitHub: https://docs.github.com/en/webhooks"""
 
-from postroom.webhooks.model import Code, Facts, Provenance
+from postroom.forges.model import Action
+from postroom.webhooks.model import Code, Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import (
     Body,
     Headers,
@@ -24,6 +25,24 @@ BRANCHES = (
 )
 OWN_TRIGGERS = ("push", "schedule", "workflow_dispatch", "merge_group", "release")
 """What starts a workflow on the repository's own code."""
+ISSUE_ACTIONS = {
+    "opened": Action.OPENED,
+    "reopened": Action.REOPENED,
+    "edited": Action.EDITED,
+    "closed": Action.CLOSED,
+    "labeled": Action.LABELLED,
+    "unlabeled": Action.UNLABELLED,
+    "assigned": Action.ASSIGNED,
+    "unassigned": Action.UNASSIGNED,
+    "review_requested": Action.REVIEW_REQUESTED,
+}
+ACTIONS = {
+    "issues": ISSUE_ACTIONS,
+    "pull_request": ISSUE_ACTIONS,
+    "issue_comment": {"created": Action.COMMENT, "edited": Action.COMMENT_EDITED},
+    "pull_request_review": {"submitted": Action.REVIEW},
+    "pull_request_review_comment": {"created": Action.REVIEW},
+}
 
 
 def read(headers: Headers, body: Body) -> Facts:
@@ -37,7 +56,7 @@ def read_as(kind: str, body: Body) -> Facts:
     """Read an event of this kind. Gitea's bodies are much the same."""
     action = text(body, "action")
     # Only the newest text counts: an approval without words must not repeat the pull request's description.
-    newest = next((name for name in f"comment|review|{NUMBERED}".split("|") if name in body), "comment")
+    newest = next((name for name in f"comment|review|{NUMBERED}".split("|") if body.get(name)), "comment")
     written = prose(body, f"{newest}.body")
     is_new = action in ("opened", "created", "submitted") or (action == "edited" and values(body, "changes.body"))
     pulls = texts(body, f"{CHECKS}.pull_requests.number")
@@ -120,10 +139,26 @@ def _checked_code(body: Body) -> Code:
     return "own" if text(body, "branches.name") else "unknown"  # a status lists the branches that contain its commit
 
 
+def issue(facts: Facts, body: Body) -> IssueState:
+    """Read what an event did to its issue or pull request."""
+    action = ACTIONS.get(facts.kind, {}).get(facts.action)
+    target = texts(body, "label.name assignee.login")
+    return IssueState(
+        actions=[action] if action else [],
+        is_closed=text(body, "issue|pull_request.state") == "closed",
+        is_deleted=facts.kind == "issues" and facts.action in ("deleted", "transferred"),
+        labels=texts(body, "issue|pull_request.labels.name"),
+        assignees=texts(body, "issue|pull_request.assignees.login"),
+        added=target if action in (Action.LABELLED, Action.ASSIGNED) else [],
+        removed=target if action in (Action.UNLABELLED, Action.UNASSIGNED) else [],
+    )
+
+
 provider = Provider(
     sign=over_body("x-hub-signature-256", "sha256="),
     read=read,
     provenance=provenance,
+    issue=issue,
     subject=numbered,
     id_headers=("x-github-delivery",),
     no_work=("ping",),

@@ -1,6 +1,9 @@
 """GitLab: https://docs.gitlab.com/user/project/integrations/webhooks/"""
 
-from postroom.webhooks.model import Code, Facts, Provenance
+from dataclasses import replace
+
+from postroom.forges.model import Action
+from postroom.webhooks.model import Code, Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import (
     Body,
     Headers,
@@ -19,6 +22,13 @@ LISTS = ("labels", "assignees", "reviewers")
 REVIEWED = ("approved", "approval", "unapproved", "unapproval")
 OWN_TRIGGERS = ("push", "schedule", "web", "api", "trigger")
 """What starts a pipeline on the project's own code."""
+ACTIONS = {
+    "open": Action.OPENED,
+    "reopen": Action.REOPENED,
+    "close": Action.CLOSED,
+    "merge": Action.MERGED,
+    "approved": Action.REVIEW,
+}
 
 
 def sign(secret: str, signed: Signed) -> dict[str, str]:
@@ -94,10 +104,42 @@ def _code(kind: str, body: Body) -> Code:
     return "own"
 
 
+def issue(facts: Facts, body: Body) -> IssueState:
+    """One `update` can report several changes."""
+    if not facts.number or facts.kind not in ("issue", "work_item", "merge_request", "note"):
+        return IssueState()
+    state = IssueState(
+        is_closed=text(body, "issue|merge_request|object_attributes.state") in ("closed", "merged"),
+        labels=texts(body, "labels.title issue|merge_request.labels.title"),
+        assignees=texts(body, "assignees.username"),
+    )
+    if facts.kind == "note":
+        return replace(state, actions=[Action.COMMENT if facts.action == "create" else Action.COMMENT_EDITED])
+    if facts.action != "update":
+        return replace(state, actions=[ACTIONS[facts.action]] if facts.action in ACTIONS else [])
+    (labelled, unlabelled), (assigned, unassigned) = (_difference(body, name) for name in ("labels", "assignees"))
+    happened = {
+        Action.LABELLED: labelled,
+        Action.UNLABELLED: unlabelled,
+        Action.ASSIGNED: assigned,
+        Action.UNASSIGNED: unassigned,
+        Action.EDITED: values(body, "changes.title|description"),
+        Action.REVIEW_REQUESTED: "reviewers" in facts.changed,
+    }
+    actions = [action for action, evidence in happened.items() if evidence]
+    return replace(state, actions=actions, added=labelled + assigned, removed=unlabelled + unassigned)
+
+
+def _difference(body: Body, name: str) -> tuple[list[str], list[str]]:
+    before, now = (texts(body, f"changes.{name}.{when}.title|username") for when in ("previous", "current"))
+    return [each for each in now if each not in before], [each for each in before if each not in now]
+
+
 provider = Provider(
     sign=sign,
     read=read,
     provenance=provenance,
+    issue=issue,
     subject=numbered,
     id_headers=("webhook-id", "idempotency-key"),
     time_header="webhook-timestamp",

@@ -1,6 +1,7 @@
 """Linear: https://linear.app/developers/webhooks"""
 
-from postroom.webhooks.model import Facts, Provenance
+from postroom.forges.model import Action
+from postroom.webhooks.model import Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import Body, Headers, Provider, numbered, prose, text, texts, values
 from postroom.webhooks.signatures import over_body
 
@@ -43,10 +44,16 @@ def provenance(facts: Facts, body: Body) -> Provenance:
     return Provenance(actor=facts.author, authors=[f"id:{id}" for id in others])
 
 
+def issue(facts: Facts, body: Body) -> IssueState:
+    """Recognize a new comment."""
+    return IssueState(actions=[Action.COMMENT] if (facts.kind, facts.action) == ("Comment", "create") else [])
+
+
 provider = Provider(
     sign=over_body("linear-signature"),
     read=read,
     provenance=provenance,
+    issue=issue,
     subject=numbered,
     id_headers=("linear-delivery",),
     time_path="webhookTimestamp",

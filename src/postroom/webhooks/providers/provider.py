@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from postroom.text import clean
-from postroom.webhooks.model import Code, Facts, Provenance
+from postroom.webhooks.model import Code, Facts, IssueState, Provenance
 from postroom.webhooks.signatures import Sign
 
 Headers = Mapping[str, str]
@@ -29,6 +29,8 @@ class Provider:
     """Reads the evidence for trust. The default suits a provider without public authors."""
     subject: Callable[[Facts], str] = lambda facts: ""
     """Names what an event is about, uniquely within the provider."""
+    issue: Callable[[Facts, Body], IssueState] = lambda facts, body: IssueState()
+    """Reads what the event did to that subject."""
     id_headers: tuple[str, ...] = ()
     """Where the delivery's id is. The first one counts."""
     time_header: str = ""

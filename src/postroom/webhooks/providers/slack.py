@@ -2,7 +2,8 @@
 
 from xml.sax.saxutils import unescape  # decodes exactly the three entities that Slack escapes
 
-from postroom.webhooks.model import Facts, Provenance
+from postroom.forges.model import Action
+from postroom.webhooks.model import Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text
 from postroom.webhooks.signatures import Signed, hex_sha256
 
@@ -48,10 +49,17 @@ def subject(facts: Facts) -> str:
     return facts.repository and thread and f"{facts.repository}/{thread}"
 
 
+def issue(facts: Facts, body: Body) -> IssueState:
+    """Recognize a person's reply in a thread."""
+    is_reply = facts.ref and facts.action in ("posted", "file_share", "thread_broadcast")
+    return IssueState(actions=[Action.COMMENT] if is_reply and not text(body, "event.bot_id") else [])
+
+
 provider = Provider(
     sign=sign,
     read=read,
     provenance=provenance,
+    issue=issue,
     subject=subject,
     time_header="x-slack-request-timestamp",
     no_work=("url_verification", "ssl_check"),

@@ -1,0 +1,1 @@
+"""Polls forges, and turns their changes into the same events as webhooks do."""

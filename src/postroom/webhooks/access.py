@@ -1,0 +1,75 @@
+"""The settings with which a source uses its provider's API."""
+
+import re
+from typing import Annotated
+from urllib.parse import urlsplit
+
+from pydantic import AfterValidator, BaseModel, Field
+
+from postroom.forges.model import ForgeKind
+from postroom.forges.tokens import GH, check_reference
+
+FORGE_KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea"}
+DEFAULT_URLS = {
+    "github": "https://github.com",
+    "gitlab": "https://gitlab.com",
+    "slack": "https://slack.com",
+    "linear": "https://api.linear.app",
+}
+
+
+def _check_url(url: str) -> str:
+    url = re.sub(r"/api/v[134]$", "", url.strip().rstrip("/"))
+    if url and (not re.fullmatch(r"https?://[^\s/@?#]+[^\s@?#]*", url) or urlsplit(url).port == 0):
+        raise ValueError("use a web address without credentials, such as https://git.example.com")
+    return DEFAULT_URLS["github"] if url == "https://api.github.com" else url
+
+
+def is_repository(name: str) -> bool:
+    """Return whether a name has the form `owner/name`, and so is safe in a URL."""
+    return bool(re.fullmatch(r"[\w.+-]+(/[\w.+-]+)+", name)) and not {".", ".."} & set(name.split("/"))
+
+
+def _check_repositories(names: list[str]) -> list[str]:
+    names = [name.strip().strip("/").removesuffix(".git") for name in names]
+    if not all(map(is_repository, names)):
+        raise ValueError("write each repository as owner/name")
+    return list({name.lower(): name for name in names}.values())
+
+
+class ApiSettings(BaseModel):
+    """The part of a `[[source]]` table that is about requests to the provider."""
+
+    url: Annotated[str, AfterValidator(_check_url)] = ""
+    """Web address of a self-hosted forge. Required for Gitea and Forgejo; others default to the public service."""
+    token: Annotated[str, AfterValidator(check_reference)] = ""
+    """Where the API token is: `env:NAME`, `file:PATH`, or `gh` for the GitHub CLI's login."""
+    repositories: Annotated[list[str], AfterValidator(_check_repositories)] = []
+    """Repositories to poll, as `owner/name`."""
+    poll: bool = False
+    """Whether to poll the repositories, so that no public URL is needed."""
+    poll_interval_s: Annotated[float, Field(ge=0.05, le=86_400)] = 60
+    """Seconds between two polls of a repository."""
+    replies: bool = False
+    """Whether to post status, questions and failures in the issue or thread that a todo came from."""
+    publish: bool = False
+    """Whether to push a finished run and open a pull request."""
+
+    def check_api(self, provider: str) -> None:
+        """Raise ValueError if these settings cannot work together, or with the provider."""
+        for name in ("poll", "publish", "replies"):
+            supported = {*FORGE_KINDS, *(DEFAULT_URLS if name == "replies" else ())}
+            if getattr(self, name) and provider not in supported:
+                raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")
+            if getattr(self, name) and not self.token:
+                raise ValueError(f'{name} needs a token, such as token = "env:NAME"')
+        if self.poll and not self.repositories:
+            raise ValueError('poll needs repositories, such as repositories = ["acme/shop"]')
+        if self.token == GH and provider != "github":
+            raise ValueError('token = "gh" works only with github')
+        if self.token and not self.url and provider not in DEFAULT_URLS:
+            raise ValueError('a token needs the address of the server, such as url = "https://git.example.com"')
+
+    def polls(self, repository: str) -> bool:
+        """Return whether this repository is polled."""
+        return self.poll and repository.lower() in map(str.lower, self.repositories)
