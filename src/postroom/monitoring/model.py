@@ -1,11 +1,12 @@
 """What traces and the status consist of."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Literal
 
 from pydantic import Field
 
 from postroom.fields import Time
+from postroom.polling.model import PollState
 
 
 @dataclass
@@ -95,3 +96,5 @@ class Status:
     queues: list[QueueStatus]
     mail: list[MailStatus]
     problems: list[Problem]
+    polls: list[PollState] = field(default_factory=list)
+    """The polled repositories. Only admins see them."""

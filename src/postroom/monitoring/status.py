@@ -12,6 +12,8 @@ from postroom.monitoring.health import Ticker
 from postroom.monitoring.model import MailStatus, Problem, QueueStatus, Status
 from postroom.outbox.model import Stuck
 from postroom.outbox.service import Outbox
+from postroom.polling.model import PollState
+from postroom.polling.service import Polling
 from postroom.queues.model import OUTBOX
 from postroom.runners.service import Runners
 from postroom.todos.service import Todos, may_see
@@ -33,6 +35,7 @@ class Monitor:
     webhooks: Webhooks
     runners: Runners
     outbox: Outbox
+    polling: Polling
     checks: list[Callable[[], list[Problem]]] = field(default_factory=list)
     """Further sources of problems for admins, added by higher parts."""
 
@@ -49,6 +52,8 @@ class Monitor:
         problems = [*await self._blocked(queues), *await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
         if may_see(caller, OUTBOX):
             problems += map(_stuck_effects, await self.outbox.find_stuck(STUCK_AFTER_MS))
+        polls = await self.polling.states(caller) if caller.role == "admin" else []
+        problems += _failing_polls(polls)
         if caller.role == "admin":
             for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
@@ -58,7 +63,7 @@ class Monitor:
             if wrong := self.webhooks.problem:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
-        return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems)
+        return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems, polls=polls)
 
     async def find_dead(self, queue: str) -> list[str]:
         """Return the ids of the dead letters that `status` names as a queue's problem."""
@@ -138,6 +143,30 @@ def _stuck_effects(stuck: Stuck) -> Problem:
         count=stuck.count,
         todo_id=stuck.id,
     )
+
+
+def _failing_polls(polls: list[PollState]) -> list[Problem]:
+    """Return one problem for each source and fix, so that an expired token is not listed for every repository."""
+    groups: dict[tuple[str, str | None], list[PollState]] = {}
+    for each in polls:
+        if each.error:
+            groups.setdefault((each.source, each.fix), []).append(each)
+    problems = []
+    for (source, fix), (first, *others) in groups.items():
+        names = first.repository + (f" and {len(others)} more" if others else "")
+        problems.append(
+            Problem(
+                kind="source",
+                name=source,
+                what=f"{source} cannot poll {names}"
+                if first.failures
+                else f"{source} has outdated settings for {names}",
+                why=f"{first.error}. {fix or 'Polling is retried automatically.'}",
+                since=first.polled_at,
+                fix=f"postroom source poll {source}",
+            )
+        )
+    return problems
 
 
 def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:

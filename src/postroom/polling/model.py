@@ -24,14 +24,9 @@ class PollState:
     """Consecutive failed polls."""
     error: str | None
     fix: str | None
-    is_permanent: bool
-    """Whether the error needs a person."""
     quota_remaining: int | None
     """Requests left in the forge's rate limit, if it reports one."""
     quota_limit: int | None
-
-    def __post_init__(self) -> None:
-        self.is_permanent = bool(self.is_permanent)  # SQLite returns a number
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -46,7 +46,7 @@ where source = :source and repository = :repository;
 update polls
 set cursor = :cursor, polled_at = case when :more then polled_at else {now} end,
     next_at = {now} + case when wakes > :wakes then cast(:gap_ms as bigint) else cast(:wait_ms as bigint) end,
-    wakes = 0, failures = 0, error = :error, fix = :fix, is_permanent = :is_permanent,
+    wakes = 0, failures = 0, error = :error, fix = :fix,
     quota_remaining = :quota_remaining, quota_limit = :quota_limit
 where source = :source and repository = :repository and cursor = :old_cursor
   and exists (select 1 from poll_leases where source = :source and holder = :holder)
@@ -54,13 +54,13 @@ returning source;
 
 -- name: fail
 update polls
-set next_at = {now} + :wait_ms, failures = failures + 1, error = :error, fix = :fix, is_permanent = :is_permanent,
+set next_at = {now} + :wait_ms, failures = failures + 1, error = :error, fix = :fix,
     quota_remaining = :quota_remaining, quota_limit = :quota_limit
 where source = :source and repository = :repository;
 
 -- name: states
 select polls.source, repository, polled_at, case when paused_until > next_at then paused_until else next_at end,
-       failures, error, fix, is_permanent, quota_remaining, quota_limit
+       failures, error, fix, quota_remaining, quota_limit
 from polls
 join poll_leases on poll_leases.source = polls.source
 order by polls.source, repository;

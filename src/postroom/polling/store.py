@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from postroom.db import Database, Transaction
-from postroom.forges.errors import ForgeError, Permanent
+from postroom.forges.errors import ForgeError
 from postroom.forges.model import Changes, Quota
 from postroom.polling.model import PollState, Position
 
@@ -87,7 +87,6 @@ def _outcome(start: Position, error: ForgeError | None, quota: Quota | None, wai
         "wait_ms": int(1000 * wait_s),
         "error": error and str(error),
         "fix": (error and error.hint) or None,
-        "is_permanent": isinstance(error, Permanent),
         "quota_remaining": quota and quota.remaining,
         "quota_limit": quota and quota.limit,
     }

@@ -20,7 +20,6 @@ create table polls (
   failures integer not null default 0,
   error text,
   fix text,
-  is_permanent boolean not null default false,
   quota_remaining bigint,
   quota_limit bigint,
   wakes integer not null default 0,
