@@ -10,8 +10,8 @@ from itertools import chain, combinations, permutations
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from storm.clients import LEASE_S
-from storm.history import Facts, find_calls
+from storm.clients import LEASE_S, SUBJECT_QUEUES
+from storm.history import Call, Facts, find_calls
 
 NEVER = float("inf")
 
@@ -66,6 +66,11 @@ class Check:
         """By todo and lease_id, which is the same for all todos of a claim."""
         self.by_todo: defaultdict[str, list[Lease]] = defaultdict(list)
         self._read_leases()
+        self.by_request: defaultdict[str, list[Call]] = defaultdict(list)
+        for call in self.calls:
+            self.by_request[call.request].append(call)
+        self.creates = [call for call in self.by_request["POST /v1/todos"] if call.body["queue"] in SUBJECT_QUEUES]
+        """Every request to create a todo with a subject. Its client chose the id."""
         sends = [call for call in reversed(self.calls) if call.request == "POST /v1/messages" and call.answer]
         self.sent = {call.answer["message"]["id"]: call for call in sends}
         """The first request for each message that was answered."""
@@ -96,6 +101,12 @@ class Check:
                     if held := self.leases.get((each["id"], each["lease_id"])):
                         held.steps.append(Step(call.at, outcome, accepted))
 
+    def _claimed_at(self, todo: str) -> float:
+        return min((lease.claimed_at for lease in self.by_todo[todo]), default=NEVER)
+
+    def _unfinished_until(self, todo: str) -> float:
+        return min((lease.first("done") for lease in self.by_todo[todo]), default=NEVER)
+
     def find_lost_todos(self) -> Iterator[Wrong]:
         """What was accepted is there, and has ended."""
         ends = dict(self.end.execute("select id, case when reason is null then state else 'done' end from todos"))
@@ -117,7 +128,7 @@ class Check:
         """A todo is claimed by one agent at a time."""
         spans = []
         for lease in self.leases.values():
-            end = min(lease.asked_at + LEASE_S, lease.first("done", "failed", "released"))
+            end = min(lease.asked_at + LEASE_S, lease.first("done", "failed", "released", "asked"))
             spans.append(Span(lease.todo, lease.claimed_at, end, lease.id))
         for one, other in _find_overlaps(spans):
             yield Wrong(f"a todo has the owners {one.id} and {other.id}", (one.what,))
@@ -146,10 +157,55 @@ class Check:
         for call in self.calls:
             if call.request == "POST /v1/todos" and call.answer and (key := call.body.get("idempotency_key")):
                 id = call.answer["todo"]["id"]
-                end = min((lease.first("done") for lease in self.by_todo[id]), default=NEVER)
-                spans.append(Span(f"{call.body['queue']} {key}", call.ended_at, end, id))
+                spans.append(Span(f"{call.body['queue']} {key}", call.ended_at, self._unfinished_until(id), id))
         for one, other in _find_overlaps(spans):
             yield Wrong(f"two live todos have the key {one.what}", (one.id, other.id))
+
+    def find_shared_subjects(self) -> Iterator[Wrong]:
+        """From its first claim until it is done, a todo has its subject to itself."""
+        subjects = {call.body["id"]: call.body["subject"] for call in self.creates}
+        spans = [
+            Span(subject, self._claimed_at(id), self._unfinished_until(id), id) for id, subject in subjects.items()
+        ]
+        for one, other in _find_overlaps(spans):
+            yield Wrong("two todos of a subject are active", (one.id, other.id))
+
+    def find_subject_disorder(self) -> Iterator[Wrong]:
+        """No todo overtakes a trusted todo of its subject that existed before it."""
+        groups, sent_at = defaultdict(list), {}
+        for call in self.creates:
+            sent_at.setdefault(call.body["id"], call.at)
+            groups[call.body["subject"]].append(call)
+        for first, second in chain(*(combinations(group, 2) for group in groups.values())):
+            old, new = first.body["id"], second.body["id"]
+            is_ahead = first.body["trusted"] and old < new and first.ended_at < sent_at[new]
+            if is_ahead and self._claimed_at(new) < self._unfinished_until(old):
+                yield Wrong("a todo overtook an older one of its subject", (old, new))
+
+    def find_unanswered_claims(self) -> Iterator[Wrong]:
+        """Between a question and the next claim, somebody has answered."""
+        for todo, leases in self.by_todo.items():
+            answers = self.by_request[f"POST /v1/todos/{todo}/answer"]
+            for old, new in permutations(leases, 2):
+                has_asked = any(step.accepted and step.outcome == "asked" for step in old.steps)
+                is_answered = any(old.first("asked") <= call.ended_at and call.at <= new.claimed_at for call in answers)
+                if has_asked and old.claimed_at < new.asked_at and not is_answered:
+                    yield Wrong("a todo was claimed before its answer", (todo,))
+
+    def find_unapproved_work(self) -> Iterator[Wrong]:
+        """Neither a runner nor a `trusted_only` claim gets an untrusted todo before its approval."""
+        for id in {call.body["id"] for call in self.creates if not call.body["trusted"]}:
+            approvals = self.by_request[f"POST /v1/todos/{id}/approve"]
+            if self._claimed_at(id) < min((call.at for call in approvals), default=NEVER):
+                yield Wrong("a todo was claimed before its approval", (id,))
+        for event in self.events:
+            if "unapproved" in event:
+                yield Wrong("a todo was run before its approval", (event["unapproved"],))
+
+    def find_blocked_todos(self) -> Iterator[Wrong]:
+        """Nothing is left blocked."""
+        for id, blocked in self.end.execute("select id, blocked from todos where blocked is not null"):
+            yield Wrong(f"a todo is still blocked: {blocked}", (id,))
 
     def find_repeated_events(self) -> Iterator[Wrong]:
         """A webhook that is posted again becomes no second event."""
@@ -191,7 +247,7 @@ class Check:
                 yield Wrong("a message arrived before an older one", (old, new))
 
     def find_runs(self) -> Iterator[Wrong]:
-        """A todo has one run at a time, and each run ends with all its processes."""
+        """A todo or subject has one run at a time, and each run ends with all its processes."""
         for event in self.events:
             if "together" in event:
                 yield Wrong("two runs work on a todo", (event["together"],))

@@ -7,21 +7,26 @@ import os
 import random
 import re
 import sys
+import time
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from standardwebhooks import Webhook
 
 import postroom.worker
-from postroom.client import Todo
+from postroom.client import Client, Todo
 from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.errors import PostroomError, Unavailable
 from postroom.worker import Release, Retry, Worker
 from storm.history import Facts, Log, Recorder
 
 QUEUES = ("builds", "reviews", "fixes")
+SUBJECT_QUEUES = ("issues", "comments")
+"""Their todos have subjects, which span both queues, and may need approval or an answer."""
 RECIPIENTS = 3 * ("reader-0", "reader-1") + 2 * ("pane-0", "pane-1") + ("session-0", "session-1")
 """Each gets about as many messages as it can take."""
 SECRET = "whsec_c3Rvcm0gc3Rvcm0gc3Rvcm0gc3Rvcm0="
@@ -76,6 +81,38 @@ async def create(agent: Agent) -> None:
         await asyncio.sleep(random.random() / 5)
 
 
+async def write(agent: Agent) -> None:
+    """Create a few todos for each subject, with priorities that contradict their order. Some are untrusted."""
+    for number in agent.numbers:
+        new = {
+            "id": f"td_{time.monotonic_ns():020}",
+            "queue": random.choice(SUBJECT_QUEUES),
+            "title": f"{agent.name} {number}",
+            "subject": f"issue-{int(time.monotonic())}-{random.randrange(2)}",
+            "trusted": random.random() < 0.8,
+            "priority": random.randrange(3),
+            "max_attempts": 100,
+        }
+        await agent.ask("POST", "/v1/todos", new)
+        await asyncio.sleep(random.random())
+
+
+async def unblock(agent: Agent) -> None:
+    """Approve todos and answer questions. The listings stay out of the history, which they would flood."""
+    Recorder.log.note("start")
+    for queue in itertools.cycle((*SUBJECT_QUEUES, "repairs")):
+        await asyncio.sleep(random.random())
+        with suppress(Unavailable):
+            page = await Client.request(agent.client(), "GET", f"/v1/todos?queue={queue}&state=pending&limit=200")
+            for todo in reversed(page["todos"]):
+                if not todo["trusted"]:
+                    if queue == "repairs":  # for the runner's program to check
+                        (agent.folder / f"{todo['id']}.approved").touch()
+                    await agent.ask("POST", f"/v1/todos/{todo['id']}/approve", {})
+                elif todo["blocked"] == "answer":
+                    await agent.ask("POST", f"/v1/todos/{todo['id']}/answer", {"answer": todo["id"]})
+
+
 async def post(agent: Agent) -> None:
     """Post signed webhooks as a provider does: each until it was accepted."""
     for number in agent.numbers:
@@ -86,18 +123,23 @@ async def post(agent: Agent) -> None:
         await asyncio.sleep(random.random() / 5)
 
 
-async def claim(agent: Agent) -> None:
+async def claim(agent: Agent, queues: tuple[str, ...] = QUEUES) -> None:
     """Claim todos and end them, sometimes so late that the lease is over."""
     while True:
-        wanted = {"queues": QUEUES, "limit": random.randint(1, 5), "lease_s": LEASE_S, "wait_s": 1}
+        wanted = {"queues": queues, "limit": random.randint(1, 5), "lease_s": LEASE_S, "wait_s": 1}
         wanted |= random.choice([{}, {"claim_key": os.urandom(8).hex()}])
+        wanted["trusted_only"] = queues == SUBJECT_QUEUES
         for todo in (await agent.ask("POST", "/v1/todos/claim", wanted))["todos"]:
             await asyncio.sleep(random.expovariate(50) if random.random() < 0.99 else LEASE_S * 2 * random.random())
             lease = {"id": todo["id"], "lease_id": todo["lease_id"]}
             if random.random() < 0.1:
                 await agent.ask("POST", "/v1/todos/heartbeats", {"leases": [lease]})
-            outcome = random.choices(["done", "failed", "released"], [20, 1, 1])[0]
+            outcome = random.choices(["done", "failed", "released", "asked"], [20, 1, 1, 5 if todo["subject"] else 0])[
+                0
+            ]
             ending = lease | {"outcome": outcome, "result": todo["lease_id"], "delay_s": random.random()}
+            if outcome == "asked":
+                ending = lease | {"outcome": outcome, "note": "Which one?"}
             await agent.ask("POST", "/v1/todos/outcomes", {"outcomes": [ending]})
 
 
@@ -125,7 +167,10 @@ async def send(agent: Agent) -> None:
         new = {"recipient": recipient, "body": name, "priority": random.choice(["urgent", "normal", "normal"])}
         await agent.ask("POST", "/v1/messages", new | known)
         if random.random() < 0.06:
-            await agent.ask("POST", "/v1/todos", {"queue": "repairs", "title": name, "max_attempts": 100})
+            repair = {"queue": "repairs", "title": name, "max_attempts": 100}
+            repair |= random.choice([{}, {"subject": f"repair-{int(time.monotonic() / 15)}"}])
+            repair |= random.choice([{}, {"title": f"untrusted {name}", "trusted": False}])
+            await agent.ask("POST", "/v1/todos", repair)
         await asyncio.sleep(random.expovariate(2 / 3))
 
 
@@ -145,6 +190,9 @@ KINDS: dict[str, Callable[[Agent], Awaitable[None]]] = {
     "creator": create,
     "provider": post,
     "claimer": claim,
+    "author": write,
+    "asker": partial(claim, queues=SUBJECT_QUEUES),
+    "approver": unblock,
     "worker": work,
     "sender": send,
     "reader": read,
@@ -152,9 +200,9 @@ KINDS: dict[str, Callable[[Agent], Awaitable[None]]] = {
 
 
 async def main(kind: str, name: str, folder: str) -> None:
-    """Do the same four times at once. A worker does so itself, and a reader reads in order."""
+    """Do the same four times at once. A worker does so itself, and readers and approvers go in order."""
     agent = Agent(name, Path(folder))
-    await asyncio.gather(*[KINDS[kind](agent) for _ in range(1 if kind in ("worker", "reader") else 4)])
+    await asyncio.gather(*[KINDS[kind](agent) for _ in range(1 if kind in ("worker", "reader", "approver") else 4)])
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ import os
 import random
 import subprocess
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -18,7 +19,7 @@ from postroom.db.sqlite import SQLite
 from postroom.delivery.opencode import Opencode
 from postroom.delivery.tmux import Tmux
 from postroom.messages import service as messages
-from postroom.runners import service as runners
+from postroom.runners import launch
 from postroom.todos import service as todos
 from postroom.webhooks import service as webhooks
 
@@ -43,16 +44,22 @@ def forget_the_lease() -> None:
     change_sql("todos.complete", "todos.lease_id = rows.lease_id", "true")
 
 
-def drop_the_index() -> None:
-    """Let several live todos have one idempotency key."""
+def drop_index(name: str) -> None:
+    """Remove a unique index."""
     for engine in ENGINES:
         migrate = engine.migrate
 
         async def migrate_badly(tx: Any, *arguments: Any, migrate: Callable[..., Any] = migrate) -> None:
             await migrate(tx, *arguments)
-            await tx.execute("drop index if exists idx_todos_dedupe")
+            await tx.execute(f"drop index if exists {name}")
 
         engine.migrate = migrate_badly
+
+
+def share_subjects() -> None:
+    """Activate the next todo of a subject while another one is active."""
+    drop_index("idx_todos_active")
+    change_sql("blocking.advance", "active.subject = rows.name", "false")
 
 
 def answer_early() -> None:
@@ -82,19 +89,23 @@ def write_blindly() -> None:
 def start_blindly() -> None:
     """Start the program of a run that has not ended, without a look whether it is at work."""
 
-    def start(words: list[str], **options: Any) -> None:
-        subprocess.Popen([word for word in words if word != "lost"], **options)
+    def start(words: list[str], **options: Any) -> subprocess.Popen[bytes]:
+        return subprocess.Popen([word for word in words if word != "lost"], **options)
 
     fcntl.flock = lambda *_: None
-    vars(runners)["subprocess"] = SimpleNamespace(Popen=start)
+    vars(launch)["subprocess"] = SimpleNamespace(Popen=start, PIPE=subprocess.PIPE)
 
 
 PLANTS = {
     "no lease check": forget_the_lease,
-    "no unique index": drop_the_index,
+    "no unique index": partial(drop_index, "idx_todos_dedupe"),
     "answer before commit": answer_early,
     "no look before a rewrite": write_blindly,
     "no lock for a run": start_blindly,
+    "no subject check": share_subjects,
+    "newest of a subject first": partial(change_sql, "blocking.advance", "by subject, id", "by subject, id desc"),
+    "no wait for an answer": partial(change_sql, "blocking.ask", "where", "where false and"),
+    "no trust check": partial(change_sql, "todos.claim", "trusted)", "trusted or true)"),
 }
 
 if __name__ == "__main__":

@@ -5,9 +5,12 @@ from contextlib import suppress
 from pathlib import Path
 
 PROGRAM = """
-storm=$POSTROOM_DATA/.. todo=${PWD##*/}
-exec 9>>$storm/$todo.lock  # held until the last process of this run has ended
-flock -n 9 || echo '{"at": '$(cut -d" " -f1 /proc/uptime)', "together": "'$todo'"}' >> $storm/history/runs.jsonl
+storm=${0%/*} prompt=$(cat)
+todo=$(echo "$prompt" | grep -o 'td_[0-9a-f-]*' | head -n 1)
+report() { echo '{"at": '$(cut -d" " -f1 /proc/uptime)', "'$1'": "'$todo'"}' >> $storm/history/runs.jsonl; }
+exec 9>>$storm/${PWD##*/}.lock  # one for each subject or lone todo, held until the run's last process has ended
+flock -n 9 || report together
+case $prompt in *"# untrusted"*) test -e $storm/$todo.approved || report unapproved ;; esac
 setsid sleep 1000 &
 echo "$POSTROOM_RUN" >> work
 sleep 1.5  # longer than its daemon takes to look at it again
@@ -40,6 +43,6 @@ def find_processes(folder: Path) -> dict[int, str]:
             command = (process / "cmdline").read_text(errors="replace").replace("\0", " ")
             environment = (process / "environ").read_bytes()
             is_of_run = b"POSTROOM_RUN=" in environment or "postroom.runners.supervisor" in command
-            if is_of_run and f"POSTROOM_DATA={folder}/".encode() in environment:
+            if is_of_run and f"STORM_CLOCK={folder}/".encode() in environment:
                 found[int(process.name)] = command
     return found

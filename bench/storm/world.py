@@ -33,8 +33,18 @@ queue = "builds"
 [[opencode]]
 url = "{url}"
 """
-CLIENTS = {"creator": 2, "provider": 1, "claimer": 3, "worker": 1, "sender": 2, "reader": 2}
-MAKERS = ("creator", "provider", "sender")
+CLIENTS = {
+    "creator": 2,
+    "provider": 1,
+    "claimer": 3,
+    "worker": 1,
+    "sender": 2,
+    "reader": 2,
+    "author": 1,
+    "asker": 1,
+    "approver": 1,
+}
+MAKERS = ("creator", "provider", "sender", "author")
 """They make work without end."""
 LATEST_S = 7200
 """The clock is never further away from the true time."""

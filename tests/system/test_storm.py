@@ -13,6 +13,9 @@ def test_a_storm_breaks_nothing(engine: str) -> None:
     assert story == []
 
 
-def test_a_storm_finds_what_is_broken() -> None:
-    stories = (blow(seed, "sqlite", seconds=3, plant="no unique index")[1] for seed in (1, 2, 3))
-    assert next(filter(None, stories))[0].startswith("two live todos have the key")
+@pytest.mark.parametrize(
+    ("plant", "violation"), [("no unique index", "two live todos have the key"), ("no subject check", "subject")]
+)
+def test_a_storm_finds_what_is_broken(plant: str, violation: str) -> None:
+    stories = (blow(seed, "sqlite", seconds=3, plant=plant)[1] for seed in (1, 2, 3))
+    assert violation in next(filter(None, stories))[0]
