@@ -39,6 +39,9 @@ bench: .venv/ready tmux postgresql npm .cache/bench/ready ## Measure latency, an
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
+bench-runners: .venv/ready postgresql ## Measure runner starts, large logs, and claims beside blocked todos (3 minutes)
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/unattended.py $(ARGS)
+
 scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (5 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
@@ -98,5 +101,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-agents check lint bench scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-agents check lint bench bench-runners scaling storm soak strangers conformance screenshots reference \
 	release-fixtures requirements chromium npm postgresql tmux

@@ -150,7 +150,7 @@ async def measure_runs(boss: Client, data: Path) -> None:
         while (await boss.get(todo["id"]))["state"] != "done":
             await asyncio.sleep(0.1)
         (data / "has-run").unlink()
-        await asyncio.sleep(1.5)  # until the runner waits again
+        await asyncio.sleep(0.3)  # until the runner waits again
 
 
 async def measure_next_turn(boss: Client, opencode: FakeOpencode) -> None:

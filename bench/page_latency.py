@@ -2,6 +2,8 @@
 
 import json
 import time
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from pathlib import Path
 
 import httpx2
@@ -67,13 +69,20 @@ async def measure(data: Path, url: str) -> dict[str, float]:
     """Return how many milliseconds 95 of 100 requests for a page do not exceed."""
     await fill(url)
     with serve(data, POSTROOM_DATABASE=url):
-        async with client(data, "bench") as admin:
-            link = (await admin.request("POST", "/v1/links"))["url"]
-        transport = httpx2.AsyncHTTPTransport(uds=str(data / SOCKET))
-        site = f"http://{httpx2.URL(link).netloc.decode()}"
-        async with httpx2.AsyncClient(transport=transport, base_url=site, follow_redirects=True, timeout=60) as browser:
-            (await browser.get(link)).raise_for_status()
+        async with sign_in(data) as browser:
             return {name: max([await time_page(browser, page) for page in pages]) for name, pages in MEASURED.items()}
+
+
+@asynccontextmanager
+async def sign_in(data: Path) -> AsyncIterator[httpx2.AsyncClient]:
+    """Provide a client for the web pages of the daemon with this data folder."""
+    async with client(data, "bench") as admin:
+        link = (await admin.request("POST", "/v1/links"))["url"]
+    transport = httpx2.AsyncHTTPTransport(uds=str(data / SOCKET))
+    site = f"http://{httpx2.URL(link).netloc.decode()}"
+    async with httpx2.AsyncClient(transport=transport, base_url=site, follow_redirects=True, timeout=60) as browser:
+        (await browser.get(link)).raise_for_status()
+        yield browser
 
 
 async def time_page(browser: httpx2.AsyncClient, page: str) -> float:

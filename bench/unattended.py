@@ -1,0 +1,203 @@
+"""What runners and blocked todos cost, measured through a daemon's HTTP interface: `make bench-runners`."""
+
+import asyncio
+import json
+import subprocess
+import sys
+import time
+from collections import defaultdict
+from contextlib import AsyncExitStack
+from pathlib import Path
+from statistics import median
+from tempfile import TemporaryDirectory
+from typing import Any
+
+import click
+import psutil
+import psycopg
+import uvloop
+
+import report
+from page_latency import sign_in
+from postgres import serve_postgres
+from postroom.client import Client
+from processes import client, serve
+from scaling import Connection
+from speed import REACHED, to_markdown
+
+CLAIMERS = 4
+TURN_S = 1
+"""A daemon's turn is one tick long, so that it includes the periodic work."""
+BACKLOG = 3000
+"""Claimable todos at the start of a turn."""
+STARTS = 9
+MB = 1_000_000
+RUNNER = """
+[[runner]]
+name = "fixer"
+queues = ["fixes"]
+program = "sh"
+arguments = ["{data}/program"]
+repository = "{data}/shop"
+runs_an_hour = 1000
+"""
+
+
+def create_database(data: Path, server: str | None) -> str:
+    """Create a data folder and an empty database, on SQLite unless there is a server. Return the database's URL."""
+    data.mkdir(parents=True)
+    if not server:
+        return f"sqlite:///{data}/bench.db"
+    with psycopg.connect(server, autocommit=True) as connection:
+        connection.execute(f"create database {data.name}".encode())
+    return server.replace("/postgres?", f"/{data.name}?")
+
+
+async def create(admin: Client, count: int, **more: Any) -> None:
+    """Create todos in the queue that is measured."""
+    for first in range(0, count, 1000):
+        todos = [{"queue": "work", "title": "Fix the login test", **more}] * min(1000, count - first)
+        await admin.request("POST", "/v1/todos/batch", {"todos": todos})
+
+
+async def block(admin: Client, count: int) -> None:
+    """Create todos that wait for an answer."""
+    await create(admin, count)
+    while todos := await admin.claim_next(["work"], limit=500):
+        question = {"outcome": "asked", "note": "Which one?"}
+        await admin.finish([{"id": todo["id"], "lease_id": todo["lease_id"], **question} for todo in todos])
+
+
+async def take_turn(data: Path) -> tuple[int, float]:
+    """Claim and complete single todos. Return how many, and their rate."""
+    count, started = 0, time.perf_counter()
+
+    async def work() -> None:
+        nonlocal count
+        connection = await Connection.open(data)
+        while time.perf_counter() < started + TURN_S and count < BACKLOG:
+            count += 1
+            [todo] = (await connection.post("/v1/todos/claim", queues=["work"]))["todos"]
+            await connection.post(f"/v1/todos/{todo['id']}/complete", lease_id=todo["lease_id"])
+        connection.writer.close()
+
+    await asyncio.gather(*(work() for _ in range(CLAIMERS)))
+    return count, count / (time.perf_counter() - started)
+
+
+async def measure_claims(folder: Path, server: str | None, *, blocked: int, rounds: int) -> dict[str, float]:
+    """Return the plain rate, and the other cases' ratios to it. Each case has its own daemon and database."""
+    rates: defaultdict[str, list[float]] = defaultdict(list)
+    async with AsyncExitStack() as stack:
+        admins = {}
+        for case in ("blocked", "plain", "subject"):
+            stack.enter_context(serve(folder / case, POSTROOM_DATABASE=create_database(folder / case, server)))
+            admins[case] = await stack.enter_async_context(client(folder / case, "bench"))
+        await block(admins["blocked"], blocked)
+        await create(admins["subject"], blocked // 10 + 1, subject="busy")
+        [_] = await admins["subject"].claim_next(["work"], limit=2)
+        for admin in admins.values():
+            await create(admin, BACKLOG)
+        for _ in range(rounds):
+            for case, admin in admins.items():
+                count, rate = await take_turn(folder / case)
+                rates[case].append(rate)
+                await create(admin, count)
+    ratios = {case: median(a / b for a, b in zip(rates[case], rates["plain"], strict=True)) for case in rates}
+    return ratios | {"plain": median(rates["plain"])}
+
+
+async def wait_for_run(admin: Client, todo_id: str) -> str:
+    """Return the id of a todo's run once the run has succeeded."""
+    async with asyncio.timeout(60):
+        while not (runs := await admin.request("GET", f"/v1/runs?todo_id={todo_id}")) or not runs[0]["ended_at"]:
+            await asyncio.sleep(0.05)
+    assert runs[0]["outcome"] == "done", runs
+    return str(runs[0]["id"])
+
+
+async def time_start(admin: Client, data: Path) -> float:
+    """Return the milliseconds from a create request to the running program."""
+    marker = data / "started"
+    (data / "program").write_text(f": > {marker}")
+    await asyncio.sleep(0.3)  # until the runner is idle
+    started = time.perf_counter()
+    todo = await admin.create("fixes", "Fix it")
+    async with asyncio.timeout(60):
+        while not marker.exists():
+            await asyncio.sleep(0.002)
+    elapsed_ms = 1000 * (time.perf_counter() - started)
+    await wait_for_run(admin, todo["id"])
+    marker.unlink()
+    return elapsed_ms
+
+
+async def write_and_read_log(admin: Client, data: Path, size: int) -> None:
+    """Have a run print this many bytes. Then read its page, transcript and log tail, and download the whole log."""
+    line = json.dumps({"type": "text", "text": "word " * 200})
+    (data / "program").write_text(f"yes '{line}' | head -c {size}")
+    run = await wait_for_run(admin, (await admin.create("fixes", "Talk"))["id"])
+    for part in ("log", "transcript"):
+        (await admin.http.get(f"/v1/runs/{run}/{part}")).raise_for_status()
+    async with sign_in(data) as browser:
+        (await browser.get(f"/runs/{run}")).raise_for_status()
+        assert len((await browser.get(f"/runs/{run}.log")).content) >= size
+
+
+async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
+    """Return a run's start time in ms, and by how many MB a large log raises the daemon's peak memory."""
+    url = create_database(data, server)
+    git = ["git", "-C", str(data), "-c", "user.name=bench", "-c", "user.email=bench@localhost"]
+    for command in ("init --quiet shop", "-C shop commit --quiet --allow-empty --message=first"):
+        await asyncio.to_thread(subprocess.run, [*git, *command.split()], check=True, timeout=10)
+    (data / "postroom.toml").write_text(RUNNER.format(data=data))
+    with serve(data, POSTROOM_DATABASE=url) as daemon:
+        async with client(data, "bench") as admin:
+            start_ms = median([await time_start(admin, data) for _ in range(STARTS)])
+            await write_and_read_log(admin, data, 1000)  # loads the templates
+            before = psutil.Process(daemon.pid).memory_info().rss
+            await write_and_read_log(admin, data, 64 * MB)
+            peak_kib = Path(f"/proc/{daemon.pid}/status").read_text().partition("VmHWM:")[2].split()[0]
+    return {"start": start_ms, "memory": (1024 * int(peak_kib) - before) / MB}
+
+
+def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
+    """Return the results by engine as a table, with the method."""
+    rows = [["measurement", *found, "target", "met"]]
+    for key, name, digits, target, is_met in (
+        ("start", "new todo to running program (ms)", 0, "≤ 500", lambda value: value <= 500),
+        ("memory", "daemon memory for a 64 MB log (MB)", 1, "≤ 20", lambda value: value <= 20),
+        ("plain", "plain claim and complete (todos/s)", 0, "", None),
+        ("blocked", f"ratio beside {blocked:,} blocked todos", 2, "≥ 0.9", lambda value: value >= 0.9),
+        ("subject", f"ratio beside {blocked // 10:,} todos of a busy subject", 2, "≥ 0.9", lambda value: value >= 0.9),
+    ):
+        values = [each[key] for each in found.values()]
+        met = REACHED[all(map(is_met, values))] if is_met else ""
+        rows.append([name, *(f"{value:,.{digits}f}" for value in values), target, met])
+    return (
+        f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
+        "an empty repository, without fetch or setup. Memory is the peak RSS increase while the log is written, "
+        f"shown and downloaded. {CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
+        "queue. Ratios are medians of interleaved rounds."
+    )
+
+
+@click.command()
+@click.option("--write", is_flag=True, help="Write the results into docs/performance.md.")
+@click.option("--blocked", default=100_000, show_default=True, help="Blocked todos; a tenth as many share a subject.")
+@click.option("--rounds", default=7, show_default=True, help="Number of interleaved rounds.")
+def main(write: bool, blocked: int, rounds: int) -> None:
+    """Measure runner start time, memory for a large log, and claims beside blocked todos."""
+    found = {}
+    with TemporaryDirectory(prefix="bench-") as folder, serve_postgres() as postgres:
+        for engine, server in (("SQLite", None), ("PostgreSQL", postgres)):
+            found[engine] = uvloop.run(measure_runs(Path(folder, engine, "runs"), server))
+            found[engine] |= uvloop.run(measure_claims(Path(folder, engine), server, blocked=blocked, rounds=rounds))
+    print(text := describe(found, blocked))
+    if write:
+        command = f"make bench-runners ARGS='{' '.join(sys.argv[1:])}'"
+        report.write("performance", "Runners and blocked todos", command, text)
+
+
+if __name__ == "__main__":
+    main()
