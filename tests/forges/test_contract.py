@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import suppress
+from datetime import timedelta
 
 import pytest
 
@@ -121,6 +122,18 @@ async def test_edits_are_attributed_to_the_author(hosted, forge):
     changes = await forge.changes(cursor)
     assert brief(changes.activities) == [("comment_edited", "owner", "New comment"), ("edited", "stranger", "New body")]
     assert (await forge.changes(changes.cursor)).activities == ()
+
+
+async def test_an_edit_between_a_label_and_the_poll_is_detected(hosted, forge):
+    edits = {hosted.open_issue(by="stranger"): fields for fields in ({}, {"body": "Other"}, {"title": "Other"})}
+    for ref, fields in edits.items():
+        hosted.label(ref)
+        if fields:
+            hosted.edit(ref, by="stranger", **fields)
+        hosted.comment(ref, "I changed the description", by="stranger")
+    labels = await forge.labelled("postroom")
+    assert [await forge.edited_since(each.issue.ref, each.at) for each in labels] == [False, True, True]
+    assert not any([await forge.edited_since(each.issue.ref, each.at + timedelta(hours=1)) for each in labels])
 
 
 async def test_a_backlog_is_read_in_batches_across_pages(hosted, forge):

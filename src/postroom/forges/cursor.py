@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel
 from postroom.forges.model import Action, Activity, Issue
 
 OVERLAP = timedelta(minutes=2)
-"""Polls overlap because replicas lag, and because GitLab moves `updated_at` for comments at most once a minute."""
+"""Polls overlap because replicas lag, and because a write can become visible later than its timestamp."""
 MAX_DIGESTS = 500
 
 

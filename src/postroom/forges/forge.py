@@ -111,10 +111,17 @@ class Forge(ABC):
         """Return one issue's history, oldest first. Only `changes` can detect EDITED."""
         return await self._history(await self.issue(ref), since)
 
+    @abstractmethod
+    async def edited_since(self, ref: Ref, at: datetime) -> bool:
+        """Whether the title or body may have changed at or after a time. True if the forge cannot rule that out.
+
+        A poll sees only the current text. Read the text first, then ask this before treating a label as its approval.
+        """
+
     async def labelled(self, label: str) -> list[Activity]:
         """Return the latest LABELLED activity of each open issue with this label. Pull requests are left out."""
         found = []
-        for spelling in await self._label_spellings(label):
+        for spelling in {label, *await self._label_spellings(label)}:  # Gitea does not list an organisation's labels
             for issue in await self._open_issues(spelling):
                 if spelling in issue.labels and not issue.ref.pull:
                     unattributed = Activity(
@@ -144,6 +151,8 @@ class Forge(ABC):
             await self.repository()
             position = Cursor(since=self._http.date)
             await self._advance(position)  # timestamps are whole seconds: skip the past part of this one
+            while position.backlog:
+                await self._advance(position)
             found = await self.labelled(label) if label else []
             position.unseen(found, started=position.since)
             for each in found:

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any, ClassVar
 from urllib.parse import quote
 
-from postroom.forges.errors import BadResponse, Denied, Missing, Rejected
+from postroom.forges.errors import BadResponse, Denied, Missing, Permanent, Rejected
 from postroom.forges.forge import comment_activities, login, timestamp
 from postroom.forges.github_style import GitHubStyle, read_issue, read_status
 from postroom.forges.http import MAX_PAGES, Query
@@ -37,6 +37,21 @@ class Gitea(GitHubStyle):
             # writers, but an organisation's include read-only teams.
             assignees = await self._http.pages("assignees", login)
             return account.lower() in map(str.lower, assignees) and not await self._in_organisation()
+
+    async def edited_since(self, ref: Ref, at: datetime) -> bool:
+        """Changes of the body are not in the API. The web interface lists them, to tokens only if they are public."""
+
+        def has_later_edit(raw: Any) -> bool:
+            times = [each["name"].split('datetime="')[1].partition('"')[0] for each in raw["results"] or ()]
+            return any(datetime.fromisoformat(each) >= at for each in times)
+
+        path, query = f"issues/{ref.number}", {"since": timestamp(at)}
+        if "change_title" in await self._http.pages(f"{path}/timeline", lambda raw: str(raw["type"]), query):
+            return True
+        with suppress(Permanent, BadResponse):
+            url = f"{self.url}/{quote(self.location.repository)}/{path}/content-history/list"
+            return await self._http.get(url, has_later_edit)
+        return (await self.issue(ref)).updated_at > at
 
     async def pull_request(self, number: int) -> PullRequest:
         """Gitea also says "not mergeable" while it is still checking, so a new conflict must persist to count."""

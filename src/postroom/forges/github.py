@@ -8,7 +8,7 @@ from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import comment_activities, login
 from postroom.forges.github_style import GitHubStyle, read_issue, read_status
 from postroom.forges.http import Query
-from postroom.forges.model import Action, Activity, Check, CheckState, Issue, LineComment, PullRequest, Verdict
+from postroom.forges.model import Action, Activity, Check, CheckState, Issue, LineComment, PullRequest, Ref, Verdict
 
 _ACTIONS = {
     "labeled": Action.LABELLED,
@@ -26,6 +26,9 @@ _CONCLUSIONS = {
     "failure": CheckState.FAILED,
     "timed_out": CheckState.FAILED,
 }
+_LAST_EDIT = """
+query($id: ID!) { node(id: $id) { ... on Issue { lastEditedAt } ... on PullRequest { lastEditedAt } } }
+"""
 
 
 class GitHub(GitHubStyle):
@@ -38,6 +41,24 @@ class GitHub(GitHubStyle):
             return await self._has_write_permission(account)
         except (Missing, Denied):
             return False
+
+    async def edited_since(self, ref: Ref, at: datetime) -> bool:
+        """The timeline has changes of the title. Only GraphQL has changes of the body."""
+
+        def is_later_rename(raw: Any) -> bool:
+            return raw.get("event") == "renamed" and datetime.fromisoformat(raw["created_at"]) >= at
+
+        def is_later_edit(raw: Any) -> bool:
+            if raw.get("errors"):
+                return True
+            edited = raw["data"]["node"]["lastEditedAt"]
+            return edited is not None and datetime.fromisoformat(edited) >= at
+
+        if any(await self._http.pages(f"issues/{ref.number}/timeline", is_later_rename, self._page)):
+            return True
+        node = await self._http.get(f"issues/{ref.number}", lambda raw: str(raw["node_id"]))
+        url = self._api_url().removesuffix("/v3") + "/graphql"
+        return await self._http.write("POST", url, is_later_edit, {"query": _LAST_EDIT, "variables": {"id": node}})
 
     async def checks(self, sha: str) -> list[Check]:
         commit = f"commits/{quote(sha)}"

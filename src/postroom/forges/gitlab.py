@@ -1,7 +1,8 @@
 """GitLab: https://docs.gitlab.com/api/rest/"""
 
+import re
 from contextlib import suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 from urllib.parse import quote
@@ -13,6 +14,9 @@ from postroom.forges.markup import shorten
 from postroom.forges.model import Action, Activity, Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
 
 DEVELOPER = 30
+TOUCH_INTERVAL = timedelta(minutes=1)
+"""A note does not move `updated_at` if that is more recent than this."""
+_EDIT = re.compile("changed (the description|title)|marked the (checklist|task)")
 _ACTIONS = {
     "add": Action.LABELLED,
     "remove": Action.UNLABELLED,
@@ -64,6 +68,12 @@ class GitLab(Forge):
     async def issue(self, ref: Ref) -> Issue:
         return await self._http.get(_path(ref), _read_issue)
 
+    async def edited_since(self, ref: Ref, at: datetime) -> bool:
+        def is_later_edit(raw: Any) -> bool:
+            return bool(raw["system"] and _EDIT.search(raw["body"])) and self._comment(ref, raw).created_at >= at
+
+        return any(await self._http.pages(self._comments_path(ref), is_later_edit, self._page))
+
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"merge_requests/{number}", _read_pull)
 
@@ -111,7 +121,7 @@ class GitLab(Forge):
         )
 
     async def _updated_issues(self, since: datetime) -> list[Issue]:
-        query = {"updated_after": timestamp(since), "scope": "all", **self._page}
+        query = {"updated_after": timestamp(since - TOUCH_INTERVAL), "scope": "all", **self._page}
         pulls = await self._http.pages("merge_requests", _read_issue, query)
         return pulls + await self._http.pages("issues", _read_issue, query)
 

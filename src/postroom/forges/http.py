@@ -75,7 +75,7 @@ async def exchange(client: httpx2.AsyncClient, request: httpx2.Request, *, name:
 
 
 class Http:
-    """Requests with one token. A path is relative to the repository, or with a leading slash to the API's root."""
+    """Requests with one token. A path is below the repository, below the API if it starts with a slash, or a URL."""
 
     def __init__(self, *, api_url: str, repository_path: str, token: str, scopes: str) -> None:
         if not re.fullmatch("[!-~]+", token):
@@ -144,6 +144,8 @@ class Http:
         return (await self._follow("GET", self._url(path, None), path=path, tail=size)).body
 
     def _url(self, path: str, query: Query | None) -> httpx2.URL:
+        if path.startswith(("http://", "https://")):
+            return httpx2.URL(path, params=query)
         absolute = path if path.startswith("/") else f"{self._repository_path}/{path}".rstrip("/")
         return httpx2.URL(self._api_url + absolute, params=query)
 

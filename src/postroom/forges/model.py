@@ -93,7 +93,7 @@ class PullRequest(Record):
     base: Text
     fork: bool
     conflict: bool | None
-    """None while unknown. Only `Forge.pull_request` asks the forge to work it out."""
+    """None while unknown. Reliable only in the result of `Forge.pull_request`."""
 
     @property
     def ref(self) -> Ref:

@@ -34,8 +34,16 @@ class GitHubServer(StandIn):
         assert "authorization" not in request.headers
         return self.job_log(self.lookup(request.query["repository"]), request.query["job"])
 
+    def last_edit(self, request):
+        """Answer the client's only GraphQL query, which the OpenAPI description does not cover."""
+        call = self._authenticate(request)
+        repository, number = call.body["variables"]["id"].split(":")
+        call.repository = self.lookup(repository)
+        edits = [timestamp(each.at) for each in find(call, number).events if each.kind == "edited"]
+        return Reply(200, {"data": {"node": {"lastEditedAt": max(edits, default=None)}}})
+
     def answer(self, request):
-        reply = super().answer(request)
+        reply = self.last_edit(request) if request.path == "/api/graphql" else super().answer(request)
         reply.headers["x-github-request-id"] = len(self.requests)
         return reply
 
@@ -110,7 +118,8 @@ class GitHubServer(StandIn):
         item = find(call, number)
         entries = [openapi.instance("timeline-committed-event", {"event": "committed"})] if item.ref.pull else []
         for event in item.events:
-            entries.append(openapi.instance(*show_event(call, item, event)))
+            if event.kind != "edited":
+                entries.append(openapi.instance(*show_event(call, item, event)))
             if event.kind == "merged":
                 entries.append(entries[-1] | {"id": event.id + 1, "event": "closed"})
         return self.page(call, entries)
@@ -235,6 +244,7 @@ def link(call, item):
 def show_item(call, item):
     return {
         "number": item.ref.number,
+        "node_id": f"{call.repository.id}:{item.ref.number}",
         "title": item.title,
         "body": item.body or None,
         "user": {"login": item.by},
@@ -285,6 +295,8 @@ def show_event(call, item, event):
             return f"timeline-{event.kind}-issue-event", shown | {"assignee": {"login": event.target}}
         case "review_requested":
             return "review-requested-issue-event", shown | {"requested_reviewer": {"login": event.target}}
+        case "renamed":
+            return "renamed-issue-event", shown
         case "reviewed":
             shown["user"], shown["submitted_at"] = shown.pop("actor"), shown.pop("created_at")
             shown["html_url"] = f"{link(call, item)}#pullrequestreview-{event.id}"

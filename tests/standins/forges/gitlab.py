@@ -13,6 +13,8 @@ from standins.forges.web import Reply
 ROLES = {"owner": {"access_level": 50}, "bot": {"access_level": 30}, "stranger": {"access_level": 20}}
 STATES = {"pending": "running", "passed": "success", "failed": "failed"}
 SYSTEM_NOTES = {
+    "renamed": "<p>changed title from a to b</p>",
+    "edited": "changed the description",
     "assigned": "assigned to @{}",
     "unassigned": "unassigned @{}",
     "review_requested": "requested review from @{}",

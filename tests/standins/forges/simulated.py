@@ -14,7 +14,7 @@ ids = itertools.count(1000)
 @dataclass(kw_only=True)
 class Event:
     kind: str
-    """As in GitHub's timeline."""
+    """As in GitHub's timeline, or `edited` for a change of the body."""
     by: str
     at: datetime
     id: int = field(default_factory=lambda: 1000 * next(ids))
@@ -119,7 +119,10 @@ class SimulatedRepository(Hosted):
         return self._open(pull=True, title=title, body=body, by="stranger", head=head, sha=sha, fork=True)
 
     def edit(self, ref, *, by="owner", **fields):
-        vars(self.items[ref]).update(fields, updated_at=self.server.now())
+        for name, value in fields.items():
+            if getattr(self.items[ref], name) != value:
+                setattr(self.items[ref], name, value)
+                self.record(ref, {"title": "renamed", "body": "edited"}[name], by)
 
     def label(self, ref, name="postroom", *, by="owner"):
         if name not in self.label_names:

@@ -1,0 +1,33 @@
+"""Behaviour specific to GitHub, and the validation of its stand-in."""
+
+import pytest
+
+from standins.forges import openapi
+from standins.forges.web import Reply
+from standins.server import Request
+
+
+async def test_a_fine_grained_token_reads_failed_jobs_through_actions(github):
+    github.server.fine_grained = True
+    sha = github.branches()["main"]
+    github.set_status(sha, "failed", log="1 failed")
+    async with github.connect() as forge:
+        [check] = await forge.checks(sha)
+        assert (check.state, await forge.log_tail(check)) == ("failed", "1 failed")
+        assert "only pushing was verified" in (await forge.access()).warnings[0]
+    async with github.connect("read-only") as forge:
+        assert "cannot write" in (await forge.access()).problems[0]
+
+
+@pytest.mark.parametrize(
+    ("query", "issue"), [({"limit": "5"}, {}), ({"state": "opened"}, {}), ({}, {"iid": 1}), ({}, {"number": "1"})]
+)
+def test_the_stand_in_cannot_depart_from_the_description(github, query, issue):
+    def exchange(query, issue):
+        request = Request(method="GET", path="/repos/{owner}/{repo}/issues", query=query, headers={}, body=b"")
+        openapi.check_request(request.path, request)
+        openapi.complete_reply(request.path, request, Reply(200, [issue]))
+
+    exchange({"state": "open"}, {"number": 1})
+    with pytest.raises((KeyError, ValueError)):
+        exchange(query, issue)
