@@ -8,6 +8,7 @@ from postroom.cli import output
 from postroom.cli.command import QUEUE, SOURCE, Group, Id, remember
 from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago, short
+from postroom.cli.polls import POLLS
 
 name_argument = click.argument("name", type=SOURCE)
 id_argument = click.argument("id", type=Id("event"))
@@ -15,7 +16,7 @@ id_argument = click.argument("id", type=Id("event"))
 
 @click.group(cls=Group)
 def source() -> None:
-    """Accept webhooks from GitHub and other providers."""
+    """Receive events from GitHub and other providers."""
 
 
 SOURCES = [
@@ -29,6 +30,8 @@ SOURCES = [
 
 
 def _describe_secret(source: dict[str, Any]) -> str:
+    if not source["last"]["secret"] or not source.get("accepts_webhooks", True):
+        return ""
     return "the newest secret" if source["uses_newest_secret"] else "an older secret"
 
 
@@ -36,6 +39,21 @@ def _describe_secret(source: dict[str, Any]) -> str:
 def list_sources() -> None:
     """List sources with their latest event."""
     output.table(call("GET", "/v1/sources"), SOURCES, "No sources. Add one: postroom source add github")
+
+
+@source.command()
+def polls() -> None:
+    """List polled repositories with their lag, quota and problem."""
+    output.table(call("GET", "/v1/polls"), POLLS, "No source has poll = true.")
+
+
+@source.command()
+@name_argument
+def poll(name: str) -> None:
+    """Poll a source now, skipping its interval or backoff."""
+    call("POST", f"/v1/sources/{name}/poll")
+    output.answer({"polling": name}, f"Requested a poll of {name}.")
+    output.next_steps("postroom source polls")
 
 
 @source.command("add")

@@ -4,7 +4,7 @@ import logging
 from dataclasses import dataclass, field
 
 from postroom.errors import Unavailable
-from postroom.forges.errors import ForgeError, Moved, RateLimited, Temporary
+from postroom.forges.errors import Denied, ForgeError, Moved, RateLimited, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Quota
 from postroom.polling.events import read_events
@@ -66,7 +66,7 @@ class Poller:
         poll = Poll(source=source, repository=forge.location.repository, forge=forge, activities=activities)
         watched = [await watcher(poll) for watcher in self.watchers]
         arrivals = await read_events(poll, handled={id for each in watched for id in each.handled})
-        warning = await _check_name(forge) if activities or start.has_error or not start.cursor else None
+        warning = await _check_repository(source, forge) if activities or start.has_error or not start.cursor else None
         quota = forge.usage.quota
         wait_s = 0 if changes.more else _interval_s(source, quota)
         await self.webhooks.add_queues(arrivals)
@@ -93,9 +93,12 @@ def _interval_s(source: Source, quota: Quota | None) -> float:
     return source.poll_interval_s * (SLOWDOWN if is_low else 1)
 
 
-async def _check_name(forge: Forge) -> Moved | None:
-    """Forges redirect a repository's old name, but only until somebody reuses it."""
-    name = (await forge.repository()).name
-    if name.lower() == forge.location.repository.lower():
-        return None
-    return Moved(f"the repository was renamed to {name}", hint="Update `repositories` and the git remote.")
+async def _check_repository(source: Source, forge: Forge) -> ForgeError | None:
+    """Return what needs a person although polling works. An old name redirects only until somebody reuses it."""
+    found = await forge.repository()
+    if found.name.lower() != forge.location.repository.lower():
+        return Moved(f"the repository was renamed to {found.name}", hint="Update the settings and the git remote.")
+    if not found.can_push and source.trusted_authors is None:
+        message = "the token's account has only read access, so the forge may not reveal who can write"
+        return Denied(message, hint="Give the account write access, or set trusted_authors.")
+    return None

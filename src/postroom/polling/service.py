@@ -39,8 +39,12 @@ class Polling:
             while True:
                 self._changed.clear()
                 waits: dict[str, float] = {}
-                with suppress(Unavailable):
+                try:
                     waits = await self._waits()
+                except Unavailable:
+                    pass  # the tick reports it
+                except Exception:
+                    logger.exception("cannot read the polling schedule")
                 for name in [name for name, wait_s in waits.items() if wait_s <= 0]:
                     rounds.create_task(self._round_in_background(name))
                 with suppress(TimeoutError):
