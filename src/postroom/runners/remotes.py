@@ -57,7 +57,7 @@ def fetch_branch(git: Repository, branch: str) -> list[str]:
 def current_commit(git: Repository, revision: str, *, online: bool, warnings: list[str]) -> str:
     """Resolve a revision. When online, a local branch that is behind its upstream stands for that upstream."""
     latest = ""
-    if online and (upstream := _upstream(git, revision)):
+    if online and (upstream := find_upstream(git, revision)):
         remote, branch = upstream
         tracking = f"refs/remotes/{remote}/{branch}"
         warnings += fetch(git, remote, f"+refs/heads/{branch}:{tracking}")
@@ -71,7 +71,8 @@ def current_commit(git: Repository, revision: str, *, online: bool, warnings: li
     return local
 
 
-def _upstream(git: Repository, revision: str) -> tuple[str, str] | None:
+def find_upstream(git: Repository, revision: str) -> tuple[str, str] | None:
+    """Return the remote and its branch that a revision names or tracks."""
     ref = git.query("rev-parse", "--quiet", "--verify", "--symbolic-full-name", "--end-of-options", revision)
     section = f"branch.{ref.removeprefix('refs/heads/')}"
     name = (ref or revision).removeprefix("refs/remotes/")

@@ -58,7 +58,7 @@ class Webhooks:
         """Set by polling. Called with the repository of each webhook that is also polled."""
         self.file = file
         self.port = port
-        self.sources: dict[str, Source] = {}
+        self.sources = load_sources(file)  # observers of todos need them before the first tick
         self.problem: str | None = None
         """The mistake because of which the newest version of the file is not used."""
         self.changed_at: int | None = None

@@ -267,9 +267,12 @@ class Source(ApiSettings, BaseModel):
         words = {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
         untrusted = "" if is_sample or self.trust.approves(facts.provenance) else self.trust.objection(facts.provenance)
         vetoes = {} if is_sample else self._vetoes(facts)
-        return decide(
+        decision = decide(
             self.rules, facts, words, self.accounts, visible=self.visible(facts), untrusted=untrusted, vetoes=vetoes
         )
+        for _, todo in decision.todos if is_sample else ():
+            todo.payload["sample"] = True
+        return decision
 
     def _vetoes(self, facts: Facts) -> dict[str, str]:
         """Return, by name, why built-in rules make no todo even if they match."""

@@ -24,3 +24,14 @@ create unique index idx_pull_requests_number on pull_requests (source, lower(rep
 create index idx_pull_requests_subject on pull_requests (subject, created_at);
 
 create index idx_pull_requests_open on pull_requests (source, created_at) where state = 'open';
+
+-- Status comments, and other replies while they are being sent. A row without an id may have been posted.
+create table replies (
+  source text not null,
+  thread text not null,
+  marker text not null,
+  nonce  text not null,
+  id     text,
+  digest text,
+  primary key (source, thread, marker)
+);

@@ -2,15 +2,29 @@
 
 from postroom.forges.model import Action
 from postroom.webhooks.model import Facts, IssueState, Provenance
-from postroom.webhooks.providers.provider import Body, Headers, Provider, numbered, prose, text, texts, values
+from postroom.webhooks.providers.provider import (
+    OWN_REPLY,
+    Body,
+    Headers,
+    Provider,
+    numbered,
+    prose,
+    text,
+    texts,
+    values,
+)
 from postroom.webhooks.signatures import over_body
 
+OWN_ID_PREFIX = "706f7374-726d-"
+"""The start of the UUIDs that Postroom gives its comments."""
 PROMPT = "agentActivity.content.body agentActivity.body agentSession.comment.body agentSession.issue.description"
 """A follow-up is in the activity; the session keeps the comment or issue that started it."""
 
 
 def read(headers: Headers, body: Body) -> Facts:
     """Read an event. People get work as assignees, and agents as delegates or in sessions."""
+    if text(body, "data.id").startswith(OWN_ID_PREFIX):
+        return Facts(kind=OWN_REPLY)
     action = text(body, "action")
     before = [name for old in values(body, "updatedFrom") if isinstance(old, dict) for name in old]
     changed = [name.removesuffix("Id") for name in before if values(body, f"data.{name}") not in ([], [None])]
@@ -57,6 +71,7 @@ provider = Provider(
     subject=numbered,
     id_headers=("linear-delivery",),
     time_path="webhookTimestamp",
+    no_work=(OWN_REPLY,),
     status=200,
     setup="Open Settings > API > Webhooks, which also shows the secret.",
 )

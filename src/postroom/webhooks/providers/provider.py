@@ -16,6 +16,8 @@ MAX_LINE = 500
 MAX_LINES = 100
 MAX_PROSE = 262_144
 """How many characters of a text rules can match. The stored body has the rest."""
+OWN_REPLY = "postroom_reply"
+"""The kind of an event about one of Postroom's replies, where the text cannot carry a hidden marker."""
 
 
 @dataclass(frozen=True, kw_only=True)

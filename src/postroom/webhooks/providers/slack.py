@@ -4,7 +4,7 @@ from xml.sax.saxutils import unescape  # decodes exactly the three entities that
 
 from postroom.forges.model import Action
 from postroom.webhooks.model import Facts, IssueState, Provenance
-from postroom.webhooks.providers.provider import Body, Headers, Provider, prose, text
+from postroom.webhooks.providers.provider import OWN_REPLY, Body, Headers, Provider, prose, text
 from postroom.webhooks.signatures import Signed, hex_sha256
 
 
@@ -15,6 +15,8 @@ def sign(secret: str, signed: Signed) -> dict[str, str]:
 
 def read(headers: Headers, body: Body) -> Facts:
     """Read an event, a command such as /todo, or a button."""
+    if text(body, "event.metadata.event_type event.message.metadata.event_type") == OWN_REPLY:
+        return Facts(kind=OWN_REPLY, id=text(body, "event_id"))
     kind = "command" if "command" in body else text(body, "event.type type") or "ssl_check"
     place = text(body, "event.channel_type") if kind == "message" else ""
     place = {"channel": "channels", "group": "groups"}.get(place, place)  # as one subscribes to it: message.channels
@@ -62,7 +64,7 @@ provider = Provider(
     issue=issue,
     subject=subject,
     time_header="x-slack-request-timestamp",
-    no_work=("url_verification", "ssl_check"),
+    no_work=("url_verification", "ssl_check", OWN_REPLY),
     answer=answer,
     setup="In your app, open Event Subscriptions. The secret is in Basic Information.",
 )
