@@ -14,6 +14,8 @@ from playwright.async_api import Browser, BrowserContext, Page, async_playwright
 from postroom.client import Client
 from postroom.webhooks.signatures import hex_sha256
 from standins.company import PAGES, SETTINGS, open_page, open_pages, run_company
+from standins.night_shift import run_night_shift, start_run
+from standins.scripted_claude import MARKUP
 
 CHROMIUM = shutil.which("chromium")
 AXE = Path(__file__).parents[1] / "payloads" / "node_modules" / "axe-core" / "axe.min.js"
@@ -213,3 +215,77 @@ async def test_a_live_update_does_not_extend_an_approval_to_unread_text(browser,
             await page.get_by_role("button", name="Approve").click()
         assert (await answer.value).status == 409
         assert not (await admin.request("GET", f"/v1/todos/{id}"))["trusted"]
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shift(browser, tmp_path):
+    async with run_night_shift(browser, tmp_path) as shift:
+        yield shift
+
+
+async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
+    page = await shift.context.new_page()
+    faults = watch(page)
+    expected = {
+        "runs": ["$0.84 of $5.00", "Paused until", "Login missing or expired"],
+        "run": ["Read cart.py", "Error File does not exist.", "FAILED test_total", "$0.84", ".env does not exist"],
+        "run-diff": ["2 files changed", "cart.py +1 −1", "+- Cart totals are rounded to cents."],
+        "run-check": ["sh test.sh passed. 12 passed"],
+        "run-live": ["the agent is working", "I will add an index"],
+        "trace-run": ["Watch the run"],
+        "overview-runners": ["reviewer is paused"],
+    }
+    for name, address in shift.pages.items():
+        await page.goto(address)
+        for text in expected[name]:
+            await expect(page.locator("main")).to_contain_text(text)
+        await check_looks(page)
+    assert faults == []
+
+
+async def test_a_run_is_followed_and_stopped(shift):
+    page = await shift.context.new_page()
+    await page.goto("/")
+    await page.get_by_role("link", name="Product search is slow").click()
+
+    async def say(word):
+        with shift.relay.open("a") as relay:
+            relay.write("".join(f"{word} {number}\n" for number in range(40)))
+        await page.get_by_text(f"{word} 39").wait_for(timeout=25_000)
+
+    await say("First")
+    assert await page.evaluate("scrollY") == 0
+    await page.evaluate("scrollTo(0, document.body.scrollHeight)")
+    await say("Second")
+    await expect(page.get_by_text("Second 39")).to_be_in_viewport()
+
+    await page.get_by_role("link", name="Diff").click()
+    await expect(page.locator(".added")).to_contain_text("create index")
+    await page.get_by_text("Stop", exact=True).click()
+    await page.get_by_role("button", name="Stop the run").click()
+    await expect(page.locator("#run")).to_contain_text("Stopped by admin", timeout=60_000)
+    await page.get_by_role("link", name="Diff").click()
+    await expect(page.locator(".added")).to_contain_text("create index")
+    await page.get_by_role("link", name="Open todo").click()
+    await expect(page.locator(".head")).to_contain_text("Cancelled")
+
+
+async def test_a_paused_runner_is_resumed_from_either_page(shift):
+    page = await shift.context.new_page()
+    for runs, address in enumerate(("/", "/runs"), start=2):
+        await page.goto(address)
+        await page.get_by_role("button", name="Resume").click(timeout=60_000)
+        await page.goto("/runs?runner=reviewer")
+        await expect(page.get_by_role("cell", name="Released")).to_have_count(runs, timeout=60_000)
+
+
+async def test_what_a_run_prints_and_writes_stays_text(shift):
+    run = await start_run(shift.admin, "Print markup")
+    page = await shift.context.new_page()
+    await page.set_viewport_size({"width": 390, "height": 800})
+    for tab, part in (("", "#transcript"), ("/diff", ".added"), ("/check", ".output"), (".log", "pre")):
+        await page.goto(f"/runs/{run['id']}{tab}")
+        await expect(page.locator(part).first).to_contain_text(MARKUP)
+        assert await page.locator("body img, body script").count() == 0
+        assert not set("\x1b\x07\u202e") & set(await page.content())
+        assert await page.evaluate(TOO_WIDE) == 0

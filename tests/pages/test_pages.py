@@ -421,3 +421,42 @@ async def test_a_todo_is_approved_answered_and_followed_up(post, browser, anna):
     assert (todo["trusted"], todo["questions"][0]["answer"]) == (True, "Blue")
     page = await browser.post(path, data={"follow_up": "Add a test"}, headers=OWN, follow_redirects=True)
     assert "<h1>Add a test</h1>" in page.text
+
+
+async def add_old_runs(post, todo, count):
+    """Write runs with only the columns of release 0.2, and return their ids."""
+    ids = [f"run_{number:06}" for number in range(count)]
+    rows = ", ".join(f"('{id}', 'fixer', 'fixer', '{todo['id']}', '{id}', 1, 2, 'done')" for id in ids)
+    sql = f"insert into runs (id, runner, agent, todo_id, lease_id, started_at, ended_at, outcome) values {rows}"
+    await post.app.state.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
+    return ids
+
+
+async def follow_links(browser, path, label):
+    """Return a page and all that the links with this label lead to."""
+    pages = [await read(browser, path)]
+    while link := re.search(f'href="([^"]*)">{label}<', pages[-1]):
+        pages.append(await read(browser, link[1]))
+    return pages
+
+
+async def test_runs_are_paged_and_open_without_log_or_commits(post, browser, anna):
+    ids = await add_old_runs(post, await anna.create("fixes", "Fix it"), 50)
+    pages = await follow_links(browser, "/runs", "Older")
+    assert (len(pages), re.findall(r'<tr id="(run_\d+)"', "".join(pages))) == (2, ids[::-1])
+    for tab, text in {"": "on another machine", "/diff": "without its commits", "/check": "has no check"}.items():
+        assert text in await read(browser, f"/runs/{ids[0]}{tab}")
+    assert (await browser.post(f"/runs/{ids[0]}", headers=OWN)).status_code == 409
+    assert (await browser.get("/runs/run_unknown")).status_code == 404
+
+
+async def test_every_line_of_a_long_log_can_be_reached(post, browser, anna):
+    [id] = await add_old_runs(post, await anna.create("fixes", "Fix it"), 1)
+    lines = [f"output line {number}" for number in range(5000)]
+    (post.settings.data / "runs").mkdir(exist_ok=True)
+    (post.settings.data / "runs" / f"{id}.log").write_text("\n".join(lines))
+    backward = await follow_links(browser, f"/runs/{id}", "Earlier")
+    forward = await follow_links(browser, f"/runs/{id}?offset=0", "Later")
+    assert len(backward) == len(forward) == 3
+    for pages in (backward[::-1], forward, [await read(browser, f"/runs/{id}.log")]):
+        assert re.findall(r"output line \d+", "".join(pages)) == lines

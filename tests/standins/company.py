@@ -65,6 +65,7 @@ PAGES = {
     "trace-approval": "/todos?q=Add+my+install+script",
     "new-todo": "/new-todo",
     "trace-edit": "/todos?q=Typo+in+the+order",
+    "runs-empty": "/runs",
     "messages": "/messages?agent=ann,bob",
     "agents": "/agents",
     "webhooks": "/webhooks",

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from fastapi.responses import Response
 from pydantic import TypeAdapter
 
-from postroom.agents.model import AgentView
 from postroom.fields import QueueName
 from postroom.messages.model import NewMessage
 from postroom.monitoring.activity import SPAN_MS, Running, Work
@@ -36,28 +35,33 @@ async def overview(view: Visit) -> Response:
     status = await view.status()
     works = await view.services.activity.ended(status.now)
     running = {each.agent: each for each in await view.services.activity.running()}
+    runners = {runner.name: runner for runner in view.services.runners.list_runners()}
+
+    def bars_of(name: str, blocked_at: int | None = None) -> list[Bar]:
+        return _draw_bars(name, works, running.get(name), blocked_at=blocked_at, now=status.now)
+
     agents = [
-        (agent, running.get(agent.name), _draw_bars(agent, works, running.get(agent.name), status.now))
+        (agent, running.get(agent.name), bars_of(agent.name, agent.status_since if agent.state == "blocked" else None))
         for agent in await view.services.agents.list_agents(view.caller)
+        if agent.name not in runners
     ]
     agents = [(agent, todo, bars) for agent, todo, bars in agents if bars or (agent.program and agent.state != "gone")]
     agents.sort(key=lambda each: each[0].state == "gone")
     if not status.queues:
-        steps = bool(agents), bool(view.services.webhooks.sources), False
+        steps = bool(agents or runners), bool(view.services.webhooks.sources), False
         return await view.show("first-run.html", "Ready", status, steps=steps)
     charts = {
         "quarters": _count_quarters(works, status.now),
         "hours": _mark_times(status.now, 12 * HOUR_MS, minutes=180),
         "half_hours": _mark_times(status.now, STRIP_MS, minutes=30),
     }
-    runners = view.services.runners.list_runners()
     return await view.show(
         "overview.html",
         "Overview",
         status,
         agents=agents,
-        run_ids={runner.name: runner.run_id for runner in runners},
-        resumable=find_resumable(runners),
+        runners=[(runner, running.get(name), bars_of(name)) for name, runner in runners.items()],
+        resumable=find_resumable(runners.values()),
         **charts,
     )
 
@@ -99,11 +103,11 @@ def _mark_times(now: int, length: int, minutes: int) -> list[tuple[float, str]]:
     return marks
 
 
-def _draw_bars(agent: AgentView, works: list[Work], todo: Running | None, now: int) -> list[Bar]:
+def _draw_bars(agent: str, works: list[Work], todo: Running | None, *, blocked_at: int | None, now: int) -> list[Bar]:
     """Return what an agent did in the last hours."""
-    parts = [(work.outcome, work.began_at, work.ended_at) for work in works if work.agent == agent.name]
+    parts = [(work.outcome, work.began_at, work.ended_at) for work in works if work.agent == agent]
     if todo:
-        asked_at = agent.status_since if agent.state == "blocked" and agent.status_since else now
+        asked_at = blocked_at or now
         parts += [("running", todo.claimed_at, asked_at), ("failed", asked_at, now)]
     begin, bars = now - STRIP_MS, []
     for outcome, began_at, ended_at in parts:

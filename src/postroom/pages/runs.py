@@ -1,7 +1,7 @@
 """The Runs page, and the pages of one run: transcript, diff and check."""
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Annotated, Any
 
 from fastapi import Query
@@ -104,7 +104,7 @@ async def stop(view: Visit, id: Id) -> Response:
     return view.reload()
 
 
-def find_resumable(agents: list[RunnerView]) -> set[str]:
+def find_resumable(agents: Iterable[RunnerView]) -> set[str]:
     """Return the runners that Resume would start. The others need a change of their settings."""
     limits = ("budget", "rate_limit")
     return {agent.runner for agent in agents if agent.pause and agent.pause.cause not in limits and not agent.fault}

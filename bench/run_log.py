@@ -1,0 +1,72 @@
+"""Measure how much memory the daemon needs to serve a 64 MiB run log."""
+
+import asyncio
+import json
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from time import perf_counter
+
+import httpx2
+
+import report
+from postroom.daemon import SOCKET
+from processes import client, serve
+from standins.night_shift import configure, start_run
+
+LOG_BYTES = 64 * 2**20
+ABOUT = """\
+One client reads a 64 MiB log through `/transcript`, downloads it, and opens the run's page ten times. Each row uses a
+new daemon on SQLite. The target for the growth of its peak RSS is 20 MB.
+"""
+
+
+def tool_result(text: str) -> str:
+    """Return a line of Claude Code's output."""
+    event = {"type": "user", "message": {"content": [{"type": "tool_result", "content": text}]}}
+    return f"{json.dumps(event)}\n"
+
+
+def memory_mb(pid: int, field: str) -> float:
+    """Return a memory figure of a process."""
+    return int(Path(f"/proc/{pid}/status").read_text().partition(f"{field}:")[2].split()[0]) * 1024 / 10**6
+
+
+async def measure(line: str) -> str:
+    """Return the table cells for a log that repeats this line."""
+    with TemporaryDirectory(prefix="postroom-") as folder, serve(data := configure(Path(folder))) as daemon:
+        transport = httpx2.AsyncHTTPTransport(uds=str(data / SOCKET))
+        async with client(data, "") as admin, httpx2.AsyncClient(transport=transport, timeout=60) as browser:
+            id = (await start_run(admin, "Round the total"))["id"]
+            link = (await admin.request("POST", "/v1/links"))["url"]
+            page = f"{link.partition('/sign-in')[0]}/runs/{id}"
+            await browser.get(link)
+            await browser.get(page)
+            (data / "runs" / f"{id}.log").write_text(line * (LOG_BYTES // len(line)))
+            before, start = memory_mb(daemon.pid, "VmRSS"), perf_counter()
+            chunk = {"next_offset": 0, "finished": False}
+            while not chunk["finished"]:
+                chunk = await admin.request("GET", f"/v1/runs/{id}/transcript?offset={chunk['next_offset']}")
+            seconds = perf_counter() - start
+            for address in (f"{page}.log", *[page] * 10):
+                (await browser.get(address)).raise_for_status()
+            return f"{memory_mb(daemon.pid, 'VmHWM') - before:.1f} | {seconds:.1f}"
+
+
+async def main() -> None:
+    """Write the results into docs/runs.md."""
+    code = '    if total < limit: return "ok"\n'
+    cases = {
+        "2 kB events": tool_result(code * 52),
+        "1 MB events": tool_result(code * 27_000),
+        "80-byte plain lines": f"{'x' * 79}\n",
+        "no line breaks": "x",
+    }
+    rows = ["| log | peak RSS growth (MB) | whole transcript (s) |", "| --- | --: | --: |"]
+    for name, line in cases.items():
+        rows.append(f"| {name} | {await measure(line)} |")
+        print(rows[-1], flush=True)
+    report.write("runs", "Memory use", "PYTHONPATH=tests python bench/run_log.py", "\n".join([ABOUT, *rows]))
+
+
+if __name__ == "__main__":
+    asyncio.run(main())
