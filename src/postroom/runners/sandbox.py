@@ -20,11 +20,14 @@ def share_socket(data: Path) -> None:
         link.hardlink_to(data / SOCKET)
 
 
-def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path) -> list[str]:
+def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: str) -> list[str]:
     """Fill in the placeholders. An item with a list placeholder is split at spaces and repeated for each path."""
     mounts = workspace.mounts()
     installation = dict.fromkeys([Path(sys.base_prefix), Path(sys.prefix), Path(__file__).parents[1]])
+    state = data / "homes" / runner
+    state.mkdir(parents=True, exist_ok=True)
     lists = {
+        "{state}": [state],
         "{writable}": mounts.writable,
         "{read_only}": [
             *(path for path in installation if not data.is_relative_to(path.resolve())),
@@ -37,5 +40,5 @@ def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path) -> list[
         if name := next((name for name in lists if name in item), None):
             words += [word.replace(name, str(path)) for path in lists[name] for word in item.split()]
         else:
-            words.append(item.replace("{workspace}", str(workspace.folder)).replace("{home}", str(Path.home())))
-    return words
+            words.append(item)
+    return [word.replace("{workspace}", str(workspace.folder)).replace("{home}", str(Path.home())) for word in words]

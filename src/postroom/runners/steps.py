@@ -83,7 +83,9 @@ class Steps:
         self.warn(prepared.warnings)
         self._baseline = prepared.commit
         if self.job.wrapper:
-            self._wrapper = sandbox.expand(self.job.wrapper, workspace=self.workspace, data=Path(self.job.data))
+            self._wrapper = sandbox.expand(
+                self.job.wrapper, workspace=self.workspace, data=Path(self.job.data), runner=self.job.runner
+            )
         return prepared
 
     def set_up(self) -> CommandResult:

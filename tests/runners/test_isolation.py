@@ -1,0 +1,121 @@
+"""A run's token, environment and sandbox."""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+import pytest
+
+from postroom.errors import Unauthenticated
+from postroom.runners.environment import Secrets
+from postroom.runners.processes import MAX_LINE, Output
+from postroom.runners.redaction import Redactor
+from processes import serve, until
+from requirements import require
+from runners.rig import make_repository, on_sqlite
+from runners.test_runners import create, find_processes, git, wait_for_end
+
+
+async def call_tool(agent, name, **arguments):
+    body = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": name, "arguments": arguments}}
+    response = await agent.http.post("/mcp", json=body, headers={"accept": "application/json, text/event-stream"})
+    return response.json()["result"]["structuredContent"]
+
+
+async def test_a_token_serves_one_run(rig):
+    await rig.configure("hold", delegate_to=["reviews"])
+    id, other = await rig.create(), await rig.create("From a stranger", trusted=False, idempotency_key="k")
+    async with await rig.held() as agent:
+        assert (await call_tool(agent, "who"))["you"] == "fixer"
+        for method, path, body in [
+            ("GET", "/v1/tokens", None),
+            ("GET", "/v1/runs", None),
+            ("GET", "/v1/inbox?agent=anna", None),
+            ("GET", f"/v1/trace/{other}", None),
+            ("POST", "/v1/agents", {}),
+            ("POST", "/v1/todos/claim", {}),
+            ("POST", f"/v1/todos/{other}/approve", {}),
+            ("POST", f"/v1/todos/{other}/complete", {"lease_id": "x"}),
+            ("POST", f"/v1/todos/{id}/answer", {"answer": "Yes"}),
+            ("POST", f"/v1/todos/{id}/follow-up", {"text": "More"}),
+        ]:
+            assert (await agent.http.request(method, path, json=body)).status_code == 403, path
+        for refused in (await call_tool(agent, "claim_next"), await call_tool(agent, "claim", id=other)):
+            assert refused["error"]["code"] == "forbidden"
+        seen = [
+            await agent.get(other),
+            await call_tool(agent, "list_todos"),
+            await call_tool(agent, "create_for", queue="fixes", title="Mine", idempotency_key="k"),
+        ]
+        assert "stranger" not in json.dumps(seen)
+        assert [(await agent.create(queue, "More"))["trusted"] for queue in ("fixes", "reviews")] == [False, True]
+        await agent.request("POST", "/v1/messages", {"recipient": "anna", "body": "Hello"})
+
+        reply = await call_tool(agent, "complete", id=id, lease_id=(await agent.get(id))["lease_id"], result=[1])
+        assert "stays claimed" in reply["notice"]
+        assert (await rig.boss.get(id))["state"] == "claimed"
+        rig.let_go()
+        assert (await rig.finish(id))[0]["result"] == [1]
+        with pytest.raises(Unauthenticated):
+            await agent.get(id)
+
+
+@on_sqlite
+async def test_no_secret_reaches_environment_log_or_result(rig, monkeypatch):
+    withheld = ["POSTROOM_DATABASE", "PGPASSWORD", "GH_TOKEN", "GITEA_ACCESS_TOKEN", "SIGNING"]
+    for name in [*withheld, "ANTHROPIC_API_KEY"]:
+        monkeypatch.setenv(name, f"s3cret-{name}")
+    monkeypatch.setenv("COPY", "has s3cret-literal inside")
+    monkeypatch.setenv("COLOUR", "blue")
+    source = '[[source]]\nname = "github"\nprovider = "github"\nsecrets = ["env:SIGNING", "s3cret-literal"]\n'
+    script = (
+        'env > $RIG/env; all=$(grep s3cret $RIG/env $RIG/postroom.toml); echo "$all"; propose complete result "$all"'
+    )
+    await rig.configure(script, more=source, environment={"PAINT": "env:COLOUR"}, check="echo $ANTHROPIC_API_KEY")
+    todo, run = await rig.finish()
+    variables = (rig.folder / "env").read_text().splitlines()
+    assert [line for line in variables if "s3cret" in line] == ["ANTHROPIC_API_KEY=s3cret-ANTHROPIC_API_KEY"]
+    assert "PAINT=blue" in variables
+    for text in (todo["result"], str(run), await rig.runners.read_log(run.id)):
+        assert ("s3cret" in text, "[redacted]" in text) == (False, True)
+
+
+def test_secrets_are_found_in_urls_files_and_split_output(tmp_path):
+    (tmp_path / "token").write_text('from-a-"file"\n')
+    secrets, received = Secrets(), []
+    secrets.learn({"database": "postgresql://ann:pass%21word@localhost/db", "notify": [{"url": "ntfy://localhost/t"}]})
+    secrets.learn({"source": [{"token": f"file:{tmp_path}/token"}]})
+    output = Output(Redactor(secrets.environment({}).secrets), received.append)
+    for data in (b"pass!", b'word ntfy://localhost/t from-a-\\"file\\"\n', b"x" * MAX_LINE + b"pass!", b"word\nend"):
+        output.write(data)
+    output.close()
+    assert "".join(received).replace("x", "") == "[redacted] [redacted] [redacted]\n [line cut]\nend"
+
+
+async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(tmp_path):
+    require("bwrap")
+    [recipe] = re.findall(r"```toml\n(.*?)```", (Path(__file__).parents[2] / "docs/sandbox.md").read_text(), re.DOTALL)
+    data, shop = tmp_path / "da ta", make_repository(tmp_path / "shop")
+    hidden = f'! test -e "{data}/admin-token" && ! test -e "{data}/postroom.db" && ! test -e {shop}/.git/config'
+    script = f"""
+        {hidden} || exit 1
+        touch ~/ready; until test -e ~/go; do sleep 0.05; done
+        {sys.executable} -m postroom todo list > todos && git add todos &&
+        git -c user.name=a -c user.email=a@localhost commit -qm Inside
+    """
+    runner = {"name": "fixer", "queues": ["fixes"], "program": "sh", "arguments": ["-c", script]}
+    runner |= {"repository": str(shop), "setup": hidden, "check": hidden}
+    data.mkdir()
+    lines = [f"{key} = {json.dumps(value)}" for key, value in runner.items()]
+    (data / "postroom.toml").write_text("\n".join(["[[runner]]", *lines, recipe]))
+    with serve(data, HOME=str(tmp_path)):
+        id = await create(data)
+        await until((data / "homes/fixer/ready").exists, 60)
+    with serve(data, HOME=str(tmp_path)):
+        await until(lambda: (data / "shared/socket").exists() and (data / "postroom.sock").stat().st_nlink == 2, 60)
+        (data / "homes/fixer/go").touch()
+        _, [run] = await wait_for_end(data, id)
+    assert (run["outcome"], run["check_exit_code"], find_processes(data)) == ("done", 0, []), run["note"]
+    assert git(shop, "log", "-1", "--format=%s", run["branch"]) == "Inside"
+    assert "Fix it" in git(shop, "show", f"{run['branch']}:todos")

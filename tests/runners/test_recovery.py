@@ -1,0 +1,42 @@
+"""Runs whose supervisor is gone: after an upgrade, or just before the report."""
+
+import json
+
+from processes import serve, until
+from runners.rig import make_repository, on_sqlite
+from runners.test_runners import configure, create, git, kill_supervisor, wait_for_end
+
+
+@on_sqlite
+async def test_the_work_of_a_job_from_release_0_2_is_saved_and_continued(rig):
+    id = await rig.create()
+    [todo] = await rig.boss.claim_next()
+    worktree, branch = rig.folder / "worktrees" / id, f"postroom/{id}"
+    git(rig.shop, "worktree", "add", "-qb", branch, str(worktree))
+    (worktree / "half").write_text("Half of it")
+    job = {"id": "run_0", "title": "Fix it", "task": "", "agent": "anna", "data": str(rig.folder), "lease_s": 300}
+    job |= {"worktree": str(worktree), "branch": branch, "runner": {"repository": str(rig.shop), "base": "HEAD"}}
+    (rig.folder / "runs").mkdir()
+    (rig.folder / "runs/run_0.json").write_text(json.dumps(job))
+    row = dict.fromkeys(("subject", "program", "repository", "workspace", "base", "check_command"))
+    row |= {"id": "run_0", "runner": "anna", "agent": "anna", "todo_id": id, "lease_id": todo["lease_id"]}
+    await rig.runners.db.run("runners.start", **row)
+    assert (await rig.finish(id))[1].branch == branch
+    await rig.configure("cat half")
+    todo, run = await rig.finish(id, 2)
+    assert (todo["attempt"], run.summary, worktree.exists()) == (1, "Half of it", False)
+
+
+async def test_a_verdict_survives_the_death_of_daemon_and_supervisor(tmp_path):
+    data, shop = tmp_path / "data", make_repository(tmp_path / "shop")
+    check = f"touch {data}/checking; while test -e {data}/checking; do sleep 0.05; done"
+    configure(data, shop, "echo x > x", f"check = '{check}'")
+    with serve(data):
+        id = await create(data)
+        await until((data / "checking").exists, 60)
+    (data / "checking").unlink()
+    await until(lambda: list(data.glob("runs/*.report")), 60)
+    kill_supervisor(data)
+    with serve(data):
+        todo, [run] = await wait_for_end(data, id)
+    assert (todo["state"], run["check_exit_code"], git(shop, "show", f"{run['commit']}:x")) == ("done", 0, "x")
