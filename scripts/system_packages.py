@@ -38,6 +38,7 @@ class Package:
 
 
 PACKAGES = [
+    Package(name="bubblewrap", program="bwrap"),
     Package(name="chromium", program="chromium"),
     Package(name="curl", program="curl"),
     Package(name="git", program="git"),
