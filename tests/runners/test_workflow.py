@@ -102,3 +102,15 @@ async def test_stop_saves_the_work_and_cancels_the_todo(rig):
     todo, run = await rig.finish(id)
     assert (todo["reason"], run.outcome, run.note) == ("cancelled", "stopped", "stopped by admin")
     assert (git(rig.shop, "show", f"{run.branch}:x"), find_processes(rig.folder)) == ("x", [])
+
+
+@on_sqlite
+@pytest.mark.parametrize(("check", "state"), [("", "done"), ("true", "failed")])
+async def test_work_on_another_branch_is_kept_but_passes_no_check(rig, check, state):
+    git(rig.shop, "branch", "release")
+    git(rig.shop, "commit", "--allow-empty", "-qm", "second")
+    await rig.configure("git checkout -q release; echo x > x", check=check, check_rounds=1)
+    todo, run = await rig.finish()
+    assert (todo["state"], run.check_exit_code) == (state, None)
+    assert git(rig.shop, "show", f"{run.other_branches[0]}:x") == "x"
+    assert git(rig.shop, "log", "--format=%s", "release") == "first"

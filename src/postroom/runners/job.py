@@ -1,6 +1,7 @@
 """What the daemon and a supervisor exchange. Only the standard library is used, so that supervisors start quickly."""
 
 import json
+import os
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal
@@ -120,4 +121,17 @@ class RunFiles:
     def write_job(self, job: Job) -> None:
         self.job.parent.mkdir(exist_ok=True)
         self.log.touch()
-        self.job.write_text(json.dumps(asdict(job)))
+        _write(self.job, asdict(job))
+
+    def write_report(self, report: dict[str, Any]) -> None:
+        _write(self.report, report)
+
+
+def _write(file: Path, content: dict[str, Any]) -> None:
+    """Write atomically and durably: after a power failure, a supervisor must be able to read the file."""
+    draft = file.with_suffix(".new")
+    with draft.open("w") as output:
+        json.dump(content, output)
+        output.flush()
+        os.fsync(output)
+    draft.replace(file)

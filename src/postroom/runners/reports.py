@@ -69,7 +69,8 @@ class Reports:
     async def _outcome(self, run: Run, report: Report) -> Outcome:
         _, proposal = await self.store.proposal(run.id)
         accepted = proposal if proposal and proposal.outcome == report.outcome else None
-        observed = {"summary": report.note, "branch": report.branch, "session": report.session}
+        branch = report.branch or next(iter(report.other_branches), None)
+        observed = {"summary": report.note, "branch": branch, "session": report.session}
         return Outcome(
             id=run.todo_id,
             lease_id=run.lease_id,

@@ -164,7 +164,7 @@ class Scheduler:
     async def _launch(self, agent: Caller, runner: Runner, todo: Todo, decision: StartDecision) -> None:
         earlier = await self.store.find("for_subject", subject=todo.thread)
         job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
-        job.files.write_job(job)
+        await asyncio.to_thread(job.files.write_job, job)
         if await self.store.start(job, todo, digest=digest_of(job.token)):
             environment = partial(self.secrets.environment, runner.environment)
             await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, environment)

@@ -39,18 +39,21 @@ class Runners:
         self._store = self._scheduler.store
         self._blocking = blocking
         self._file, self._load, self._changed_at = settings.config, load, 0
+        self._reloading = asyncio.Lock()
         self.reports = Reports(self._scheduler)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose
 
     async def run(self) -> None:
         """Start runs until cancelled."""
-        await self._reload()
+        async with self._reloading:
+            await self._reload()
         await self._scheduler.run()
 
     async def tick(self) -> None:
         """Follow the settings file, and hold untrusted todos for approval."""
-        await self._reload()
+        async with self._reloading:
+            await self._reload()
         await self._blocking.require_approval(self._scheduler.fleet.queues)
 
     def list_runners(self) -> list[RunnerView]:

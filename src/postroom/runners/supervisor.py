@@ -32,9 +32,7 @@ def main(run_id: str, *, was_killed: bool) -> None:
         steps.heartbeat.start()
         report = _build_report(steps, _recover(steps) if was_killed or not steps.job.token else _execute(steps))
         with suppress(OSError):  # a full disk must not hold up the report
-            draft = files.report.with_suffix(".new")
-            draft.write_text(json.dumps(report))
-            draft.replace(files.report)
+            files.write_report(report)
     if not steps.has_unsaved_work:  # otherwise the next attempt saves it
         steps.warn(steps.workspace.remove())
     steps.heartbeat.report(report | {"warnings": steps.seen.warnings})
@@ -63,7 +61,7 @@ def _build_report(steps: Steps, verdict: Verdict) -> dict[str, Any]:
     if steps.has_unsaved_work:
         try:
             steps.save()
-        except OSError as error:
+        except (OSError, ValueError) as error:  # a power failure may have damaged the workspace's state file
             steps.warn([f"The work could not be saved, and stays in {steps.job.workspace}: {error}"])
     with suppress(OSError):
         if (verdict.outcome == "failed" or verdict.pause) and shutil.disk_usage(steps.job.data).free < MIN_FREE_BYTES:

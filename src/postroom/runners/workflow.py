@@ -134,7 +134,7 @@ def _verify(steps: Steps, saved: Saved) -> str | None:
     job = steps.job
     if saved.conflict:
         return saved.conflict
-    if not saved.on_branch:
+    if not saved.on_branch and (job.check or steps.program.is_known):
         return f"The workspace is not on the branch {job.branch}. Switch back to it and bring the work there."
     if job.check and (check := steps.check()).failure:
         return f"check `{job.check}` failed ({check.failure})\n{check.tail}".strip()
