@@ -21,6 +21,17 @@ def test_credentials_stay_off_the_command_line(name):
     assert ("abc" in invocation.command) == program.is_known == (name != "./fix.sh")
 
 
+@pytest.mark.parametrize("trusted", [True, False])
+@pytest.mark.parametrize("variable", ["HOME", "CLAUDE_CONFIG_DIR"])
+def test_claude_gets_the_allow_rules_of_a_trusted_repository_only(tmp_path, variable, trusted):
+    shop = tmp_path / "shop"
+    (shop / ".claude").mkdir(parents=True)
+    (shop / ".claude/settings.json").write_text('{"permissions": {"allow": ["Bash(make)"]}}\r\n', encoding="utf-8-sig")
+    (tmp_path / ".claude.json").write_text(json.dumps({"projects": {str(shop): {"hasTrustDialogAccepted": trusted}}}))
+    invocation = program_for("claude", repository=str(shop)).invocation(environment={variable: str(tmp_path)})
+    assert ("Bash(make)" in " ".join(invocation.command)) == trusted
+
+
 def test_opencode_keeps_the_users_inline_configuration_and_log_level():
     environment = {"OPENCODE_CONFIG_CONTENT": '{"model": "a/b", "mcp": {"tracker": {}}}'}
     invocation = program_for("opencode", ["--log-level", "INFO"]).invocation(environment=environment)
@@ -38,12 +49,12 @@ def test_invalid_inline_configuration_is_named(config):
 @pytest.mark.parametrize(
     ("command", "description"),
     [
-        ("codex", "editing the worktree if Codex trusts the repository"),
+        ("codex", "commands that write nothing, and what its own settings allow"),
         ("codex -s read-only", "commands that write nothing"),
-        ("codex --sandbox=workspace-write", "editing the worktree, and running commands"),
+        ("codex --sandbox=workspace-write", "editing the workspace, and running commands"),
         ("codex --yolo", "all that you may do"),
         ("claude --allowedTools Edit", "reading, and what its own settings allow; --allowedTools Edit"),
-        ("claude --permission-mode acceptEdits", "editing the worktree"),
+        ("claude --permission-mode acceptEdits", "editing the workspace"),
         ("claude --dangerously-skip-permissions", "all that you may do"),
         ("opencode", "all that its own settings do not refuse"),
         ("./fix.sh", "all that you may do"),

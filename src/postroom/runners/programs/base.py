@@ -11,7 +11,7 @@ from postroom.runners.programs.events import Event
 from postroom.runners.programs.model import NO_USAGE, Denial, Entry, EntryKind, Invocation, Result, Trouble, Usage
 
 MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
-"""Postroom's MCP server. `-P` keeps the worktree's Python files from shadowing its imports."""
+"""Postroom's MCP server. `-P` keeps the workspace's Python files from shadowing its imports."""
 MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN")
 """The variables that the MCP server inherits from the program."""
 MAX_TAIL = 2000
@@ -109,9 +109,11 @@ class Program(ABC):
     """Whether the program gets Postroom's MCP tools, reports its progress and can resume a conversation."""
     parser_class: ClassVar[type[Parser]]
 
-    def __init__(self, executable: str, arguments: Sequence[str]) -> None:
+    def __init__(self, executable: str, arguments: Sequence[str], *, repository: str | None) -> None:
         self.executable = executable
         self.arguments = list(arguments)
+        self.repository = repository
+        """The user's checkout, from which the workspace is cloned."""
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:

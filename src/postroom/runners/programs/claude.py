@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 
 from postroom.runners.programs.base import MAX_DENIALS, MAX_TAIL, MCP_COMMAND, Parser, Program, option_value
-from postroom.runners.programs.claude_rules import narrowest_rules
+from postroom.runners.programs.claude_rules import narrowest_rules, repository_rules
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
 from postroom.runners.programs.model import NO_USAGE, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
 from postroom.runners.programs.trouble import classify
@@ -84,7 +84,7 @@ class ClaudeParser(Parser):
         self.usage = self._reported
         for denied in event["permission_denials"].items:
             explanation = self._explanations.get(denied["tool_use_id"].text, "")
-            for denial in narrowest_rules(denied, explanation=explanation, worktree=self._folder):
+            for denial in narrowest_rules(denied, explanation=explanation, workspace=self._folder):
                 self._deny(denial)
 
     def _result_usage(self, event: Event) -> Usage:
@@ -114,10 +114,12 @@ class ClaudeCode(Program):
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server, and disable the plugin from `postroom setup`, which would offer each tool again."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
+        rules = repository_rules(self.repository, environment) if self.repository else []
+        settings = {"permissions": {"allow": rules}, "enabledPlugins": {"postroom@postroom": False}}
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
-            *("--settings", json.dumps({"enabledPlugins": {"postroom@postroom": False}})),
+            *("--settings", json.dumps(settings)),
             # A `--settings` among the arguments replaces the one above, whereas these two options accumulate.
             *("--allowedTools", "mcp__postroom", "--disallowedTools", "mcp__plugin_postroom_postroom"),
             *("--output-format", "stream-json", "--verbose"),
@@ -131,7 +133,7 @@ class ClaudeCode(Program):
         mode = option_value(self.arguments, "--permission-mode")
         if mode == "bypassPermissions" or "--dangerously-skip-permissions" in self.arguments:
             return self._with_arguments("all that you may do")
-        granted = {"acceptEdits": "reading, editing the worktree", "auto": "what its classifier approves"}
+        granted = {"acceptEdits": "reading, editing the workspace", "auto": "what its classifier approves"}
         return self._with_arguments(f"{granted.get(mode or '', 'reading')}, and what its own settings allow")
 
     def resume_command(self, session: str) -> str:

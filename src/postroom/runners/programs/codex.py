@@ -12,10 +12,10 @@ from postroom.runners.programs.trouble import classify
 
 SANDBOXES = {
     "read-only": "reading, and running commands that write nothing",
-    "workspace-write": "reading, editing the worktree, and running commands in its sandbox",
+    "workspace-write": "reading, editing the workspace, and running commands in its sandbox",
     "danger-full-access": "all that you may do",
 }
-DEFAULT_SANDBOX = "reading, editing the worktree if Codex trusts the repository, and what its own settings allow"
+DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its own settings allow"
 RESET_TIME = re.compile(r"[Tt]ry again at (?:(\w{3} \d+)\w\w, (\d{4}) )?(\d+:\d\d [AP]M)")
 
 
@@ -85,7 +85,7 @@ class Codex(Program):
         return Invocation(command=command, environment=dict(environment))
 
     def permissions(self) -> str:
-        """Describe the sandbox. Without `--sandbox`, Codex writes in a repository that its user has trusted."""
+        """Describe the sandbox. By default Codex writes in a trusted repository, but not in a clone of it."""
         sandbox = option_value(self.arguments, "--sandbox", "-s")
         if {"--dangerously-bypass-approvals-and-sandbox", "--yolo"} & set(self.arguments):
             sandbox = "danger-full-access"
