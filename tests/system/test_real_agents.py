@@ -11,7 +11,6 @@ from typing import Any
 
 import httpx2
 import pytest
-import tomlkit
 
 from postroom.client import Client
 from processes import client, serve, until
@@ -118,54 +117,6 @@ async def test_the_shell_tool_acts_as_the_agent_but_a_detached_child_does_not(ho
         done = await house.ask(f"/v1/todos/{id}", lambda todo: todo["state"] == "done")
     assert (done["owner"], done["result"]) == ("shop", "agent")
     assert "this pane belongs to shop" in (house.home.shop / "child.log").read_text()
-
-
-async def run_at_night(
-    folder: Path, program: str, arguments: list[str], tool: str, ending: Any = COMPLETE
-) -> tuple[Any, Any, Home]:
-    """Let GitHub report an issue when only a runner is there. Return the todo and its run when that has ended."""
-    model, (name, argument) = Model(), tool.split()
-    model.script = [(name, {argument: "echo full > cart", "description": "Fix it"}), ending, "It is fixed."]
-    home, data = Home(folder / "home", model.url, folder / "data"), folder / "data"
-    runner = {"name": "fixer", "queues": ["inbox"], "program": program, "arguments": arguments}
-    settings = {"runner": [{**runner, "repository": str(home.shop), "environment": home.environment}]}
-    data.mkdir()
-    (data / "postroom.toml").write_text(tomlkit.dumps(settings))
-    home.run("git init -q; git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m first")
-    with serve(data):
-        home.run("postroom source add github; postroom source test github")
-        async with client(data, "boss") as boss, asyncio.timeout(100):
-            runs: Any = []
-            while not runs or not runs[0]["ended_at"]:
-                await asyncio.sleep(0.2)
-                runs = await boss.request("GET", "/v1/runs")
-            print(await boss.request("GET", f"/v1/runs/{runs[0]['id']}/log"))
-            return await boss.get(runs[0]["todo_id"]), runs[0], home
-
-
-@pytest.mark.parametrize(
-    ("program", "arguments", "tool"),
-    [
-        ("claude", ["--allowedTools", "Bash"], "Bash command"),
-        ("codex", ["--sandbox", "danger-full-access"], "exec_command cmd"),
-        ("opencode", [], "bash command"),
-    ],
-)
-async def test_an_issue_becomes_a_branch_while_nobody_is_there(
-    tmp_path: Path, program: str, arguments: list[str], tool: str
-) -> None:
-    todo, run, home = await run_at_night(tmp_path, program, arguments, tool)
-    assert (todo["state"], todo["owner"], todo["result"], run["note"]) == ("done", "fixer", "built", "It is fixed.")
-    assert home.run(f"git show {run['branch']}:cart") == "full\n"
-    assert run["session"]
-
-
-async def test_a_permission_that_a_runner_lacks_ends_the_todo(tmp_path: Path) -> None:
-    """Another attempt would end in the same way, although the agent itself has only called `fail`."""
-    ending = ("fail", {"id": "$td", "lease_id": "$ls", "note": "I cannot write."})
-    todo, _, _ = await run_at_night(tmp_path, "claude", [], "Bash command", ending)
-    assert todo["reason"] == "refused"
-    assert todo["note"].startswith('it may not use Bash. To allow it: arguments = ["--allowedTools", "Bash"]')
 
 
 @pytest.mark.parametrize(

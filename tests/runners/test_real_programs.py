@@ -1,0 +1,270 @@
+"""Runners with the real Claude Code, Codex and opencode, and a scripted stand-in model (`make test-agents`)."""
+
+import asyncio
+import json
+import shutil
+import sys
+import time
+import tomllib
+from contextlib import asynccontextmanager
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+import tomlkit
+
+from postroom.daemon import ADMIN_TOKEN
+from postroom.runners.programs import program_for
+from processes import client, serve
+from requirements import require
+from standins.agents import CACHE, Home
+from standins.model import BAD_LOGIN, Model, usage_limit
+
+pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+
+COMMIT = "git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m Start"
+LEASE = {"id": "$td", "lease_id": "$ls"}
+COMPLETE = ("complete", {**LEASE, "result": "built"})
+SHELL_TOOLS = {"claude": ("Bash", "command"), "codex": ("exec_command", "cmd"), "opencode": ("bash", "command")}
+ALLOW_SHELL = {"claude": ["--allowedTools", "Bash"], "codex": ["--sandbox", "danger-full-access"], "opencode": []}
+CONVERSATIONS = {"claude": ".claude/projects", "codex": ".codex/sessions", "opencode": ".local/share/opencode"}
+
+
+class Site:
+    """A user's home with a repository, a stand-in model, and a daemon with one runner."""
+
+    def __init__(self, folder, program):
+        self.program, self.data, self.model = program, folder / "data", Model()
+        self.home = Home(folder / "home", self.model.url, self.data)
+        self.home.run(f"git init -q; {COMMIT}")
+        self.data.mkdir()
+
+    @asynccontextmanager
+    async def serving(self, environment=None, **settings):
+        runner = {
+            "name": "fixer",
+            "queues": ["inbox"],
+            "program": self.program,
+            "arguments": ALLOW_SHELL[self.program],
+            "repository": str(self.home.shop),
+            "environment": self.home.environment | (environment or {}),
+        }
+        (self.data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner | settings]}))
+        with serve(self.data):
+            async with client(self.data, "boss") as self.boss:
+                yield
+
+    def shell(self, command):
+        """Return the step in which the model runs a command."""
+        tool, argument = SHELL_TOOLS[self.program]
+        return tool, {argument: command, "description": "Fix it"}
+
+    async def work(self):
+        """Create a todo, and return it with its first run when that has ended."""
+        await self.boss.create("inbox", "Fill the cart")
+        return await self.ended(1)
+
+    async def ended(self, number):
+        """Wait for the end of the daemon's nth run, and return its todo and the run."""
+        runs = []
+        while len(runs) < number or not runs[-number]["ended_at"]:
+            await asyncio.sleep(0.3)
+            runs = await self.boss.request("GET", "/v1/runs")
+        run = runs[-number]
+        print(run, *self.transcript(run), sep="\n")
+        return await self.boss.get(run["todo_id"]), run
+
+    def transcript(self, run):
+        lines = (self.data / "runs" / f"{run['id']}.log").read_text().splitlines()
+        return [entry for line in lines for entry in program_for(self.program).transcript(line)]
+
+    def heard(self, *roles):
+        """Return the text of these roles in the last request to the model."""
+        return "\n".join(turn.text for turn in self.model.asked[-1] if turn.role in roles)
+
+    def cart(self, run):
+        return self.home.run(f"git show {run['branch']}:cart").strip()
+
+
+@pytest.fixture(params=list(SHELL_TOOLS))
+def site(request, tmp_path):
+    return Site(tmp_path, request.param)
+
+
+def only(*programs):
+    return pytest.mark.parametrize("site", programs, indirect=True)
+
+
+async def test_after_setup_an_issue_becomes_a_branch_and_complete_is_offered_once(site):
+    site.model.script = [site.shell("echo full > cart"), COMPLETE, "It is fixed."]
+    async with site.serving():
+        site.home.run(f"postroom setup {site.program}")
+        site.home.run("postroom source add github; postroom source test github")
+        todo, run = await site.ended(1)
+    assert len([tool for tool in site.model.tools if tool.endswith("_complete")]) == 1
+    assert (todo["state"], todo["owner"], todo["result"], run["note"]) == ("done", "fixer", "built", "It is fixed.")
+    assert site.cart(run) == "full"
+    call, result, text = [entry for entry in site.transcript(run) if entry.kind != "plain"][-3:]
+    assert (call.tool.endswith("complete"), result.kind, text.text) == (True, "tool_result", "It is fixed.")
+
+
+@only("claude")
+async def test_the_users_own_settings_argument_does_not_displace_the_tools(site):
+    site.model.script = [COMPLETE, "It is fixed."]
+    async with site.serving(arguments=["--settings", '{"env": {"SHOP": "1"}}']):
+        site.home.run("postroom setup claude")
+        todo, _ = await site.work()
+    assert [tool for tool in site.model.tools if tool.endswith("_complete")] == ["mcp__postroom__complete"]
+    assert (todo["state"], todo["result"]) == ("done", "built")
+
+
+async def test_a_failed_check_goes_back_to_the_same_conversation(site):
+    site.model.script = [
+        *(site.shell("echo half > cart"), COMPLETE, "First try."),
+        *(site.shell("echo full > cart"), COMPLETE, "Second try."),
+    ]
+    async with site.serving(check='echo "the cart is $(cat cart)"; grep -q full cart'):
+        todo, run = await site.work()
+    assert (todo["state"], todo["attempt"], run["rounds"], run["check_exit_code"]) == ("done", 1, 2, 0)
+    assert site.cart(run) == "full"
+    assert "First try." in site.heard("assistant")
+    assert "the cart is half" in site.heard("user")
+    assert (run["input_tokens"], run["output_tokens"]) == (6, 6)
+    assert bool(run["cost_usd"]) == (site.program == "claude")
+
+
+async def test_an_answer_continues_the_same_conversation(site):
+    question = ("ask", {**LEASE, "question": "Which fruit?"})
+    site.model.script = [question, "I have asked.", site.shell("echo plums > cart"), COMPLETE, "It is fixed."]
+    async with site.serving():
+        todo, first = await site.work()
+        assert (todo["state"], todo["blocked"], first["note"]) == ("pending", "answer", "Which fruit?")
+        await site.boss.request("POST", f"/v1/todos/{todo['id']}/answer", {"answer": "Take plums."})
+        todo, second = await site.ended(2)
+    assert (todo["state"], todo["attempt"], todo["result"], site.cart(second)) == ("done", 1, "built", "plums")
+    assert second["session"] == first["session"]
+    assert "I have asked." in site.heard("assistant")
+    assert "Take plums." in site.heard("user")
+    assert (first["output_tokens"], second["output_tokens"]) == (2, 3)
+
+
+async def test_a_follow_up_starts_from_a_summary_when_the_conversation_is_gone(site):
+    site.model.script = [site.shell("echo plum >> cart"), "I added a plum."]
+    async with site.serving():
+        todo, first = await site.work()
+        shutil.rmtree(site.home.shop.parent / CONVERSATIONS[site.program])
+        await site.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "One more."})
+        todo, second = await site.ended(2)
+    assert (todo["state"], second["branch"], site.cart(second)) == ("done", first["branch"], "plum\nplum")
+    assert second["session"] != first["session"]
+    assert "I added a plum." in site.heard("user")
+
+
+async def test_a_429_and_a_401_pause_the_runner_and_cost_no_attempt(site):
+    resets_at = int(time.time()) + 7200
+    # Claude Code reports a reset time only for the kind of token that a subscription has.
+    subscription = {"ANTHROPIC_AUTH_TOKEN": "", "CLAUDE_CODE_OAUTH_TOKEN": "none"}
+    site.model.refusal = usage_limit(resets_at)
+    # On resuming, Claude Code fills in an assistant turn for each unanswered prompt, which skips a step.
+    site.model.script = [*[site.shell("echo full > cart")] * 3, COMPLETE, "It is fixed."]
+    async with site.serving(environment=subscription):
+        todo, _ = await site.work()
+        [runner] = await site.boss.request("GET", "/v1/runners")
+        assert (todo["state"], todo["attempt"], runner["pause"]["cause"]) == ("pending", 0, "usage_limit")
+        if site.program != "opencode":
+            assert 0 <= datetime.fromisoformat(runner["pause"]["ends_at"]).timestamp() - resets_at <= 120
+        assert "usage limit reached" in site.home.run("postroom status || true")
+
+        site.model.refusal = BAD_LOGIN
+        await site.boss.request("POST", "/v1/runners/fixer/resume")
+        todo, _ = await site.ended(2)
+        [runner] = await site.boss.request("GET", "/v1/runners")
+        assert (todo["state"], todo["attempt"], runner["pause"]["cause"]) == ("pending", 0, "login")
+
+        site.model.refusal = None
+        await site.boss.request("POST", "/v1/runners/fixer/resume")
+        todo, run = await site.ended(3)
+    assert (todo["state"], todo["attempt"], todo["result"], site.cart(run)) == ("done", 1, "built", "full")
+
+
+@pytest.mark.parametrize(
+    ("site", "command"),
+    [
+        ("claude", "echo full > cart"),
+        ("claude", """python3 -c "print('full', file=open('cart', 'w')) ; pass" | sort"""),
+        ("opencode", "echo 'full' | tee cart"),
+    ],
+    indirect=["site"],
+    ids=["claude-redirect", "claude-pipe", "opencode"],
+)
+async def test_the_advice_after_a_denial_allows_that_command_and_no_other(site, command):
+    asking = {"OPENCODE_PERMISSION": '{"bash": "ask"}'}
+    site.model.script = [site.shell(command), ("fail", {**LEASE, "note": "I cannot write."}), "I gave up."]
+    async with site.serving(arguments=[], environment=asking):
+        todo, _ = await site.work()
+    assert todo["reason"] == "refused"
+    advice = tomllib.loads(todo["note"].splitlines()[0].partition("To allow it, add: ")[2])
+
+    site.model.script = [site.shell(command), site.shell("make deploy"), "That is all."]
+    async with site.serving(arguments=advice.get("arguments", []), environment=asking | advice.get("environment", {})):
+        await site.boss.create("inbox", "Fill the cart and deploy")
+        todo, run = await site.ended(2)
+    assert site.cart(run) == "full"
+    assert todo["note"].lower().startswith("permission denied for bash(make deploy). ")
+
+
+@only("claude")
+async def test_the_allow_rules_of_a_trusted_repository_apply(site):
+    (site.home.shop / ".claude").mkdir()
+    (site.home.shop / ".claude/settings.json").write_text('{"permissions": {"allow": ["Bash(sh fill)"]}}')
+    site.home.run(f"echo 'echo full > cart' > fill; git add .; {COMMIT}")
+    site.model.script = [site.shell("sh fill"), "It is fixed."]
+    async with site.serving(arguments=[]):
+        todo, run = await site.work()
+    assert todo["state"] == "done"
+    assert site.cart(run) == "full"
+
+
+async def test_the_program_and_its_tools_work_inside_the_bubblewrap_recipe(site):
+    require("bwrap")
+    guide = (Path(__file__).parents[2] / "docs/sandbox.md").read_text()
+    recipe = tomllib.loads(guide.partition("```toml")[2].partition("```")[0])["wrapper"]
+    home = str(site.home.shop.parent)
+    site.model.script = [site.shell(f"test -e {site.data / ADMIN_TOKEN} || echo full > cart"), COMPLETE, "It is fixed."]
+    async with site.serving(wrapper=[*recipe, "--ro-bind", str(CACHE), str(CACHE), "--bind", home, home]):
+        todo, run = await site.work()
+    assert (todo["state"], todo["result"], site.cart(run)) == ("done", "built", "full")
+
+
+@only("codex")
+@pytest.mark.parametrize(("arguments", "writes"), [([], False), (["--sandbox", "workspace-write"], True)])
+async def test_codex_writes_only_as_described_and_is_not_done_without_a_change(site, arguments, writes):
+    """The user has trusted the repository in Codex."""
+    assert ("editing" in program_for("codex", arguments).permissions()) == writes
+    site.model.script = [site.shell("echo full > cart"), "I did what I could."]
+    async with site.serving(arguments=arguments):
+        _, run = await site.work()
+    assert (run["changed"], run["outcome"]) == (writes, "done" if writes else "failed")
+    assert ("changed nothing" in run["note"]) != writes
+
+
+async def test_tools_and_shell_use_the_runs_token_and_not_the_users(site):
+    """The user's own MCP entries have the admin token, with which `claim_next` would get the other todo."""
+    tokens = site.shell(f"{sys.executable} -m postroom token list > cart 2>&1")
+    site.model.script = [tokens, ("claim_next", {"queues": ["other"], "wait_s": 0}), "That is all."]
+    async with site.serving():
+        admin = {"POSTROOM_TOKEN": (site.data / ADMIN_TOKEN).read_text().strip()}
+        for name, codec, servers, variables in [
+            (".claude.json", json, "mcpServers", "env"),
+            (".codex/config.toml", tomlkit, "mcp_servers", "env"),
+            (".config/opencode/opencode.json", json, "mcp", "environment"),
+        ]:
+            file = site.home.shop.parent / name
+            config = codec.loads(file.read_text())
+            config[servers]["postroom"][variables] = admin
+            file.write_text(codec.dumps(config))
+        other = await site.boss.create("other", "Not for this run")
+        _, run = await site.work()
+        assert (await site.boss.get(other["id"]))["state"] == "pending"
+    assert "run's token" in site.cart(run)
+    assert any("run's token" in entry.text for entry in site.transcript(run) if entry.kind == "error")
