@@ -129,3 +129,13 @@ async def test_a_retried_todo_waits_for_its_running_follow_up(anna, bob):
     assert await bob.claim_next() == []
     await act(anna, follow_up, "complete")
     assert (await claim(bob))["id"] == todo["id"]
+
+
+@pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+async def test_sqlite_finds_the_next_todo_of_a_subject_by_its_index(post):
+    database = post.app.state.database
+    for name in ("blocking.idle_subjects", "blocking.advance"):
+        sql = "explain query plan " + database.statements[name].replace(":rows", "'[]'")
+        plan = str(await database.transaction(lambda tx, sql=sql: tx.execute(sql)))
+        assert "idx_todos_next" in plan, name
+        assert "idx_todos_blocked" not in plan, name

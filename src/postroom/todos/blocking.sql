@@ -1,12 +1,30 @@
 -- Blocked todos: subjects, approval and questions. See todos.sql for the marks in braces and for 253370764800000.
 
--- name: idle_subjects
+-- name: idle_subjects [postgresql]
 -- Subjects with blocked todos and no active one. The recursion reads one index entry a subject, however many todos wait.
 select subject from (
   with recursive waiting (subject) as (
     select min(subject) from todos where blocked = 'subject'
     union all
     select (select min(subject) from todos where blocked = 'subject' and subject > waiting.subject) from waiting
+    where subject is not null
+  )
+  select subject from waiting
+) as found
+where subject is not null and not exists (
+  select 1 from todos as active
+  where active.subject = found.subject and active.state <> 'done' and active.reason is null
+    and coalesce(active.blocked, 'answer') = 'answer'
+);
+
+-- name: idle_subjects [sqlite]
+-- Left to itself, SQLite picks idx_todos_blocked and reads all waiting todos for each subject.
+select subject from (
+  with recursive waiting (subject) as (
+    select min(subject) from todos indexed by idx_todos_next where blocked = 'subject'
+    union all
+    select (select min(subject) from todos indexed by idx_todos_next where blocked = 'subject' and subject > waiting.subject)
+    from waiting
     where subject is not null
   )
   select subject from waiting
