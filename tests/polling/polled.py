@@ -1,10 +1,13 @@
 """A daemon with one source, `forge`, that polls a hosted repository when the test says so."""
 
+import asyncio
+
 import tomlkit
 
 
 class Polled:
-    def __init__(self, post, client, hosted):
+    def __init__(self, post, client, hosted, name="forge"):
+        self.name = name
         self.post, self.client, self.hosted = post, client, hosted
         self.polling = post.app.state.polling
         self.token_file = post.settings.data / "forge-token"
@@ -13,7 +16,7 @@ class Polled:
     async def configure(self, **settings):
         """Write the settings, and wait for the first poll."""
         source = {
-            "name": "forge",
+            "name": self.name,
             "provider": self.hosted.kind,
             "url": self.hosted.url,
             "token": f"file:{self.token_file}",
@@ -33,7 +36,7 @@ class Polled:
 
     async def attempt(self):
         """Poll, and return the first repository's state."""
-        await self.polling.poll_now("forge")
+        await self.polling.poll_now(self.name)
         return (await self.client.request("GET", "/v1/polls"))[0]
 
     async def todos(self):
@@ -43,3 +46,11 @@ class Polled:
 
     async def problems(self):
         return (await self.client.request("GET", "/v1/status"))["problems"]
+
+
+async def let_pass(hosted, seconds):
+    """Advance the forge's timestamps, which count whole seconds. The real Gitea's clock cannot be set."""
+    if hosted.kind == "gitea":
+        await asyncio.sleep(seconds)
+    else:
+        hosted.server.let_pass(seconds)

@@ -6,12 +6,13 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
-from postroom.forges.errors import Missing
+from postroom.forges.errors import Missing, Permanent
 from postroom.forges.model import Action, Activity, PullRequest, Verdict
 from postroom.polling.model import Poll
 from postroom.webhooks.model import Code, Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import MAX_PROSE, first_line
 from postroom.webhooks.recorder import Arrival
+from postroom.webhooks.trust import has_name
 
 TIMESTAMP_STEP = timedelta(seconds=1)
 COMMENTS = (Action.COMMENT, Action.COMMENT_EDITED)
@@ -84,22 +85,28 @@ def _facts(repository: str, activity: Activity, pull: PullRequest | None) -> Fac
 
 
 async def _provenance(poll: Poll, activity: Activity, pull: PullRequest | None) -> Provenance:
-    """A poll reads today's text, so a label approves it only if the issue has not changed since."""
     issue = activity.issue
-    approves = activity.action == Action.LABELLED and issue.updated_at <= activity.at + TIMESTAMP_STEP
     code: Code = "own" if not issue.ref.pull else "unknown" if pull is None else "fork" if pull.fork else "own"
-    if approves and code != "own":  # the head commit was read after the issue
-        approves = False
-        with suppress(Missing):
-            approves = (await poll.forge.issue(issue.ref)).updated_at == issue.updated_at
     return Provenance(
         is_public=True,
         actor=activity.actor,
         authors=[issue.author],
         writers=[name for name in sorted({activity.actor, issue.author}) if await poll.trusts(name)],
         code=code,
-        added_labels=[activity.target] if approves else [],
+        added_labels=[activity.target] if await _approves(poll, activity, code) else [],
     )
+
+
+async def _approves(poll: Poll, activity: Activity, code: Code) -> bool:
+    """A poll reads the current text and commit. The trigger label covers a stranger's only if they predate it."""
+    issue = activity.issue
+    if activity.action != Action.LABELLED or not has_name([activity.target], poll.source.trust.label):
+        return False
+    with suppress(Permanent):
+        if code != "own" and (await poll.forge.issue(issue.ref)).updated_at > activity.at:
+            return False
+        return await poll.trusts(issue.author) or not await poll.forge.edited_since(issue.ref, activity.at)
+    return False
 
 
 def _as_github(activity: Activity, facts: Facts) -> Facts:
