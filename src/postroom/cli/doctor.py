@@ -16,6 +16,7 @@ import click
 from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.connect import call
+from postroom.cli.polls import summarize
 from postroom.cli.setup import GONE, PROGRAMS, describe, server
 from postroom.daemon import data_folder, find_daemon
 
@@ -53,6 +54,8 @@ def status() -> Iterator[Finding]:
     yield Finding("clock", apart < MOST_APART_S, f"this machine and the database differ by {apart:.0f} s", SET_CLOCK)
     for problem in said["problems"]:
         yield Finding("work", False, f"{problem['what']}: {problem['why']}", problem["fix"])
+    for line in summarize([each for each in said.get("polls", []) if not each["failures"]]).values():
+        yield Finding("polling", True, line)
     if not said["problems"]:
         yield Finding("work", True, "nothing is stuck")
 
@@ -69,7 +72,7 @@ def sources() -> Iterator[Finding]:
             yield Finding("sources", False, what, SET_CLOCK)
         elif last:
             yield Finding("sources", True, f"{name} has sent something {output.ago(since)}")
-        elif not refused:
+        elif not (refused or source.get("polls")):
             allowed = ", and its ALLOWED_HOST_LIST" if source["provider"] in ("gitea", "forgejo") else ""
             fix = f"postroom source test {name} # if that works, look at the provider's settings{allowed}"
             yield Finding("sources", False, f"{name} has never sent anything", fix)
