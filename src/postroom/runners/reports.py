@@ -44,7 +44,7 @@ class Reports:
         claim = await self.renew(run)
         if any(value != getattr(run, key) for key, value in progress.model_dump(mode="json").items()):
             await self.store.observe(run.id, progress)
-            self.scheduler.announce(run.runner, "progressed", run.id)
+            self.scheduler.announce(run.runner)
         count, proposal = await self.store.proposal(run.id)
         if proposal is None:
             return Directive(claim=claim)

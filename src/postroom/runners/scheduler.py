@@ -81,8 +81,8 @@ class Scheduler:
         member = self.fleet.members.get(runner)
         return self.secrets.environment(member.settings.environment if member else {})
 
-    def announce(self, runner: str, state: str, run_id: str = "") -> None:
-        """Wake the schedulers and the open pages."""
+    def announce(self, runner: str, state: str = "", run_id: str = "") -> None:
+        """Wake the schedulers and the open pages. `postroom tail` prints only changes with a state."""
         self.db.signals.publish([Change(f"{TOPIC}:{runner}", run_id, state, runner)])
 
     async def _schedule(self, tasks: asyncio.TaskGroup) -> None:
@@ -151,7 +151,7 @@ class Scheduler:
                 await self.todos.cancel(Caller(agent.name, "admin"), todo.id, decision.veto)
         else:
             await self._release(agent, todo, note=decision.veto, delay_s=decision.retry_in_s)
-        self.announce(runner.name, "scheduled")
+        self.announce(runner.name)
 
     async def _ask_hook(self, runner: Runner, todo: Todo) -> StartDecision:
         try:
