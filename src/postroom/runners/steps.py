@@ -51,7 +51,7 @@ class Steps:
         self.job = job
         self.seen = Observations()
         self.heartbeat = Heartbeat(job, self.seen)
-        self.program = program_for(job.program, job.arguments)
+        self.program = program_for(job.program, job.arguments, repository=job.repository)
         self.redactor = Redactor([*environment.secrets, job.token])
         self.workspace = Workspace(
             repository=job.repository,
