@@ -10,6 +10,7 @@ from postroom.cli import output
 from postroom.cli.agent import AGENTS
 from postroom.cli.command import Command, Duration
 from postroom.cli.connect import call
+from postroom.cli.polls import summarize
 from postroom.cli.queue import QUEUES
 from postroom.cli.todo import COLUMNS
 from postroom.errors import Unavailable
@@ -31,6 +32,8 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     todo = 'No queue yet. Create a todo: postroom todo create inbox "Fix the login test"'
     blocks.append(output.draw(found["queues"], QUEUES) if found["queues"] else todo)
     blocks.append(output.draw(agents, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude")
+    if found.get("polls"):
+        blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)
     problems = [
         f"{mark} {output.clean(each['what'])}: {output.clean(each['why'])}\n  fix: {output.clean(each['fix'])}"

@@ -124,7 +124,7 @@ class Webhooks:
         """Return an event, and what today's rules would make of it. Nothing changes."""
         event = await self.get(caller, id)
         facts, decision = await self._read_stored(event)
-        if _is_run(caller):
+        if caller.trusted_only:
             decision = decision._replace(steps=[])  # a step can quote hidden text
         return Explained(event, facts, decision.steps, [new for _, new in decision.todos], decision.untrusted)
 
@@ -145,23 +145,23 @@ class Webhooks:
             raise NotFound(f"there is no event {id}")
         if len(found) > 1:
             raise Conflict(f"{id} may be {' or '.join(event.id for event in found)}", hint="use the whole id")
-        if _is_run(caller) and not await self.store.is_trusted(found[0].id):
+        if caller.trusted_only and not await self.store.is_trusted(found[0].id):
             raise Forbidden(f"event {id} is not the text of a trusted or approved todo")
         return found[0]
 
     async def get_body(self, caller: Caller, id: str) -> bytes:
         """Return what was posted, byte for byte. A run gets only what `read_body` returns."""
-        if _is_run(caller):
+        if caller.trusted_only:
             return json.dumps(await self.read_body(caller, id)).encode()
         return (await self.store.request((await self.get(caller, id)).id)).body
 
     async def read_body(self, caller: Caller, id: str) -> Body:
         """Return what was posted as a JSON object for an agent's prompt."""
         event = await self.get(caller, id)
-        source = self.source(event.source) if _is_run(caller) else self.sources.get(event.source)
+        source = self.source(event.source) if caller.trusted_only else self.sources.get(event.source)
         async with self.stored_body:
             request = await self.store.request(event.id)
-            return await asyncio.to_thread(_readable, source, request, trusted_only=_is_run(caller))
+            return await asyncio.to_thread(_readable, source, request, trusted_only=caller.trusted_only)
 
     async def find(self, caller: Caller, source: str | None, cursor: str | None, limit: int) -> list[Event]:
         """Return events, newest first."""
@@ -350,7 +350,3 @@ def _parse_leniently(raw: bytes) -> Body:
         return parse(raw)
     except ValueError:
         return {"text": raw.decode(errors="replace")}
-
-
-def _is_run(caller: Caller) -> bool:
-    return getattr(caller, "trusted_only", False)

@@ -1,7 +1,6 @@
 """Sources: the `[[source]]` tables of the settings file, and how each one reads a request."""
 
 import hashlib
-import os
 import re
 import time
 from collections.abc import Callable
@@ -19,7 +18,7 @@ from tomlkit.items import AoT
 from postroom import settings
 from postroom.errors import Invalid
 from postroom.fields import QueueName
-from postroom.files import expand_path, read_text
+from postroom.files import read_text
 from postroom.webhooks.access import DEFAULT_URLS, FORGE_KINDS, ApiSettings
 from postroom.webhooks.bodies import parse
 from postroom.webhooks.hidden import remove_comments
@@ -69,26 +68,13 @@ def read_secrets(values: list[str], info: ValidationInfo) -> list[str]:
     secrets: list[str] = []
     for value in values:
         if value.startswith(("env:", "file:")):
-            secrets += _resolve_secret(value) if resolve else [UNRESOLVED_SECRET]
+            secrets += settings.resolve_secret(value) if resolve else [UNRESOLVED_SECRET]
         else:
             secrets.append(value)
     for secret in secrets:
         if not secret or secret != secret.strip() or re.match(r"v\d+a?[,=]|sha\d+=", secret):
             raise ValueError("a secret must have no blanks around it, and no prefix such as v1, or sha256=")
     return secrets
-
-
-def _resolve_secret(reference: str) -> list[str]:
-    """Return a variable's value, or a file's words. The words of a `# comment` must not become valid secrets."""
-    kind, _, place = reference.partition(":")
-    try:
-        if kind == "env":
-            return [os.environ[place].strip()]
-        return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
-    except (KeyError, FileNotFoundError):
-        raise ValueError(f"there is no {reference}") from None
-    except (OSError, ValueError) as error:
-        raise ValueError(f"{reference} cannot be read: {error}") from None
 
 
 def fingerprint(secret: str) -> str:
