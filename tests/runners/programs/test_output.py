@@ -128,6 +128,12 @@ def test_errors_that_the_agent_or_its_tools_mention_are_no_trouble(name):
     assert parse(name, [*lines, error]).finish(1).trouble is None
 
 
+def test_opencode_is_stopped_at_the_fifth_failed_request():
+    failure = recorded("opencode", "outage")[0]
+    assert parse("opencode", [failure] * 4).trouble is None
+    assert parse("opencode", [failure] * 5).trouble.kind == "outage"
+
+
 def test_opencode_names_an_unknown_model_only_in_its_log():
     trouble = parse("opencode", recorded("opencode", "unknown-model")).trouble
     assert trouble.reason == "invalid program configuration: ProviderModelNotFoundError: Model not found: here/nope."
