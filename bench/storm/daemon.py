@@ -13,6 +13,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from postroom.cli.main import main
+from postroom.db import engine as schema
 from postroom.db import postgres, sqlite
 from postroom.db.postgres import PostgreSQL
 from postroom.db.sqlite import SQLite
@@ -44,27 +45,27 @@ def forget_the_lease() -> None:
     change_sql("todos.complete", "todos.lease_id = rows.lease_id", "true")
 
 
-def drop_index(name: str) -> None:
-    """Remove a unique index."""
-    for engine in ENGINES:
-        migrate = engine.migrate
+def allow_duplicates(index: str) -> None:
+    """Make a unique index an ordinary one."""
+    load, unique = schema.load_migrations, f"unique index {index} "
 
-        async def migrate_badly(tx: Any, *arguments: Any, migrate: Callable[..., Any] = migrate) -> None:
-            await migrate(tx, *arguments)
-            await tx.execute(f"drop index if exists {name}")
+    def load_changed(*arguments: Any) -> dict[int, str]:
+        migrations = load(*arguments)
+        assert any(unique in sql for sql in migrations.values())
+        return {number: sql.replace(unique, f"index {index} ") for number, sql in migrations.items()}
 
-        engine.migrate = migrate_badly
+    schema.load_migrations = load_changed
 
 
 def share_subjects() -> None:
     """Activate the next todo of a subject while another one is active."""
-    drop_index("idx_todos_active")
+    allow_duplicates("idx_todos_active")
     change_sql("blocking.advance", "active.subject = rows.name", "false")
 
 
 def answer_early() -> None:
     """Answer before the commit is on disk."""
-    postgres.SESSION += "set synchronous_commit = off;"
+    postgres.SESSION["synchronous_commit"] = "off"
     connect = SQLite.connect
 
     async def connect_badly(path: Path) -> Any:
@@ -98,7 +99,7 @@ def start_blindly() -> None:
 
 PLANTS = {
     "no lease check": forget_the_lease,
-    "no unique index": partial(drop_index, "idx_todos_dedupe"),
+    "no unique index": partial(allow_duplicates, "idx_todos_dedupe"),
     "answer before commit": answer_early,
     "no look before a rewrite": write_blindly,
     "no lock for a run": start_blindly,
