@@ -48,6 +48,12 @@ scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up 
 storm: .venv/ready tmux postgresql ## Inject random crashes, pauses and network faults, and check the guarantees
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore -m storm $(ARGS)
 
+publishing-crashes: .venv/ready tests/payloads/node_modules ## Kill the daemon around each write to a forge, for 100 seeds
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/publishing_crashes.py $(ARGS)
+
+publishing-latency: .venv/ready postgresql ## Measure the time from an event to its pull request
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
+
 soak: .venv/ready tmux postgresql ## Check for resource leaks under sustained load (20 minutes)
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore bench/soak.py $(ARGS)
 
@@ -102,4 +108,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-agents check lint bench bench-runners scaling storm soak strangers conformance screenshots reference \
-	release-fixtures requirements chromium npm postgresql tmux
+	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

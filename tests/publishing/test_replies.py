@@ -72,7 +72,8 @@ async def test_a_sample_event_contacts_no_forge(project, proxy):
     requests = []
     proxy.intercept = lambda write, forward: requests.append(write)
     await project.configure(url=proxy.url, queue="desk")
-    assert (await project.state.webhooks.send_sample(DAEMON, "forge")).todos
+    [id] = (await project.state.webhooks.send_sample(DAEMON, "forge")).todos
+    await project.state.blocking.follow_up(DAEMON, id, "And another thing")
     assert await settle(project.post) == requests == []
 
 

@@ -108,7 +108,7 @@ class _NeededKinds:
             yield "done"
 
     def __contains__(self, kind: object) -> bool:
-        return kind in iter(self)
+        return any(kind == each for each in self)
 
     def __len__(self) -> int:
         return sum(1 for _ in self)

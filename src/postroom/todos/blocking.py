@@ -10,7 +10,7 @@ from postroom.todos.model import NewTodo, Todo
 from postroom.todos.service import Todos, refuse_effect
 from postroom.todos.transitions import TodoTransaction
 
-INHERITED = ("repository", "number", "url")
+INHERITED = ("repository", "number", "url", "sample")
 """The payload fields that say what a todo is about, and so what its follow-ups are about."""
 
 
