@@ -4,7 +4,6 @@ import asyncio
 import json
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from time import perf_counter
 
 import httpx2
 
@@ -23,7 +22,7 @@ new daemon on SQLite. The target for the growth of its peak RSS is 20 MB.
 def tool_result(text: str) -> str:
     """Return a line of Claude Code's output."""
     event = {"type": "user", "message": {"content": [{"type": "tool_result", "content": text}]}}
-    return f"{json.dumps(event)}\n"
+    return f"{json.dumps(event, ensure_ascii=False)}\n"
 
 
 def memory_mb(pid: int, field: str) -> float:
@@ -32,7 +31,7 @@ def memory_mb(pid: int, field: str) -> float:
 
 
 async def measure(line: str) -> str:
-    """Return the table cells for a log that repeats this line."""
+    """Return the growth of the peak RSS for a log that repeats this line."""
     with TemporaryDirectory(prefix="postroom-") as folder, serve(data := configure(Path(folder))) as daemon:
         transport = httpx2.AsyncHTTPTransport(uds=str(data / SOCKET))
         async with client(data, "") as admin, httpx2.AsyncClient(transport=transport, timeout=60) as browser:
@@ -42,26 +41,26 @@ async def measure(line: str) -> str:
             await browser.get(link)
             await browser.get(page)
             (data / "runs" / f"{id}.log").write_text(line * (LOG_BYTES // len(line)))
-            before, start = memory_mb(daemon.pid, "VmRSS"), perf_counter()
+            before = memory_mb(daemon.pid, "VmRSS")
             chunk = {"next_offset": 0, "finished": False}
             while not chunk["finished"]:
                 chunk = await admin.request("GET", f"/v1/runs/{id}/transcript?offset={chunk['next_offset']}")
-            seconds = perf_counter() - start
             for address in (f"{page}.log", *[page] * 10):
                 (await browser.get(address)).raise_for_status()
-            return f"{memory_mb(daemon.pid, 'VmHWM') - before:.1f} | {seconds:.1f}"
+            return f"{memory_mb(daemon.pid, 'VmHWM') - before:.1f}"
 
 
 async def main() -> None:
     """Write the results into docs/runs.md."""
     code = '    if total < limit: return "ok"\n'
     cases = {
+        "1 MB events with an emoji": tool_result(code * 27_000 + "🎉"),  # Python then uses 4 bytes per character
         "2 kB events": tool_result(code * 52),
         "1 MB events": tool_result(code * 27_000),
         "80-byte plain lines": f"{'x' * 79}\n",
         "no line breaks": "x",
     }
-    rows = ["| log | peak RSS growth (MB) | whole transcript (s) |", "| --- | --: | --: |"]
+    rows = ["| log | peak RSS growth (MB) |", "| --- | --: |"]
     for name, line in cases.items():
         rows.append(f"| {name} | {await measure(line)} |")
         print(rows[-1], flush=True)

@@ -26,6 +26,7 @@ TOO_WIDE = "document.documentElement.scrollWidth - innerWidth"
 pytestmark = [
     pytest.mark.skipif(not (CHROMIUM and AXE.exists()), reason="on Debian and Ubuntu: apt-get install chromium npm"),
     pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.timeout(300),
 ]
 fixture = pytest_asyncio.fixture(loop_scope="session", scope="session")
 
@@ -127,7 +128,8 @@ async def test_every_button_does_what_it_says(browser: Browser, tmp_path: Path) 
         while addresses:
             await page.goto(addresses[-1])
             buttons = page.locator("main form[method=post] button")
-            labels = [(page.url, re.sub(r"\d+", "", text)) for text in await buttons.all_text_contents()]
+            route = re.sub(r"td_[\w-]+", "", page.url)
+            labels = [(route, re.sub(r"\d+", "", text)) for text in await buttons.all_text_contents()]
             left = [place for place, label in enumerate(labels) if label not in pressed]
             if not left:
                 addresses.pop()

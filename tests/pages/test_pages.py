@@ -460,3 +460,5 @@ async def test_every_line_of_a_long_log_can_be_reached(post, browser, anna):
     assert len(backward) == len(forward) == 3
     for pages in (backward[::-1], forward, [await read(browser, f"/runs/{id}.log")]):
         assert re.findall(r"output line \d+", "".join(pages)) == lines
+    (post.settings.data / "runs" / f"{id}.log").write_text("x" * 400_000)
+    assert "100,000 more characters" in await read(browser, f"/runs/{id}")

@@ -21,7 +21,7 @@ def event(text, **more):
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_chunks_are_bounded_and_cover_the_log_in_both_directions(file, monkeypatch, seed):
+async def test_chunks_are_bounded_and_cover_the_log_in_both_directions(file, monkeypatch, seed):
     for name, limit in {"CHUNK_BYTES": 50, "CHUNK_LINES": 8, "MAX_LINE_BYTES": 201}.items():
         monkeypatch.setattr(logs, name, limit)
     chance = random.Random(seed)
@@ -30,50 +30,50 @@ def test_chunks_are_bounded_and_cover_the_log_in_both_directions(file, monkeypat
     file.write_text(text)
     log = RunLog(make_run(), file)
 
-    forward = [log.read(0, raw=True)]
+    forward = [await log.read(0, raw=True)]
     while not forward[-1].finished:
-        forward.append(log.read(forward[-1].next_offset, raw=True))
+        forward.append(await log.read(forward[-1].next_offset, raw=True))
     assert "".join(chunk.text for chunk in forward) == text
 
-    backward = [log.read_before()]
+    backward = [await log.read_before()]
     while backward[0].offset:
-        backward.insert(0, log.read_before(backward[0].offset))
+        backward.insert(0, await log.read_before(backward[0].offset))
         assert backward[0].next_offset == backward[1].offset
     assert "".join(chunk.entries[0].text for chunk in backward).replace("\n", "") == text.replace("\n", "")
     assert max(chunk.next_offset - chunk.offset for chunk in forward + backward) <= 251
 
 
-def test_an_event_larger_than_a_chunk_is_read_whole(file):
+async def test_an_event_larger_than_a_chunk_is_read_whole(file):
     file.write_text(f"first\n{event('x' * 900_000)}\nlast\n")
     log = RunLog(make_run(), file)
-    assert log.read(0).entries[-1].text == log.read_before().entries[0].text == "x" * 900_000
+    assert (await log.read(0)).entries[-1].text == (await log.read_before()).entries[0].text == "x" * 900_000
 
 
-def test_a_half_written_line_waits_for_its_end(file):
+async def test_a_half_written_line_waits_for_its_end(file):
     file.write_text(f"first\n{event('Hello')[:30]}")
     log = RunLog(make_run(ended_at=None), file)
-    assert log.read(0).next_offset == log.read_before().next_offset == 6
+    assert (await log.read(0)).next_offset == (await log.read_before()).next_offset == 6
     file.write_text(f"first\n{event('Hello')}\n")
-    assert [entry.text for entry in log.read(6).entries] == ["Hello"]
-    assert not log.read(6).finished
+    assert [entry.text for entry in (await log.read(6)).entries] == ["Hello"]
+    assert not (await log.read(6)).finished
 
 
-def test_steps_events_and_other_output_are_told_apart(file):
+async def test_steps_events_and_other_output_are_told_apart(file):
     file.write_bytes(b"[postroom] setup: npm ci\n\x1b[32m1%\r2%\r\n\xff\n{broken\n" + event("Hello").encode())
-    entries = [(entry.kind, entry.text) for entry in RunLog(make_run(), file).read(0).entries]
+    entries = [(entry.kind, entry.text) for entry in (await RunLog(make_run(), file).read(0)).entries]
     assert entries == [("step", "setup: npm ci"), ("plain", "1%\n2%\n\ufffd\n{broken"), ("text", "Hello")]
 
 
-def test_an_event_with_too_many_values_is_shown_unparsed(file):
+async def test_an_event_with_too_many_values_is_shown_unparsed(file):
     file.write_text(event("Hello", padding=[{}] * 30_000))
-    assert [entry.text for entry in RunLog(make_run(), file).read(0).entries] == [file.read_text()]
+    assert [entry.text for entry in (await RunLog(make_run(), file).read(0)).entries] == [file.read_text()]
 
 
-def test_a_missing_log_and_a_wrong_offset_are_explained(file):
+async def test_a_missing_log_and_a_wrong_offset_are_explained(file):
     log = RunLog(make_run(), file)
     with pytest.raises(NotFound, match="on another machine"):
-        log.read(0)
+        await log.read(0)
     file.touch()
-    assert log.read_before().finished
+    assert (await log.read_before()).finished
     with pytest.raises(Invalid, match="which has 0 bytes"):
-        log.read(10**30)
+        await log.read(10**30)

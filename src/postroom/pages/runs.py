@@ -1,7 +1,7 @@
 """The Runs page, and the pages of one run: transcript, diff and check."""
 
 import asyncio
-from collections.abc import Iterable, Iterator
+from collections.abc import AsyncIterator, Iterable
 from typing import Annotated, Any
 
 from fastapi import Query
@@ -16,6 +16,8 @@ from postroom.runners.model import Run, RunnerView
 from postroom.text import printable
 
 PAGE_SIZE = 25
+MAX_ENTRY_LENGTH = 300_000
+"""More than a chunk of ordinary lines, so only huge lines are shortened. Escaping multiplies their size."""
 Offset = Annotated[int | None, Query(ge=0)]
 
 
@@ -60,14 +62,16 @@ async def show_log(view: Visit, id: Id) -> Response:
     """Stream the whole log as plain text."""
     run = await view.services.runners.get(id)
     log = RunLog(run, view.services.runners.log_file(run))
-    first = await asyncio.to_thread(log.read, 0, raw=True)
 
-    def stream(chunk: LogChunk) -> Iterator[str]:
-        while chunk.text and chunk.offset < first.size:
-            yield printable(chunk.text.replace("\r\n", "\n").replace("\r", "\n"))
-            chunk = log.read(chunk.next_offset, raw=True)
+    async def stream(chunk: LogChunk) -> AsyncIterator[bytes]:
+        size = chunk.size
+        while chunk.text and chunk.offset < size:
+            yield printable(chunk.text.replace("\r\n", "\n").replace("\r", "\n")).encode()
+            offset = chunk.next_offset
+            del chunk  # hold only one chunk at a time
+            chunk = await log.read(offset, raw=True)
 
-    return StreamingResponse(stream(first), media_type="text/plain", headers=HEADERS)
+    return StreamingResponse(stream(await log.read(0, raw=True)), media_type="text/plain", headers=HEADERS)
 
 
 @router.get("/runs/{id}")
@@ -76,10 +80,11 @@ async def show_transcript(view: Visit, id: Id, offset: Offset = None, before: Of
     run = await view.services.runners.get(id)
     log = RunLog(run, view.services.runners.log_file(run))
     try:
-        chunk = await asyncio.to_thread(lambda: log.read_before(before) if offset is None else log.read(offset))
+        chunk = await (log.read_before(before) if offset is None else log.read(offset))
     except NotFound as error:
         return await _show(view, run, "transcript", chunk=None, error=str(error))
-    return await _show(view, run, "transcript", chunk=chunk, is_tail=offset is None and before is None)
+    is_tail = offset is None and before is None
+    return await _show(view, run, "transcript", chunk=chunk, is_tail=is_tail, limit=MAX_ENTRY_LENGTH)
 
 
 @router.get("/runs/{id}/diff")

@@ -1,6 +1,5 @@
 """HTTP: a run's log in chunks, for admins."""
 
-import asyncio
 from typing import Annotated
 
 from fastapi import APIRouter, Query
@@ -19,4 +18,4 @@ async def read_transcript(
 ) -> LogChunk:
     """Read a chunk of a run's log from a byte offset. Continue at `next_offset` until `finished` is true."""
     run = await runners.get(id)
-    return await asyncio.to_thread(RunLog(run, runners.log_file(run)).read, offset, raw=raw)
+    return await RunLog(run, runners.log_file(run)).read(offset, raw=raw)

@@ -1,7 +1,9 @@
 """Reads a run's log in chunks of bounded size, as raw text or as a transcript."""
 
+import asyncio
 import codecs
 import os
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
@@ -20,6 +22,8 @@ MAX_LINE_BYTES = 1024 * 1024 + 1
 MAX_EVENT_VALUES = 20_000
 """A line with more JSON values is shown as it is, because parsing would take many times its size in memory."""
 STEP_PREFIX = "[postroom] "
+_READER = ThreadPoolExecutor(max_workers=1, thread_name_prefix="run-logs")
+"""One thread for all logs: the allocator would keep the peak memory of every thread in a pool."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,21 +55,27 @@ class LogChunk:
 
 
 class RunLog:
-    """A log that may still be growing. The methods block, so call them in a thread."""
+    """A log that may still be growing."""
 
     def __init__(self, run: Run, file: Path) -> None:
         self._run = run
         self._file = file
         self._program = program_for(run.program or "")
 
-    def read(self, offset: int, *, raw: bool = False) -> LogChunk:
+    async def read(self, offset: int, *, raw: bool = False) -> LogChunk:
         """Return the chunk that starts at `offset`."""
+        return await asyncio.wrap_future(_READER.submit(self._read_forward, offset, raw=raw))
+
+    async def read_before(self, offset: int | None = None) -> LogChunk:
+        """Return the chunk that ends at `offset`, by default the last one."""
+        return await asyncio.wrap_future(_READER.submit(self._read_backward, offset))
+
+    def _read_forward(self, offset: int, *, raw: bool) -> LogChunk:
         with self._open() as log:
             size = _check_offset(log, offset)
             return self._read(log, start=offset, end=size, size=size, budget=CHUNK_BYTES, raw=raw)
 
-    def read_before(self, offset: int | None = None) -> LogChunk:
-        """Return the chunk that ends at `offset`, by default the last one."""
+    def _read_backward(self, offset: int | None) -> LogChunk:
         with self._open() as log:
             size = _check_offset(log, offset or 0)
             end = size if offset is None else offset
