@@ -126,8 +126,7 @@ class Todos:
 
     async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""
-        held = await self.claims.renew(leases)
-        return [None if lease.id in held else await self._refusal(caller, lease) for lease in leases]
+        return await self._apply(caller, leases, self.claims.renew)
 
     async def heartbeat_one(self, caller: Caller, lease: Lease) -> Todo:
         """Prolong one lease; raise Conflict if it is over."""
@@ -139,14 +138,7 @@ class Todos:
         """End attempts, and answer for each one: None, or why it was refused."""
         if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
             return refusals
-        first: dict[str, Outcome] = {}
-        for outcome in outcomes:
-            first.setdefault(outcome.id, outcome)
-        ended = await self.claims.end(first.values())
-        return [
-            None if outcome.id in ended and outcome is first[outcome.id] else await self._refusal(caller, outcome)
-            for outcome in outcomes
-        ]
+        return await self._apply(caller, outcomes, self.claims.end)
 
     async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
         """End one attempt; raise Conflict if the todo is no longer the caller's."""
@@ -266,6 +258,21 @@ class Todos:
                 self.transitions.publish(changed)
                 return bool(changed)
 
+    async def _apply(
+        self, caller: Caller, items: Sequence[HeldT], change: Callable[[list[HeldT]], Awaitable[Collection[str]]]
+    ) -> Refusals:
+        """Apply one item to each todo: the first with its current lease. A worker may also send an expired one."""
+        chosen: dict[str, HeldT] = {}
+        contested = {item.id for item in items if chosen.setdefault(item.id, item).lease_id != item.lease_id}
+        if contested:
+            current = await self.store.leases(contested)
+            chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
+        changed = await change(list(chosen.values()))
+        return [
+            None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
+            for item in items
+        ]
+
     async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
         """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
         if len(held.id) == len(new_id("td")):
@@ -318,6 +325,10 @@ def refuse_effect(todo: Todo) -> None:
     """Raise Conflict if the todo is an effect in the outbox."""
     if todo.queue == OUTBOX:
         raise Conflict(f"{todo.id} is in the outbox, which only the daemon works on", hint="retry or cancel it")
+
+
+def _repeats(item: HeldT, applied: HeldT) -> bool:
+    return item is applied or (isinstance(item, Lease) and item.lease_id == applied.lease_id)
 
 
 def _hide_lease(todo: Todo, caller: Caller) -> Todo:
