@@ -142,7 +142,7 @@ def test_restore_sets_damaged_settings_aside_and_keeps_their_database(backup, mi
     postroom(tmp_path, "restore", backup, "--replace")
     assert [file.read_bytes() for file in tmp_path.glob("damaged-*/postroom.toml")] == [damaged]
     assert read(tmp_path / "other.db")["todos"]
-    assert "other.db" in postroom(tmp_path, "config")
+    assert "other.db" in postroom(tmp_path, "config", "--json")
 
 
 def test_restore_does_not_guess_a_damaged_database_url(backup, tmp_path):
