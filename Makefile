@@ -49,10 +49,10 @@ storm: .venv/ready tmux postgresql ## Inject random crashes, pauses and network 
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore -m storm $(ARGS)
 
 publishing-crashes: .venv/ready tests/payloads/node_modules ## Kill the daemon around each write to a forge, for 100 seeds
-	@PYTHONPATH=tests $(BIN)/python -W ignore bench/publishing_crashes.py $(ARGS)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_crashes.py $(ARGS)
 
 publishing-latency: .venv/ready postgresql ## Measure the time from an event to its pull request
-	@PYTHONPATH=tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
 
 soak: .venv/ready tmux postgresql ## Check for resource leaks under sustained load (20 minutes)
 	@PYTHONPATH=bench:tests $(BIN)/python -W ignore bench/soak.py $(ARGS)
