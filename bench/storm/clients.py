@@ -88,7 +88,7 @@ async def write(agent: Agent) -> None:
             "id": f"td_{time.monotonic_ns():020}",
             "queue": random.choice(SUBJECT_QUEUES),
             "title": f"{agent.name} {number}",
-            "subject": f"issue-{int(time.monotonic())}-{random.randrange(2)}",
+            "subject": f"issue-{int(time.monotonic())}",
             "trusted": random.random() < 0.8,
             "priority": random.randrange(3),
             "max_attempts": 100,

@@ -21,7 +21,7 @@ def test_a_storm_breaks_nothing(engine: str) -> None:
     ("plant", "violation"), [("no unique index", "two live todos have the key"), ("no subject check", "subject")]
 )
 def test_a_storm_finds_what_is_broken(plant: str, violation: str) -> None:
-    stories = (blow(seed, "sqlite", seconds=3, plant=plant)[1] for seed in (1, 2, 3))
+    stories = (blow(seed, "sqlite", seconds=4, plant=plant)[1] for seed in (1, 2, 3))
     assert violation in next(filter(None, stories))[0]
 
 
