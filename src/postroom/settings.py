@@ -146,7 +146,7 @@ class Runner(Table):
     """The same for input plus output tokens, for programs that report no cost."""
 
 
-NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "done"]
+NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "pull_request", "done"]
 
 
 class NotifyTarget(Table):
@@ -156,7 +156,7 @@ class NotifyTarget(Table):
     """Name of the target in errors and traces."""
     url: Annotated[str, Field(repr=False)]
     """Apprise URL, such as `ntfys://HOST/TOPIC`, or a reference to one: `env:NAME` or `file:PATH`."""
-    events: tuple[NotifyEvent, ...] = ("question", "approval", "runner", "dead", "stuck")
+    events: tuple[NotifyEvent, ...] = ("question", "approval", "runner", "dead", "stuck", "pull_request")
     """Events to send."""
     queues: tuple[QueueName, ...] = ()
     """Limits events about todos to these queues. All queues if empty."""

@@ -227,9 +227,13 @@ class Forge(ABC):
     async def delete_branch(self, branch: str) -> None:
         """Delete a branch. Idempotent."""
 
-    def git_environment(self) -> dict[str, str]:
-        """Return the variables with which git can fetch from and push to `Repository.clone_url`."""
-        return git.environment(self.url, self._token)
+    def git_environment(self, *, instead_of: str = "") -> dict[str, str]:
+        """Return the variables with which git can fetch from and push to `Repository.clone_url`.
+
+        `instead_of` is another address of the repository, such as its SSH URL, for which git then uses HTTP too.
+        """
+        rewrites = [(f"url.{self.url}/{self.location.repository}.git.insteadOf", instead_of)] if instead_of else []
+        return git.environment(self.url, self._token, *rewrites)
 
     def git_error(self, output: str) -> ForgeError:
         """Classify the output of a failed push or fetch."""

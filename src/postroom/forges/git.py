@@ -24,13 +24,14 @@ def authorization(token: str) -> str:
     return "Basic " + base64.b64encode(f"oauth2:{token}".encode()).decode()
 
 
-def environment(url: str, token: str) -> dict[str, str]:
-    """Return variables that make git send the token to this forge only, and never prompt."""
+def environment(url: str, token: str, *more: tuple[str, str]) -> dict[str, str]:
+    """Return variables that make git send the token to this forge only, and never prompt. `more` adds settings."""
     settings = [
         (f"http.{url}/.extraHeader", ""),  # an empty value discards the user's own headers
         (f"http.{url}/.extraHeader", f"Authorization: {authorization(token)}"),
         (f"http.{url}/.followRedirects", "false"),  # git would repeat the header at the new host
         ("credential.helper", ""),
+        *more,
     ]
     variables = {"GIT_CONFIG_COUNT": str(len(settings)), "GIT_TERMINAL_PROMPT": "0", "GIT_ASKPASS": "", "LC_ALL": "C"}
     for number, (key, value) in enumerate(settings):

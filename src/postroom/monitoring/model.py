@@ -68,7 +68,9 @@ class MailStatus:
 class Problem:
     """Something that does not go on by itself."""
 
-    kind: Literal["work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer", "runner"]
+    kind: Literal[
+        "work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer", "runner", "pull_request"
+    ]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str
     """The queue, agent or source."""

@@ -14,6 +14,8 @@ from postroom.outbox.model import Stuck
 from postroom.outbox.service import Outbox
 from postroom.polling.model import PollState
 from postroom.polling.service import Polling
+from postroom.publishing.model import OwnPull
+from postroom.publishing.pulls import OwnPulls
 from postroom.queues.model import OUTBOX
 from postroom.runners.service import Runners
 from postroom.todos.service import Todos, may_see
@@ -59,6 +61,7 @@ class Monitor:
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
                 problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
             problems += await self._runner_problems()
+            problems += [_stopped_pull(pull) for pull in await OwnPulls(self.db).list_open() if pull.stopped_at]
             problems += [problem for check in self.checks for problem in check()]
             if wrong := self.webhooks.problem:
                 what = "the newest settings are not used"
@@ -167,6 +170,18 @@ def _failing_polls(polls: list[PollState]) -> list[Problem]:
             )
         )
     return problems
+
+
+def _stopped_pull(pull: OwnPull) -> Problem:
+    return Problem(
+        kind="pull_request",
+        name=pull.source,
+        what=f"pull request {pull.number} of {pull.repository} stopped after {pull.rounds} automatic follow-ups",
+        why=f"it still needs work; to continue, comment on {pull.url}",
+        since=pull.stopped_at,
+        fix=f"postroom trace {pull.todo_id}",
+        todo_id=pull.todo_id,
+    )
 
 
 def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:

@@ -18,6 +18,7 @@ NOUNS: dict[NotifyEvent, str] = {
     "runner": "paused runner",
     "dead": "dead letter",
     "stuck": "problem",
+    "pull_request": "pull request update",
     "done": "finished todo",
 }
 """Most urgent first, which is the order in a message."""

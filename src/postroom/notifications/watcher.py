@@ -18,8 +18,8 @@ INTERVAL_S = 5
 STUCK_AFTER_MS = 300_000
 FORGET_AFTER_MS = 120_000
 """A problem that returns sooner is the same one. Some problems are visible to only one of several daemons."""
-ANNOUNCED = ("dead", "approval", "answer")
-"""The kinds of problem that are notified for each todo, by its transition."""
+ANNOUNCED = ("dead", "approval", "answer", "pull_request")
+"""The kinds of problem that are notified in the transaction that causes them."""
 OPERATOR = Caller(name="admin", role="admin", token="admin")
 
 logger = logging.getLogger(__name__)

@@ -37,3 +37,5 @@ class OwnPull:
     """Automatic follow-ups since a person last acted."""
     created_at: Time = 0
     closed_at: Time | None = None
+    stopped_at: Time | None = None
+    """Since when it has needed a person, because its automatic follow-ups are used up."""

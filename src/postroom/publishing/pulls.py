@@ -32,6 +32,15 @@ class OwnPulls:
         """Return the open pull requests, oldest first. An empty argument matches all."""
         return [OwnPull(*row) for row in await self.db.run("pulls.list_open", source=source, repository=repository)]
 
+    async def lock(self, pull: OwnPull) -> OwnPull:
+        """Return the current row, which no other transaction can change until this one ends."""
+        [row] = await self._update("lock", pull)
+        return OwnPull(*row)
+
+    async def set_stopped(self, pull: OwnPull, *, is_stopped: bool) -> None:
+        """Record whether the pull request waits for a person. The count of rounds stays."""
+        await self._update("set_stopped", pull, is_stopped=is_stopped)
+
     async def set_head(self, pull: OwnPull, commit: str) -> None:
         """Record a commit that somebody else pushed."""
         await self._update("set_head", pull, head=commit)
@@ -49,7 +58,7 @@ class OwnPulls:
         """Restart the count, because a person has acted."""
         await self._update("reset_rounds", pull)
 
-    async def _update(self, statement: str, pull: OwnPull, **values: str) -> list[Row]:
+    async def _update(self, statement: str, pull: OwnPull, **values: str | bool) -> list[Row]:
         key = {"source": pull.source, "repository": pull.repository, "number": pull.number}
         return await self.db.run(f"pulls.{statement}", **key, **values)
 

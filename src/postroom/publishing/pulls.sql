@@ -29,6 +29,15 @@ select * from pull_requests
 where state = 'open' and :source in ('', source) and lower(:repository) in ('', lower(repository))
 order by created_at, number;
 
+-- name: lock
+select * from pull_requests
+where source = :source and lower(repository) = lower(:repository) and number = :number
+{for update};
+
+-- name: set_stopped
+update pull_requests set stopped_at = case when :is_stopped then {now} end
+where source = :source and lower(repository) = lower(:repository) and number = :number;
+
 -- name: set_head
 update pull_requests set head = :head
 where source = :source and lower(repository) = lower(:repository) and number = :number;
@@ -45,5 +54,5 @@ where source = :source and lower(repository) = lower(:repository) and number = :
 returning rounds;
 
 -- name: reset_rounds
-update pull_requests set rounds = 0
+update pull_requests set rounds = 0, stopped_at = null
 where source = :source and lower(repository) = lower(:repository) and number = :number;

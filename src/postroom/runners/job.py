@@ -70,6 +70,8 @@ class Environment:
 
     variables: dict[str, str]
     secrets: list[str]
+    fetch_variables: dict[str, str] = field(default_factory=dict)
+    """For the supervisor's `git fetch` only."""
 
 
 @dataclass(kw_only=True)

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated, Literal
 
@@ -147,6 +147,8 @@ class StartDecision:
     """Releases a vetoed todo for this long, without using an attempt."""
     merge: Sequence[str] = ()
     """Revisions to merge into the branch first. The agent resolves conflicts."""
+    fetch_variables: dict[str, str] = field(default_factory=dict, repr=False)
+    """Credentials for `git fetch`, which only the supervisor gets."""
 
 
 class Progress(Input):

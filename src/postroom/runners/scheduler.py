@@ -6,6 +6,7 @@ import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -166,8 +167,9 @@ class Scheduler:
         job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
         await asyncio.to_thread(job.files.write_job, job)
         if await self.store.start(job, todo, digest=digest_of(job.token)):
-            environment = partial(self.secrets.environment, runner.environment)
-            await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, environment)
+            environment = self.secrets.environment(runner.environment)
+            environment = replace(environment, fetch_variables=decision.fetch_variables)
+            await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
             await asyncio.to_thread(launch.delete_old_files, self.data)
         else:
             job.files.job.unlink()

@@ -60,6 +60,7 @@ class Steps:
             base=job.base,
             copy=job.copy,
             fetch=job.fetch,
+            fetch_variables=environment.fetch_variables,
         )
         self.has_unsaved_work = False
         self._variables = environment.variables | {

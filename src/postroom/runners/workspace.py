@@ -60,10 +60,12 @@ class Workspace:
         base: str = "HEAD",
         copy: Sequence[str] = (),
         fetch: bool = True,
+        fetch_variables: dict[str, str] | None = None,
     ) -> None:
         self.folder = Path(folder).parent.resolve() / Path(folder).name
         self.branch = branch
         self._source = Repository(Path(repository).resolve())
+        self._fetcher = Repository(self._source.folder, **fetch_variables) if fetch_variables else self._source
         self._base = base
         self._copy = copy
         self._fetch = fetch
@@ -88,11 +90,11 @@ class Workspace:
         copy = check_copy_paths(source.folder, self._copy)
         warnings = self._clear()
         commits = {
-            name: remotes.current_commit(source, name, online=self._fetch, warnings=warnings)
+            name: remotes.current_commit(self._fetcher, name, online=self._fetch, warnings=warnings)
             for name in dict.fromkeys([self._base, *merge])
         }
         if self._fetch:
-            warnings += remotes.fetch_branch(source, self.branch)
+            warnings += remotes.fetch_branch(self._fetcher, self.branch)
         base, refs, ref = commits[self._base], source.refs(*_SHARED_REFS), f"refs/heads/{self.branch}"
         counterpart = f"refs/remotes/{remotes.default_remote(source)}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")

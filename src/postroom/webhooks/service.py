@@ -56,6 +56,8 @@ class Webhooks:
         self.forges = Connections(self.source)
         self.wake_poller: Callable[[Source, str], Awaitable[None]] | None = None
         """Set by polling. Called with the repository of each webhook that is also polled."""
+        self.is_feedback: Callable[[Source, Facts], Awaitable[bool]] | None = None
+        """Set by feedback, which takes over the reviews, comments and checks of Postroom's own pull requests."""
         self.file = file
         self.port = port
         self.sources = load_sources(file)  # observers of todos need them before the first tick
@@ -270,6 +272,8 @@ class Webhooks:
             return arrival
         if facts.issue.actions and source.polls(facts.repository):
             return arrival.skip("starts a poll")
+        if self.is_feedback and await self.is_feedback(source, facts):
+            return arrival.skip("handled as pull request feedback")
         if facts.issue.is_vague:
             facts = await find_difference(self.store, source, facts)
         decision = arrival.genuine.decision
