@@ -42,7 +42,8 @@ async def test_a_quiet_repository_costs_one_conditional_request(polled, github):
 
 
 @sqlite_only
-async def test_a_night_offline_is_caught_up_unprompted(post, anna, gitlab):
+async def test_a_night_offline_is_caught_up_unprompted(post, anna, gitlab, monkeypatch):
+    monkeypatch.setattr("postroom.polling.service.LOOK_AGAIN_S", 0.1)
     await Polled(post, anna, gitlab).configure()
     for number in range(30):
         gitlab.open_issue(f"Issue {number}")

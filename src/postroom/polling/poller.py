@@ -1,6 +1,7 @@
 """One poll of one repository: read the changes, then store events and cursor in one transaction."""
 
 import logging
+import time
 from dataclasses import dataclass, field
 
 from postroom.errors import Unavailable
@@ -32,13 +33,16 @@ class Poller:
     webhooks: Webhooks
     watchers: list[Watcher] = field(default_factory=list)
 
-    async def poll(self, source: Source, repository: str) -> bool:
-        """Poll once and record the outcome. Return whether the source's other repositories may follow."""
+    async def poll(self, source: Source, repository: str, *, round_started: float) -> bool:
+        """Poll once and record the outcome. Return whether the source's other repositories may follow.
+
+        The interval counts from the start of the round, which keeps the repositories together under one lease.
+        """
         start = await self.store.position(source.name, repository)
         forge = None
         try:
             forge = await self.webhooks.forges.get(source.name, repository)
-            return await self._poll(source, forge, start)
+            return await self._poll(source, forge, start, round_started)
         except Unavailable:
             raise
         except ForgeError as error:
@@ -60,7 +64,7 @@ class Poller:
         await self.webhooks.todos.transaction(record)
         return not isinstance(failure, RateLimited)
 
-    async def _poll(self, source: Source, forge: Forge, start: Position) -> bool:
+    async def _poll(self, source: Source, forge: Forge, start: Position, round_started: float) -> bool:
         changes = await forge.changes(start.cursor, label=source.trust.label)
         activities = [each for each in changes.activities if not is_own(each.action, each.text)]
         poll = Poll(source=source, repository=forge.location.repository, forge=forge, activities=activities)
@@ -68,7 +72,8 @@ class Poller:
         arrivals = await read_events(poll, handled={id for each in watched for id in each.handled})
         warning = await _check_repository(source, forge) if activities or start.has_error or not start.cursor else None
         quota = forge.usage.quota
-        wait_s = 0 if changes.more else _interval_s(source, quota)
+        interval_s = _interval_s(source, quota)
+        wait_s = 0 if changes.more else max(interval_s - (time.monotonic() - round_started), interval_s / 2)
         await self.webhooks.add_queues(arrivals)
 
         async def commit(tx: TodoTransaction) -> bool:

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 from collections import defaultdict
 from contextlib import suppress
 
@@ -14,8 +15,11 @@ from postroom.polling.store import LEASE_S, PollStore
 from postroom.webhooks.service import Webhooks
 from postroom.webhooks.sources import Source
 
-LOOK_AGAIN_S = 1.0
-"""How soon the scheduler notices new settings, or the work of other daemons."""
+LOOK_AGAIN_S = 10.0
+"""How soon the scheduler notices what other daemons did, or that the machine has slept."""
+RETRY_S = 1.0
+EARLY_S = 0.5
+"""A round includes the repositories that are due within this time."""
 
 logger = logging.getLogger(__name__)
 
@@ -51,6 +55,11 @@ class Polling:
                     async with asyncio.timeout(min([LOOK_AGAIN_S, *(wait for wait in waits.values() if wait > 0)])):
                         await self._changed.wait()
 
+    async def tick(self) -> None:
+        """Wake the scheduler if the settings have changed."""
+        if any(self._registered.get(name) is not source for name, source in self._sources().items()):
+            self._changed.set()
+
     async def wake(self, source: Source, repository: str) -> None:
         """Poll a repository soon, because a webhook has reported a change."""
         await self.store.wake(source.name, repository)
@@ -67,6 +76,7 @@ class Polling:
         async with self._locks[name]:
             await self._make_due(name)
             await self._round(name)
+        self._changed.set()
 
     async def states(self, caller: Caller) -> list[PollState]:
         """Return the health of the repositories in this daemon's settings."""
@@ -102,7 +112,7 @@ class Polling:
             try:
                 await self._round(name)
             except Unavailable:  # the tick reports it
-                await asyncio.sleep(LOOK_AGAIN_S)
+                await asyncio.sleep(RETRY_S)
             except Exception:
                 logger.exception("polling %s failed", name)
                 await asyncio.sleep(LEASE_S)
@@ -114,25 +124,16 @@ class Polling:
             return
         heartbeat = asyncio.create_task(self._renew(name))
         try:
-            polled: set[str] = set()
-            while due := await self._next_due(name, polled):
-                source, repository = due
-                polled.add(repository)
-                if not await self.poller.poll(source, repository):
+            started, source = time.monotonic(), self._registered[name]
+            spellings = {each.lower(): each for each in source.repositories}
+            waits = (await self.store.waits())[name]
+            for repository in [spellings[key] for key in waits if key in spellings and waits[key] <= EARLY_S]:
+                is_current = self.webhooks.sources.get(name) is source
+                if not (is_current and await self.poller.poll(source, repository, round_started=started)):
                     break
         finally:
             heartbeat.cancel()
         await self.store.release(name)
-
-    async def _next_due(self, name: str, polled: set[str]) -> tuple[Source, str] | None:
-        """Read the settings and the schedule again, since both can change during a long round."""
-        waits = (await self.store.waits())[name]
-        if source := self._sources().get(name):
-            remaining = {each.lower(): each for each in source.repositories if each not in polled}
-            for key, wait_s in waits.items():
-                if wait_s <= 0 and key in remaining:
-                    return source, remaining[key]
-        return None
 
     async def _renew(self, name: str) -> None:
         while True:
