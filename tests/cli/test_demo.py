@@ -13,14 +13,12 @@ import pytest
 from requirements import require
 
 
-@pytest.fixture(params=["tmux", "bare"])
-def path(request, tmp_path):
-    """A PATH with tmux, and one without any program."""
+@pytest.fixture
+def path(tmp_path):
+    """A PATH with nothing but git."""
     require("ps")
-    if request.param == "bare":
-        return str(tmp_path)
-    require("tmux")
-    return os.environ["PATH"]
+    (tmp_path / "git").symlink_to(shutil.which("git"))
+    return str(tmp_path)
 
 
 def start(folder: Path, path: str) -> subprocess.Popen[str]:
@@ -42,21 +40,15 @@ def short_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
     demo = start(short_path, path)
-    said, _ = demo.communicate(timeout=60)
+    said, _ = demo.communicate(timeout=100)
     assert demo.returncode == 0
     trace = re.findall(r"^[\d:]{8}  (\w+) +(\S+)", said.partition("$ postroom trace")[2], re.MULTILINE)
-    in_panes = bool(shutil.which("tmux", path=path))
-    assert (("notified", "carol") in trace) == in_panes
-    assert [step for step in trace if step[0] != "notified"] == [
-        ("received", "github"),
-        ("created", "source:github"),
-        ("claimed", "robin"),
-        ("released", "robin"),
-        ("claimed", "carol"),
-        ("done", "carol"),
-    ]
+    assert [what for what, _ in trace] == ["received", "created", "claimed", "ran", "failed", "claimed", "ran", "done"]
+    assert re.search(
+        r"is a script.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return sum\(prices\)\n", said, re.S
+    )
     assert max(map(len, said.splitlines())) <= 80
-    assert said.endswith(" postroom serve\n")
+    assert said.endswith(" postroom init\n")
     assert (processes(short_path), list(short_path.iterdir())) == ([], [])
 
 

@@ -1,144 +1,82 @@
-"""`postroom demo`: agents finish an issue from GitHub, although one of them and the daemon are killed.
+"""`postroom demo`: an issue becomes a checked branch, although the agent and the daemon are killed.
 
-Everything is real: the daemon, the signed webhook, the commands and the kills. Only the agent is a short script.
-The agents run in tmux panes where tmux is installed, and as background processes elsewhere.
+The daemon, the signed webhook, the git repository, the check and the kills are real. Only the agent is a script.
 """
 
 import json
 import os
+import shlex
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 import click
+import psutil
+import tomlkit
 
 from postroom.caller import SESSIONS
 from postroom.cli.connect import call
 from postroom.cli.output import clean, short
 from postroom.errors import TooSlow, Unavailable
+from postroom.runners.git import Git
 
+CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
+CHECK = 'from cart import total\n\nassert total([]) == 0, "an empty cart costs 0"\n'
 AGENT = """
-import json, subprocess, sys, time
+import os, pathlib, sys, time
 
-def postroom(*words):
-    while True:
-        done = subprocess.run([sys.executable, "-m", "postroom", "todo", *words, "--json"], stdout=subprocess.PIPE)
-        if done.returncode != 3:  # else the daemon is away
-            return json.loads(done.stdout or "null")
-        time.sleep(0.2)
-
-def work(*flags):
-    while todo := postroom("claim-next", "inbox", *flags):
-        time.sleep(int(sys.argv[1]))  # a real agent would read the issue, write a fix and run the tests
-        others = "".join(f" {attempt['owner']} had begun." for attempt in todo["attempts"])
-        postroom("complete", todo["id"], "--result", f"The cart is fixed.{others}")
-
-if not sys.stdin.isatty():
-    sys.exit(work("--wait", "50s"))
-
-import readline
-readline.parse_and_bind("set enable-bracketed-paste on")  # so that several lines are one input
-while True:
-    input("\\033[H\\033[J> ")
-    print("\\033[H\\033[J  esc to interrupt", flush=True)
-    time.sleep(1)
-    work()
+task, stage = sys.stdin.read(), pathlib.Path(__file__).parent
+has_feedback = "an empty cart costs 0" in task
+fix = "sum(prices)" if has_feedback else "sum(prices) or None"
+pathlib.Path("cart.py").write_text(f"def total(prices):\\n    return {fix}\\n")
+(stage / "working").write_text(str(os.getpid()))
+while (stage / "working").exists():
+    time.sleep(0.1)
+print("An empty cart no longer crashes.")
 """
-"""The scripted agent. In a pane it waits at a prompt until Postroom types a notice; otherwise it long-polls.
+"""The scripted agent. Its fix is wrong until its task has the check's output. The demo ends each of its turns."""
 
-Its file is called claude and its screen looks alike, so that Postroom treats it as Claude Code.
-"""
-
+T = TypeVar("T")
+TIMEOUT_S = 60
+MARK = "DEMO_OF_POSTROOM"
+"""The variable that marks the daemon and all that it starts. Runs inherit no name that begins with POSTROOM_."""
 POSTROOM = [sys.executable, "-m", "postroom"]
 STARTED_AS = "python -m postroom" if sys.argv[0].endswith("__main__.py") else sys.argv[0]
 NAME = "postroom" if shutil.which("postroom") else STARTED_AS
 """What to type: `make demo` runs it before it is installed."""
-COLOURS = {"KILL": "red", "postroom": "cyan", "github": "magenta"}
+COLOURS = {"KILL": "red", "postroom": "cyan", "github": "magenta", "check": "yellow"}
 
 
 @click.command()
 @click.option("--keep", is_flag=True, help="Keep the demo running until Ctrl-C, to explore the web pages.")
 def demo(keep: bool) -> None:
-    """Watch a todo survive an agent crash and a daemon crash."""
-    click.echo("An issue comes in from GitHub, and agents finish it, whatever we kill.\n")
+    """Watch an issue become a checked branch, despite two crashes."""
+    click.echo("An issue becomes a checked branch, despite two crashes.")
+    click.echo("The agent is a script, and the issue a sample. Everything else is real.\n")
     with _open_stage() as stage:
         _play(stage)
         if keep:
             click.echo("\nLook around on the web pages. This link signs in your browser:")
-            subprocess.run([*POSTROOM, "open"], check=True)
+            subprocess.run([*POSTROOM, "open"], check=True, timeout=TIMEOUT_S)
             click.echo(f"For another link:  POSTROOM_DATA={stage.folder} {NAME} open")
             click.echo("Ctrl-C ends the demo and removes all of it.")
             signal.pause()
-    click.echo(f"\nSee it on web pages:       {NAME} demo --keep\nBegin with your own work:  {NAME} serve")
-
-
-@dataclass
-class PaneAgents:
-    """Agents in panes of a private tmux server, which Postroom notifies of work."""
-
-    folder: Path
-    place = "in a tmux pane"
-    wakeup = "gets a message in its pane"
-
-    def start(self, name: str, command: list[str]) -> None:
-        stay = ["start-server", ";", "set", "-s", "exit-empty", "off", ";"]  # tmux ends with its last pane otherwise
-        self._tmux(*stay, "new-session", "-d", "-s", name, *POSTROOM, "run", "--name", name, "--", *command)
-
-    def kill(self, name: str) -> None:
-        os.killpg(int(self._tmux("display-message", "-p", "-t", name, "#{pane_pid}")), signal.SIGKILL)
-
-    def close(self) -> None:
-        self._tmux("kill-server")
-
-    def _tmux(self, *words: str) -> str:
-        command = ["tmux", "-u", "-f", "/dev/null", "-S", str(self.folder / "tmux"), *words]
-        return subprocess.run(command, cwd=self.folder, capture_output=True, text=True, timeout=20).stdout
-
-
-@dataclass
-class BackgroundAgents:
-    """Agents without a terminal, which long-poll for work."""
-
-    folder: Path
-    processes: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
-    place = "in the background (no tmux here)"
-    wakeup = "long-polls the queue"
-
-    def start(self, name: str, command: list[str]) -> None:
-        self.processes[name] = subprocess.Popen(
-            command,
-            cwd=self.folder,
-            env=os.environ | {"POSTROOM_AGENT": name},
-            stdin=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,  # the commands complain while the daemon is down
-            start_new_session=True,
-        )
-
-    def kill(self, name: str) -> None:
-        process = self.processes.pop(name)
-        if process.poll() is None:
-            os.killpg(process.pid, signal.SIGKILL)
-        process.wait(20)
-
-    def close(self) -> None:
-        for name in list(self.processes):
-            self.kill(name)
+    click.echo(f"\nSee it on web pages:       {NAME} demo --keep\nIn your own repository:    {NAME} init")
 
 
 @dataclass
 class Stage:
-    """The demo's own daemon and agents."""
+    """The demo's own daemon and repository."""
 
     folder: Path
-    agents: PaneAgents | BackgroundAgents
     daemon: subprocess.Popen[str] | None = None
 
     def say(self, who: str, what: str) -> None:
@@ -153,7 +91,9 @@ class Stage:
 
     def start_daemon(self) -> None:
         """Run `postroom serve` on free ports, and return when it listens."""
-        self.daemon = subprocess.Popen([*POSTROOM, "serve"], stdout=subprocess.PIPE, text=True)
+        self.daemon = subprocess.Popen(
+            [*POSTROOM, "serve"], env=os.environ | {MARK: str(self.folder)}, stdout=subprocess.PIPE, text=True
+        )
         if not (self.daemon.stdout and self.daemon.stdout.readline()):
             raise Unavailable("the daemon of the demo has ended")
 
@@ -162,9 +102,50 @@ class Stage:
             self.daemon.kill()
             self.daemon.wait()
 
-    def start_agent(self, name: str, *, work_s: int) -> None:
-        """Start the scripted agent, which takes `work_s` seconds for a todo."""
-        self.agents.start(name, [sys.executable, "claude", str(work_s)])
+    @property
+    def git(self) -> Git:
+        return Git(self.folder / "shop").by("demo")
+
+    def create_project(self) -> None:
+        """Write a repository with a bug, and the settings of its runner."""
+        self.git.folder.mkdir()
+        for name, text in {"shop/cart.py": CART, "shop/test_cart.py": CHECK, "agent.py": AGENT}.items():
+            (self.folder / name).write_text(text)
+        self.git("init", "--initial-branch=main")
+        self.git("add", ".")
+        self.git("commit", "--message=Add the cart")
+        runner = {
+            "name": "fixer",
+            "queues": ["inbox"],
+            "repository": str(self.git.folder),
+            "program": sys.executable,
+            "arguments": [str(self.folder / "agent.py")],
+            "check": shlex.join([sys.executable, "-B", "-E", "test_cart.py"]),
+        }
+        (self.folder / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
+
+    def wait_for_agent(self) -> int:
+        """Return the agent's pid once it has edited the cart."""
+        file = self.folder / "working"
+        pid = int(_wait_for(lambda: file.read_text() if file.exists() else None))
+        time.sleep(1)  # so that a person can follow
+        return pid
+
+    def end_turn(self) -> None:
+        (self.folder / "working").unlink()
+
+    def close(self) -> None:
+        """Kill the daemon and the runs, which would outlive it. Each has the demo's folder in its environment."""
+        self.kill_daemon()
+        deadline = time.monotonic() + TIMEOUT_S
+        while time.monotonic() < deadline and (left := list(filter(self._is_own, psutil.process_iter(["environ"])))):
+            for process in left:
+                with suppress(psutil.Error):
+                    process.kill()
+            time.sleep(0.1)
+
+    def _is_own(self, process: psutil.Process) -> bool:
+        return (process.info["environ"] or {}).get(MARK) == str(self.folder)
 
 
 @contextmanager
@@ -176,53 +157,63 @@ def _open_stage() -> Iterator[Stage]:
         signal.signal(number, lambda *_: sys.exit(1))
     with tempfile.TemporaryDirectory(prefix="postroom-demo-", ignore_cleanup_errors=True) as folder:
         os.environ |= {"POSTROOM_DATA": folder, "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0"}
-        agents = PaneAgents(Path(folder)) if shutil.which("tmux") else BackgroundAgents(Path(folder))
-        stage = Stage(folder=Path(folder), agents=agents)
-        (stage.folder / "claude").write_text(AGENT)
+        os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull}
+        stage = Stage(folder=Path(folder))
         try:
             yield stage
         finally:
             signal.signal(signal.SIGINT, signal.SIG_IGN)
-            stage.agents.close()
-            stage.kill_daemon()
+            stage.close()
 
 
 def _play(stage: Stage) -> None:
     """Tell the story while it happens."""
+    stage.create_project()
     stage.start_daemon()
-    stage.say("postroom", "runs, with an empty database")
+    stage.say("postroom", "runs, with the runner fixer on a new git repository")
     stage.run("source", "add", "github")
-    stage.start_agent("robin", work_s=60)
-    stage.say("robin", f"an agent, starts {stage.agents.place}")
     event = stage.run("source", "test", "github")
     id = event["todos"][0]["id"]
     stage.say("github", f'sends a signed issue: "{event["title"]}"')
-    stage.say("postroom", f"makes the todo {short(id)} of it")
 
-    _wait_for(id, owner="robin")
-    stage.say("robin", f"{stage.agents.wakeup}, claims the todo, and works on it")
-    time.sleep(1)
-    stage.agents.kill("robin")
-    stage.say("KILL", "robin is gone in the middle of its work (kill -9)")
-    stage.start_agent("carol", work_s=4)
-    attempt = _wait_for(id, owner="carol")["attempts"][0]
-    stage.say("carol", f'another agent, claims it and reads: "{attempt["note"]}"')
+    def newest_run(**wanted: object) -> Any:
+        run = call("GET", "/v1/runs", todo_id=id)[0]
+        return run if wanted.items() <= run.items() else None
+
+    pid = stage.wait_for_agent()
+    stage.say("fixer", f"claims the todo {short(id)}, and edits cart.py")
+    os.kill(pid, signal.SIGKILL)
+    stage.end_turn()
+    stage.say("KILL", "the agent, in the middle of its work (kill -9)")
+    run = _wait_for(lambda: newest_run(outcome="failed"))
+    stage.say("postroom", f"saves the edit as {run['commit'][:7]}; we skip the retry backoff")
+    stage.run("todo", "run-now", short(id))
+
+    stage.wait_for_agent()
+    stage.end_turn()
+    stage.say("fixer", "starts again, and says that it has finished")
+    stage.wait_for_agent()
+    stage.say("check", f"fails: {_wait_for(lambda: newest_run()['check_output']).strip().splitlines()[-1]}")
+    stage.say("fixer", "gets that output, and corrects its fix")
     stage.kill_daemon()
-    stage.say("KILL", "Postroom itself is gone, while carol works on (kill -9)")
+    stage.say("KILL", "Postroom itself, while the agent works on (kill -9)")
+    stage.end_turn()
     stage.start_daemon()
-    stage.say("postroom", "runs again, and has lost nothing")
-    stage.say("carol", f'has finished: "{_wait_for(id, state="done")["result"]}"')
+    stage.say("postroom", "runs again")
+    run = _wait_for(lambda: newest_run(outcome="done", check_exit_code=0))
+    stage.say("check", f"passes on {run['commit'][:7]}, so the todo is done")
 
+    click.echo(click.style(f"\n$ git diff main {run['branch']}", dim=True))
+    click.echo(stage.git("diff", "main", run["branch"]))
     click.echo(click.style(f"\n$ postroom trace {short(id)}", dim=True))
-    subprocess.run([*POSTROOM, "trace", id], check=True)
+    subprocess.run([*POSTROOM, "trace", id], check=True, timeout=TIMEOUT_S)
 
 
-def _wait_for(id: str, **wanted: str) -> dict[str, Any]:
-    """Return a todo when it has these values."""
-    end = time.monotonic() + 30
-    while time.monotonic() < end:
-        todo: dict[str, Any] = call("GET", f"/v1/todos/{id}")
-        if wanted.items() <= todo.items():
-            return todo
+def _wait_for(look: Callable[[], T | None]) -> T:
+    """Return the first result that is not empty."""
+    deadline = time.monotonic() + TIMEOUT_S
+    while time.monotonic() < deadline:
+        if found := look():
+            return found
         time.sleep(0.1)
-    raise TooSlow("the demo has stopped: nothing happened for 30s")
+    raise TooSlow(f"the demo has stopped: nothing happened for {TIMEOUT_S} s")
