@@ -23,4 +23,8 @@ def trace(id: str) -> None:
         Column("ID", lambda step: short(step["id"]), rank=1),
     ]
     output.table(found["steps"], columns, "")
+    if found["story"] and not output.as_json():
+        click.echo(f"\nAll work on {output.clean(found['subject'])}:\n{output.draw(found['story'], columns)}")
+        for url in dict.fromkeys(step["url"] for step in found["story"] if step["url"]):
+            click.echo(f"  {output.clean(url)}")
     remember(found["id"])

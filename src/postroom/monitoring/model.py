@@ -22,6 +22,8 @@ class Step:
     who: str | None
     """The agent, person or source that did it."""
     text: str = ""
+    url: str | None = None
+    """The issue, review, check or pull request on its forge."""
 
 
 @dataclass
@@ -31,6 +33,9 @@ class Trace:
     id: str
     title: str
     steps: list[Step]
+    subject: str | None = None
+    story: list[Step] = field(default_factory=list)
+    """The milestones of the subject, if it has further todos or a pull request (opened, merged, closed)."""
 
 
 @dataclass

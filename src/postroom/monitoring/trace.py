@@ -6,6 +6,7 @@ from postroom.errors import NotFound
 from postroom.messages.model import Delivery
 from postroom.messages.service import Messages
 from postroom.monitoring.model import Step, Trace
+from postroom.monitoring.story import Story
 from postroom.queues.model import OUTBOX
 from postroom.runners.service import Runners
 from postroom.todos.model import Todo
@@ -38,7 +39,9 @@ class Tracer:
     async def _trace_todo(self, caller: model.Caller, id: str) -> Trace:
         todo = await self.todos.get(caller, id)
         events = [Event(*row) for row in await self.db.run("trace.events", todo_id=todo.id)]
-        return Trace(todo.id, todo.title, [*map(_received, events), *await self._todo_steps(caller, todo)])
+        steps = [*map(_received, events), *await self._todo_steps(caller, todo)]
+        story = [] if todo.queue == OUTBOX else await Story(todos=self.todos, runners=self.runners).of(caller, todo)
+        return Trace(id=todo.id, title=todo.title, steps=steps, subject=todo.thread, story=story)
 
     async def _trace_event(self, caller: model.Caller, id: str) -> Trace:
         event = await self.webhooks.get(caller, id)

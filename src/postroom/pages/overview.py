@@ -12,6 +12,7 @@ from postroom.messages.model import NewMessage
 from postroom.monitoring.activity import SPAN_MS, Running, Work
 from postroom.pages.runs import find_resumable
 from postroom.pages.view import Form, Visit, clock, router
+from postroom.publishing.pulls import OwnPulls
 from postroom.queues.model import QueueChanges
 
 HOUR_MS = 3_600_000
@@ -47,9 +48,10 @@ async def overview(view: Visit) -> Response:
     ]
     agents = [(agent, todo, bars) for agent, todo, bars in agents if bars or (agent.program and agent.state != "gone")]
     agents.sort(key=lambda each: each[0].state == "gone")
-    if not status.queues:
+    if not status.queues and not status.problems:
+        polled = [source for source in view.services.webhooks.sources.values() if source.poll]
         steps = bool(agents or runners), bool(view.services.webhooks.sources), False
-        return await view.show("first-run.html", "Ready", status, steps=steps)
+        return await view.show("first-run.html", "Ready", status, steps=steps, polled=polled)
     charts = {
         "quarters": _count_quarters(works, status.now),
         "hours": _mark_times(status.now, 12 * HOUR_MS, minutes=180),
@@ -60,6 +62,7 @@ async def overview(view: Visit) -> Response:
         "Overview",
         status,
         agents=agents,
+        pulls=await OwnPulls(view.services.database).list_open(),
         runners=[(runner, running.get(name), bars_of(name)) for name, runner in runners.items()],
         resumable=find_resumable(runners.values()),
         **charts,

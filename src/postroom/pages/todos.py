@@ -58,7 +58,8 @@ async def show_todo(view: Visit, id: Id) -> Response:
     services, caller = view.services, view.caller
     todo = await services.todos.get(caller, id)
     status = await view.status()
-    moments = describe((await services.tracer.trace(caller, todo.id)).steps, todo, status.now)
+    trace = await services.tracer.trace(caller, todo.id)
+    moments = describe(trace.steps, todo, status.now)
     if rules := await _explain(view, todo):
         moments[0].title, moments[0].more = "What today's rules make of it", rules
     payload = todo.payload or "null"
@@ -68,6 +69,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         status,
         todo=todo,
         parts=draw_strip(moments, todo, status.now),
+        story=trace.story,
         moments=fold(moments),
         alike=await services.search.count_alike(todo) if todo.shown == "dead" else 0,
         payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{payload[:MAX_SHOWN_JSON]} …",
