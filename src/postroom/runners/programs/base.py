@@ -126,6 +126,10 @@ class Program(ABC):
     def permissions(self) -> str:
         """Describe what the program may do without asking."""
 
+    def suggest_arguments(self, check: str) -> list[str]:
+        """Return the arguments that let the program edit files and run a check command."""
+        return []
+
     def resume_command(self, session: str) -> str | None:
         """Return the shell command with which a person continues a conversation."""
         return None

@@ -136,6 +136,11 @@ class ClaudeCode(Program):
         granted = {"acceptEdits": "reading, editing the workspace", "auto": "what its classifier approves"}
         return self._with_arguments(f"{granted.get(mode or '', 'reading')}, and what its own settings allow")
 
+    def suggest_arguments(self, check: str) -> list[str]:
+        """Allow edits, the check, and the git commands that conclude a merge."""
+        commands = [*([check, f"{check} *"] if check else []), "git add *", "git commit *"]
+        return ["--permission-mode", "acceptEdits", "--allowedTools", *(f"Bash({command})" for command in commands)]
+
     def resume_command(self, session: str) -> str:
         """Return the command that opens the conversation in a terminal."""
         return f"claude --resume {session}"

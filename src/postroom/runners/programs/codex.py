@@ -91,6 +91,10 @@ class Codex(Program):
             sandbox = "danger-full-access"
         return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))
 
+    def suggest_arguments(self, check: str) -> list[str]:
+        """Allow edits and commands inside Codex's own sandbox."""
+        return ["--sandbox", "workspace-write"]
+
     def resume_command(self, session: str) -> str:
         """Return the command that opens the conversation in a terminal."""
         return f"codex resume {session}"

@@ -1,0 +1,48 @@
+"""Find a forge token on this machine, without sending it anywhere."""
+
+import os
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from postroom.forges.errors import BadToken
+from postroom.forges.model import Location
+from postroom.forges.tokens import GH, read_token
+
+VARIABLES = {
+    "github": ("GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"),
+    "gitlab": ("GITLAB_TOKEN",),
+    "gitea": ("GITEA_TOKEN", "FORGEJO_TOKEN"),
+}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Credential:
+    token: str = field(repr=False)
+    origin: str
+    """Where it was found, for the user."""
+    reference: str = ""
+    """How the daemon reads it. Empty if it has to be saved first: a daemon does not see this shell's variables."""
+
+
+def variables(location: Location) -> tuple[str, ...]:
+    """Return the variables meant for this forge. A token for github.com is never offered to another host."""
+    is_hosted_github = location.url == "https://github.com" or location.url.endswith(".ghe.com")
+    return ("GH_TOKEN", "GITHUB_TOKEN") if is_hosted_github else VARIABLES[location.kind]
+
+
+def resolve(reference: str, location: Location) -> Credential:
+    """Read a token reference; raise BadToken."""
+    origin = "gh auth token" if reference == GH else reference.removeprefix("file:")
+    return Credential(token=read_token(reference, location.url), origin=origin, reference=reference)
+
+
+def find(location: Location, known: Sequence[str]) -> Credential | None:
+    """Look in the environment, then at the references of other sources on this forge, then ask `gh`."""
+    for name in variables(location):
+        if os.environ.get(name, "").strip():
+            return Credential(token=read_token(f"env:{name}", location.url), origin=f"${name}")
+    for reference in (*known, GH) if location.kind == "github" else known:
+        with suppress(BadToken):
+            return resolve(reference, location)
+    return None

@@ -1,0 +1,87 @@
+"""`postroom init` in clones of hosted repositories."""
+
+import os
+import subprocess
+import sys
+import tomllib
+
+import pytest
+
+from postroom.onboarding.credentials import VARIABLES
+from processes import client, serve, until
+
+
+@pytest.fixture
+def init(tmp_path):
+    """Run the command in an environment that has only the given tokens, and a script called `fixer`."""
+    (tmp_path / "bin").mkdir()
+    programs = {"fixer": "echo fixed > cart", "claude": "true", "gh": "echo $GH_LOGIN", "systemctl": "exit 1"}
+    for name, script in programs.items():
+        (tmp_path / "bin" / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / "bin" / name).chmod(0o755)
+    base = {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
+
+    def run(folder, *flags, typed="", **variables):
+        command = [sys.executable, "-m", "postroom", "init", *flags]
+        done = subprocess.run(
+            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=60
+        )
+        return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+    return run
+
+
+async def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp_path):
+    hosted.commit("main", {"Makefile": "test:\n\tgrep fixed cart\n"})
+    token = {VARIABLES[hosted.kind][0]: hosted.tokens["owner"] + "\r"}
+    code, said = init(hosted.clone(tmp_path / "shop"), "--yes", "--program", "../bin/fixer", **token)
+    assert code == 0, said
+    assert "next: postroom serve" in said
+    assert hosted.tokens["owner"] not in said + (tmp_path / "d/postroom.toml").read_text()
+    assert [file.stat().st_mode & 0o777 for file in tmp_path.glob("d/tokens/*")] == [0o600]
+    assert "postroom" in hosted.labels()
+    hosted.open_issue("Not for Postroom")
+    hosted.label(issue := hosted.open_issue())
+    with serve(tmp_path / "d"):
+        await until(hosted.pulls, 90)
+        async with client(tmp_path / "d", "anna") as anna:
+            assert len((await anna.request("GET", "/v1/todos"))["todos"]) == 1
+    [pull] = hosted.pulls()
+    assert f"Closes {issue}" in pull.body
+    assert "make test" in pull.body
+    assert hosted.read(pull.head, "cart") == "fixed\n"
+
+
+def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, tmp_path):
+    file = tmp_path / "d/postroom.toml"
+    file.parent.mkdir()
+    file.write_text("\ufeff# mine\r\nport = 7000")
+    shop, login = github.clone(tmp_path / "shop"), {"GH_LOGIN": github.tokens["bot"]}
+    code, said = init(shop, "--check", "make test", typed="y\nn\n", **login)
+    assert (code, "editing the workspace" in said) == (0, True), said
+    first = file.read_text()
+    code, said = init(shop, "--no-service", **login)
+    assert (code, "Already set up" in said, file.read_text()) == (0, True, first)
+    (tmp_path / "token").write_text(gitlab.tokens["bot"])
+    assert init(gitlab.clone(tmp_path / "blog"), "--yes", "--token-file", "~/token")[0] == 0
+    settings = tomllib.loads(file.read_text())
+    assert file.read_text().startswith("# mine\nport = 7000\n")
+    assert [source["token"] for source in settings["source"]] == ["gh", f"file:{tmp_path}/token"]
+    assert [[source["queue"]] for source in settings["source"]] == [runner["queues"] for runner in settings["runner"]]
+    assert len({source["queue"] for source in settings["source"]}) == 2
+    assert "Bash(make test)" in settings["runner"][0]["arguments"]
+
+
+def test_a_refusal_names_its_cause_and_changes_nothing(github, init, tmp_path):
+    shop, tokens = github.clone(tmp_path / "shop"), github.tokens
+    refusals = {
+        "not a git repository": init(tmp_path, "--yes"),
+        "there is no token": init(shop, "--yes", GH_TOKEN=tokens["bot"]),  # that one is meant for github.com
+        "there is no aider": init(shop, "--yes", "--program", "aider"),
+        "not confirmed": init(shop, GH_LOGIN=tokens["bot"]),
+        "cannot write": init(shop, "--yes", GH_LOGIN=tokens["read-only"]),
+        "401": init(shop, "--yes", GH_LOGIN="expired"),
+    }
+    for cause, (code, said) in refusals.items():
+        assert (code, cause in said) == (1, True), said
+    assert (github.labels(), (tmp_path / "d").exists()) == ([], False)
