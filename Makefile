@@ -8,9 +8,9 @@ RELEASE_PYTHON ?= $(BIN)/python
 unexport PYTHONDONTWRITEBYTECODE
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-19s %s\n", $$1, $$2 }' Makefile
 
-demo: .venv/runtime ## Take a signed webhook to a finished todo, despite an agent crash and a daemon crash
+demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
 test: .venv/ready ## Run the tests on SQLite and PostgreSQL, installing system packages where permitted
