@@ -84,17 +84,19 @@ async def create(agent: Agent) -> None:
 async def write(agent: Agent) -> None:
     """Create a few todos for each subject, with priorities that contradict their order. Some are untrusted."""
     for number in agent.numbers:
-        new = {
-            "id": f"td_{time.monotonic_ns():020}",
-            "queue": random.choice(SUBJECT_QUEUES),
-            "title": f"{agent.name} {number}",
-            "subject": f"issue-{int(time.monotonic())}",
-            "trusted": random.random() < 0.8,
-            "priority": random.randrange(3),
-            "max_attempts": 100,
-        }
-        await agent.ask("POST", "/v1/todos", new)
-        await asyncio.sleep(random.random())
+        subject = f"issue-{int(time.monotonic())}-{random.randrange(2)}"
+        for _ in range(4):  # a burst, so that several wait
+            new = {
+                "id": f"td_{time.monotonic_ns():020}",
+                "queue": random.choice(SUBJECT_QUEUES),
+                "title": f"{agent.name} {number}",
+                "subject": subject,
+                "trusted": random.random() < 0.8,
+                "priority": random.randrange(3),
+                "max_attempts": 100,
+            }
+            await agent.ask("POST", "/v1/todos", new)
+        await asyncio.sleep(4 * random.random())
 
 
 async def unblock(agent: Agent) -> None:
