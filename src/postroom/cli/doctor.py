@@ -17,6 +17,7 @@ from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.connect import call
 from postroom.cli.polls import summarize
+from postroom.cli.runner import list_visible_runners
 from postroom.cli.setup import GONE, PROGRAMS, describe, server
 from postroom.daemon import data_folder, find_daemon
 
@@ -103,11 +104,13 @@ def agents() -> Iterator[Finding]:
     """Look for agent programs that start a postroom which is gone, or that could be connected if none is."""
     known = {name: describe(program) for name, program in PROGRAMS.items()}
     connected = [name for name, status in known.items() if status == "connected"]
-    wrong = [name for name, status in known.items() if status == GONE or (status == "not connected" and not connected)]
+    is_enough = connected or list_visible_runners()  # runners need no `postroom setup`
+    wrong = [name for name, status in known.items() if status == GONE or (status == "not connected" and not is_enough)]
     for name in wrong[:1]:
         yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}")
     if not wrong:
-        yield Finding("agents", True, f"connected: {', '.join(connected) or 'none, and none is installed'}")
+        none = "none, which runners do not need" if is_enough else "none, and none is installed"
+        yield Finding("agents", True, f"connected: {', '.join(connected) or none}")
 
 
 def mcp() -> Iterator[Finding]:
@@ -124,7 +127,12 @@ def tmux() -> Iterator[Finding]:
     """Look for tmux, in which agents get messages while they run."""
     ok = shutil.which("tmux") is not None
     what = "it is installed" if ok else "it is not installed, so agents get messages only when they ask"
-    yield Finding("tmux", ok, what, f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux")
+    yield Finding(
+        "tmux",
+        ok or bool(list_visible_runners()),
+        what,
+        f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux",
+    )
 
 
 def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:

@@ -10,7 +10,7 @@ from postroom.cli import output
 from postroom.cli.command import Group, Id, Name, remember
 from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago, short
-from postroom.errors import Unavailable
+from postroom.errors import PostroomError, Unavailable
 from postroom.money import dollars
 from postroom.text import printable
 
@@ -44,6 +44,14 @@ COSTS = [
 ]
 
 run_argument = click.argument("run", type=Id("run"))
+
+
+def list_visible_runners() -> list[Any]:
+    """Return the runners, or none if the daemon is down or the caller is no admin."""
+    try:
+        return list(call("GET", "/v1/runners"))
+    except PostroomError:
+        return []
 
 
 @click.group(cls=Group)

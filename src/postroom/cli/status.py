@@ -12,6 +12,7 @@ from postroom.cli.command import Command, Duration
 from postroom.cli.connect import call
 from postroom.cli.polls import summarize
 from postroom.cli.queue import QUEUES
+from postroom.cli.runner import RUNNERS, list_visible_runners
 from postroom.cli.todo import COLUMNS
 from postroom.errors import Unavailable
 
@@ -30,8 +31,13 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
         health = click.style(f"running, but {' and '.join(halted)}", fg="yellow")
     blocks = [f"Postroom {found['version']} is {health}{': ' if found['fault'] else ''}{found['fault'] or ''}"]
     todo = 'No queue yet. Create a todo: postroom todo create inbox "Fix the login test"'
-    blocks.append(output.draw(found["queues"], QUEUES) if found["queues"] else todo)
-    blocks.append(output.draw(agents, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude")
+    blocks.append(
+        output.draw(found["queues"], QUEUES) if found["queues"] else "No work yet." if found.get("polls") else todo
+    )
+    if runners := list_visible_runners():
+        blocks.append(output.draw(runners, RUNNERS))
+    if agents or not runners:
+        blocks.append(output.draw(agents, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude")
     if found.get("polls"):
         blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)
