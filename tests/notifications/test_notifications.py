@@ -121,7 +121,7 @@ async def test_a_bad_url_is_a_problem_and_loses_nothing(post, anna, topic, tmp_p
     await configure(post, f"file:{tmp_path}/url")
     reason = f"there is no file:{tmp_path}/url"
     await ProblemWatcher(post.app.state.notifications, post.app.state.monitor).check()
-    assert {each.why for each in await problems(post)} == {reason}
+    assert {(each.kind, each.why) for each in await problems(post)} == {("notification", reason)}
     assert await run(post, "notify", "test") == (1, f"phone: {reason}\n", "")
     await finish(anna)
     await post.let_pass(100)

@@ -74,7 +74,18 @@ class Problem:
     """Something that does not go on by itself."""
 
     kind: Literal[
-        "work", "dead", "mail", "talk", "agent", "source", "settings", "approval", "answer", "runner", "pull_request"
+        "work",
+        "dead",
+        "mail",
+        "talk",
+        "agent",
+        "source",
+        "settings",
+        "approval",
+        "answer",
+        "runner",
+        "pull_request",
+        "notification",
     ]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str

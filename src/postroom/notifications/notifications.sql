@@ -16,4 +16,4 @@ returning seen_problems.key;
 
 -- name: forget
 delete from seen_problems
-where last_seen_at < {now} - :after_ms;
+where last_seen_at < {now} - :notified_after_ms or (not notified and last_seen_at < {now} - :after_ms);

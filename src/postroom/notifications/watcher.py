@@ -18,6 +18,8 @@ INTERVAL_S = 5
 STUCK_AFTER_MS = 300_000
 FORGET_AFTER_MS = 120_000
 """A problem that returns sooner is the same one. Some problems are visible to only one of several daemons."""
+REPEAT_AFTER_MS = 3_600_000
+"""The same for a notified problem. A paused runner looks healthy during each retry, which can take many minutes."""
 ANNOUNCED = ("dead", "approval", "answer", "pull_request")
 """The kinds of problem that are notified in the transaction that causes them."""
 OPERATOR = Caller(name="admin", role="admin", token="admin")
@@ -51,16 +53,24 @@ class ProblemWatcher:
         if not self.notifications.targets:
             return
         problems = (await self.monitor.status(OPERATOR)).problems
-        items = {f"{each.kind}:{each.name}": _describe(each) for each in problems if each.kind not in ANNOUNCED}
+        items = {self._key(each): _describe(each) for each in problems if each.kind not in ANNOUNCED}
         rows = [{"key": key, "after_ms": STUCK_AFTER_MS if items[key].event == "stuck" else 0} for key in sorted(items)]
 
         async def notify(tx: TodoTransaction) -> None:
             await tx.run("notifications.see", rows=rows)
             due = await tx.run("notifications.take_due", rows=rows)
             await self.notifications.add(tx, [items[key] for (key,) in due])
-            await tx.run("notifications.forget", after_ms=FORGET_AFTER_MS)
+            await tx.run("notifications.forget", after_ms=FORGET_AFTER_MS, notified_after_ms=REPEAT_AFTER_MS)
 
         await self.monitor.todos.transaction(notify)
+
+    def _key(self, problem: Problem) -> str:
+        """Identify a problem. A pause for another cause is a new one."""
+        key = f"{problem.kind}:{problem.name}"
+        for runner in self.monitor.runners.list_runners():
+            if key == f"runner:{runner.runner}" and runner.pause and not runner.fault:
+                return f"{key}:{runner.pause.cause}"
+        return key
 
     async def _find_unusable(self) -> list[Problem]:
         problems = []
@@ -69,7 +79,7 @@ class ProblemWatcher:
                 await asyncio.to_thread(Sender, target.url)
             except EffectFailed as error:
                 what, fix = f"notifications to {name} cannot be sent", "postroom notify test"
-                problems.append(Problem(kind="settings", name=name, what=what, why=str(error), since=None, fix=fix))
+                problems.append(Problem(kind="notification", name=name, what=what, why=str(error), since=None, fix=fix))
         return problems
 
 
