@@ -119,3 +119,39 @@ async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(t
     assert (run["outcome"], run["check_exit_code"], find_processes(data)) == ("done", 0, []), run["note"]
     assert git(shop, "log", "-1", "--format=%s", run["branch"]) == "Inside"
     assert "Fix it" in git(shop, "show", f"{run['branch']}:todos")
+
+
+@on_sqlite
+async def test_a_program_can_use_the_everyday_commands(rig):
+    script = r"""
+        set -e
+        postroom() { "$PYTHON" -m postroom "$@"; }
+        id=$(echo "$task" | sed -n 's/.*with id \([^ ]*\) .*/\1/p')
+        postroom status
+        postroom trace $id
+        postroom send anna Hello
+        postroom message cancel @last
+        postroom todo complete $id --result fixed
+    """
+    await rig.create("From a stranger", trusted=False)
+    await rig.configure(script)
+    todo, run = await rig.finish()
+    log = await rig.runners.read_log(run.id)
+    assert (todo["state"], todo["result"]) == ("done", "fixed"), log
+    assert ("waiting for approval" in log, "stranger" in log) == (True, False)
+
+
+@on_sqlite
+async def test_a_run_gets_messages_by_hook_and_cancels_only_its_own_todos(rig):
+    await rig.configure("hold")
+    id = await rig.create()
+    async with await rig.held() as agent:
+        own = await agent.create("reviews", "More")
+        await rig.boss.request("POST", "/v1/messages", {"recipient": "fixer", "body": "Use a mutex"})
+        hooks = [await agent.http.post("/v1/hooks/claude/Stop", json={"session_id": "s1"}) for _ in range(2)]
+        assert "Use a mutex" in hooks[0].text
+        assert ("Call complete" in hooks[0].text, hooks[1].text) == (False, "")
+        cancels = [await agent.http.post(f"/v1/todos/{each}/cancel", json={}) for each in (own["id"], id)]
+        assert [each.status_code for each in cancels] == [200, 403]
+    rig.let_go()
+    await rig.finish(id)

@@ -109,6 +109,16 @@ async def test_after_setup_an_issue_becomes_a_branch_and_complete_is_offered_onc
 
 
 @only("claude")
+async def test_after_setup_a_message_reaches_a_working_run(site):
+    site.model.script = [*[site.shell("true")] * 3, COMPLETE, "It is fixed."]
+    async with site.serving():
+        site.home.run("postroom setup claude")
+        await site.boss.request("POST", "/v1/messages", {"recipient": "fixer", "body": "Use a mutex"})
+        await site.work()
+    assert "Use a mutex" in site.heard("user", "system", "tool")
+
+
+@only("claude")
 async def test_the_users_own_settings_argument_does_not_displace_the_tools(site):
     site.model.script = [COMPLETE, "It is fixed."]
     async with site.serving(arguments=["--settings", '{"env": {"SHOP": "1"}}']):

@@ -51,7 +51,11 @@ class Monitor:
                 queues[name].oldest_at = oldest_at or queues[name].oldest_at
         mail = [MailStatus(*row) for row in await self.db.run("status.mail")]
         mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
-        problems = [*await self._blocked(queues), *await self._stuck_queues(queues, now), *_stuck_mail(mail, now)]
+        problems = [
+            *await self._blocked(caller, queues),
+            *await self._stuck_queues(queues, now),
+            *_stuck_mail(mail, now),
+        ]
         if may_see(caller, OUTBOX):
             problems += map(_stuck_effects, await self.outbox.find_stuck(STUCK_AFTER_MS))
         polls = await self.polling.states(caller) if caller.role == "admin" else []
@@ -98,13 +102,14 @@ class Monitor:
             for each in await self.runners.list_unroutable()
         ]
 
-    async def _blocked(self, queues: dict[str, QueueStatus]) -> list[Problem]:
+    async def _blocked(self, caller: model.Caller, queues: dict[str, QueueStatus]) -> list[Problem]:
+        withheld = "(withheld from runs)" if caller.trusted_only else None
         return [
             Problem(
                 kind=kind,
                 name=queue,
                 what=f"{_count(count, 'todo')} waiting for {'an answer' if kind == 'answer' else kind} in {queue}",
-                why=note.partition("\n")[0][:200] if kind == "answer" else title,
+                why=withheld or (note.partition("\n")[0][:200] if kind == "answer" else title),
                 since=since,
                 fix=f"postroom todo show {id}",
                 count=count,

@@ -2,7 +2,7 @@
 
 from postroom.auth import model
 from postroom.db import Database
-from postroom.errors import NotFound
+from postroom.errors import Forbidden, NotFound
 from postroom.messages.model import Delivery
 from postroom.messages.service import Messages
 from postroom.monitoring.model import Step, Trace
@@ -63,6 +63,8 @@ class Tracer:
 
     async def _todo_steps(self, caller: model.Caller, todo: Todo) -> list[Step]:
         """Return what happened to a todo, and what it waits for."""
+        if caller.trusted_only and not todo.trusted:
+            raise Forbidden(f"todo {todo.id} is withheld from runs until it is approved")
         steps = [Step(todo.created_at, "created", todo.id, todo.created_by, f"in {todo.queue}: {todo.title}")]
         if todo.approved_at:
             steps.append(Step(todo.approved_at, "approved", todo.id, todo.approved_by))

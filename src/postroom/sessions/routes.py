@@ -32,11 +32,14 @@ async def hook(
         ids, directory, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, environment)
         hooks.origins[said.session] = Origin(tuple(ids), environment.get("POSTROOM_AGENT"), client, directory)
     origin = hooks.origins[said.session]
-    caller = replace(caller, name=await hooks.agents.identify(caller, origin))
+    if caller.run:
+        await hooks.agents.register_run(caller.name)
+    else:
+        caller = replace(caller, name=await hooks.agents.identify(caller, origin))
     inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
     if origin.ids[0].startswith("pid:"):
         inboxes["codex"] = " ".join(origin.ids[:2])
-    is_here = request.client is None  # else a token could have the daemon write to any socket
+    is_here = request.client is None and not caller.run  # else a token could have the daemon write to any socket
     inbox = inboxes.get(client) if is_here else None
     text = "" if said.agent_id else await hooks.answer(caller, event, said, inbox, request.is_disconnected)
     if not text:

@@ -59,7 +59,8 @@ class Hooks:
                 found = (await self.messages.read_inbox(caller, limit=MOST)).messages
                 session.brought = [message.id for message in found]
                 lines = [plain(message, LONGEST) for message in found]
-            lines += await self._mention_work(caller, event, session)
+            if not caller.run:  # its todo stays claimed after `complete`, and it can claim no other
+                lines += await self._mention_work(caller, event, session)
             if event == "Stop":
                 session.working, session.turns = int(bool(lines)), session.turns + bool(lines)
             if await has_left():

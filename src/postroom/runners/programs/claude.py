@@ -112,10 +112,10 @@ class ClaudeCode(Program):
     parser_class = ClaudeParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Add the MCP server, and disable the plugin from `postroom setup`, which would offer each tool again."""
+        """Add the MCP server, and hide its copy in the plugin from `postroom setup`, whose hooks deliver mail."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
         rules = repository_rules(self.repository, environment) if self.repository else []
-        settings = {"permissions": {"allow": rules}, "enabledPlugins": {"postroom@postroom": False}}
+        settings = {"permissions": {"allow": rules}}
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
