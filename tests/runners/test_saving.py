@@ -67,7 +67,7 @@ def test_rewritten_history_moves_the_branch_forward(shop):
     assert sh(shop, f"git rev-parse {BRANCH}^") == first.commit
 
 
-def test_files_left_by_the_check_stay_off_the_branch(shop):
+def test_files_written_after_the_last_save_stay_off_the_branch(shop):
     space = workspace(shop)
     space.prepare()
     sh(space.folder, 'echo x > fix; touch "$(git rev-parse --git-dir)/index.lock"')

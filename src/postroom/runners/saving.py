@@ -10,6 +10,7 @@ from tempfile import mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.clone import Clone
+from postroom.runners.generated import untouched
 from postroom.runners.git import GitError
 from postroom.runners.snapshot import Snapshot
 from postroom.runners.submodules import source_of
@@ -51,6 +52,10 @@ class State:
     objects: list[str] = field(default_factory=list)
     """Object directories that the submodules borrow from."""
     copied: list[str] = field(default_factory=list)
+    generated: dict[str, str] = field(default_factory=dict)
+    """The stamps of the files that setup and check wrote, by path."""
+    in_command: bool = False
+    """Whether setup or check has started, and its files are not in `generated` yet."""
     other_branches: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     snapshots: dict[str, str] = field(default_factory=dict)
@@ -122,7 +127,13 @@ class Saver:
         clone.reclaim()
         self._recorded.add(clone.git_dir)
         head = clone.untrusted.resolve("HEAD")
-        snapshot = Snapshot(clone.git, git_dir=clone.git_dir, scratch=Path(mkdtemp(dir=self.scratch)), omit=omit)
+        place, scratch = clone.folder.relative_to(self.clone.folder), Path(mkdtemp(dir=self.scratch))
+        prefix = "" if clone is self.clone else f"{place}/"
+        stamps = {
+            path.removeprefix(prefix): old for path, old in self.state.generated.items() if path.startswith(prefix)
+        }
+        skip = untouched(clone.folder, stamps)
+        snapshot = Snapshot(clone.git, git_dir=clone.git_dir, scratch=scratch, omit=omit, skip=skip)
         for path in snapshot.submodules:
             if commit := self._save_inner(clone, path, is_submodule=True):
                 snapshot.set_submodule(path, commit)
@@ -134,7 +145,6 @@ class Saver:
             if reflog.parents[1] not in self._recorded:
                 self._keep_folder(f"Commits in the removed submodule {reflog.parents[1].name} are not saved.")
         tree = snapshot.tree()
-        place = clone.folder.relative_to(self.clone.folder)
         if paths := snapshot.conflicts(since=since or [head or tree]):
             self._conflicts.append(f"Unresolved conflicts in {', '.join(str(place / path) for path in paths)}.")
         self._conflicts += [

@@ -13,14 +13,15 @@ from postroom.runners.submodules import GITLINK, declared_urls
 
 
 class Snapshot:
-    """The tracked and unignored files of a folder, except the paths in `omit`."""
+    """The tracked and unignored files of a folder, except the paths in `omit`. Those in `skip` stay as staged."""
 
-    def __init__(self, git: Git, *, git_dir: Path, scratch: Path, omit: Sequence[str] = ()) -> None:
+    def __init__(self, git: Git, *, git_dir: Path, scratch: Path, omit: Sequence[str], skip: Iterable[str]) -> None:
         self.index = scratch / "index"
         if (git_dir / "index").is_file() and not (git_dir / "index").is_symlink():
             shutil.copy2(git_dir / "index", self.index)  # git compares its mtime with those of the files
         self._git = git.using(GIT_INDEX_FILE=str(self.index))
         self._omit = tuple(f"{path}/" for path in omit)
+        self._skip = set(skip)
         self._unmerged: dict[str, dict[str, str]] = {}
         self.submodules: list[str] = []
         self.nested: list[str] = []
@@ -80,9 +81,11 @@ class Snapshot:
         self._update(["--index-info"], collapsed)
         self._update(["--force-remove", "--stdin"], dropped)
         changed = ("diff-files", "--name-only", "--ignore-submodules=dirty")
-        self._update(["--force-remove", "--stdin"], deleted := self._git.records(*changed, "--diff-filter=D"))
-        self._update(["--remove", "--replace", "--stdin"], self._git.records(*changed))
-        if links := links - set(deleted):
+        self._skip -= self._unmerged.keys()  # setup may have resolved a lock file's conflict
+        deleted = set(self._git.records(*changed, "--diff-filter=D")) - self._skip
+        self._update(["--force-remove", "--stdin"], deleted)
+        self._update(["--remove", "--replace", "--stdin"], set(self._git.records(*changed)) - self._skip)
+        if links := links - deleted:
             self.submodules = sorted(links & declared_urls(self._git, self.tree()).keys())
             self._update(["--force-remove", "--stdin"], links - set(self.submodules))
 
@@ -91,7 +94,7 @@ class Snapshot:
         placeholders: list[str] = []
         while True:
             listed = self._git.records("ls-files", "--others", "--exclude-standard", *options)
-            paths = [path for path in listed if not f"{path}/".startswith(self._omit)]
+            paths = [path for path in listed if path not in self._skip and not f"{path}/".startswith(self._omit)]
             repositories = {path[:-1] for path in paths if path.endswith("/")} - {*self.nested, *self.worktrees}
             if not repositories:
                 break

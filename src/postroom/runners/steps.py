@@ -19,6 +19,7 @@ from postroom.runners.workspace import Prepared, Saved, Workspace
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
 MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
 MAX_TAIL = 6000
+MAX_NAMED = 5
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
 EXIT_TIMEOUT_S = 60.0
@@ -34,6 +35,7 @@ class CommandResult(NamedTuple):
     failure: str | None
     """Why the command did not pass."""
     tail: str
+    was_cut_off: bool = False
 
 
 class Turn(NamedTuple):
@@ -72,8 +74,6 @@ class Steps:
             "POSTROOM_URL": f"unix:{job.data}/{sandbox.SHARED_SOCKET if job.wrapper else SOCKET}",
         }
         self._wrapper: list[str] = []
-        self._baseline: str | None = None
-        """The commit that the agent started from."""
         self._session, self._session_usage = job.session, Usage(**job.spent)
         self._usage = Usage()
         self._time_left_s: float = job.time_limit_s
@@ -82,7 +82,6 @@ class Steps:
     def prepare(self) -> Prepared:
         prepared = self.workspace.prepare(merge=self.job.merge)
         self.warn(prepared.warnings)
-        self._baseline = prepared.commit
         if self.job.wrapper:
             self._wrapper = sandbox.expand(
                 self.job.wrapper, workspace=self.workspace, data=Path(self.job.data), runner=self.job.runner
@@ -90,16 +89,7 @@ class Steps:
         return prepared
 
     def set_up(self) -> CommandResult:
-        self.seen.phase = "setup"
-        self._announce(f"setup: {self.job.setup}")
-        return self._shell(self.job.setup)
-
-    def save_setup(self) -> None:
-        """Commit the unignored files of `setup` separately, so that they do not pass for the agent's work."""
-        saved = self.workspace.save("Add the files written by setup", self.job.agent)
-        self._baseline = saved.commit
-        if saved.changed:
-            self.warn(["setup changed files that git does not ignore; they are in a commit of their own."])
+        return self._run_command("setup", self.job.setup, keep_edits=False)
 
     def look_up(self, executable: str) -> CommandResult:
         """Test whether a command can be found inside the wrapper."""
@@ -118,23 +108,21 @@ class Steps:
         self._session, self._session_usage = None, Usage()
         return self._invoke(fresh)
 
-    def save(self) -> Saved:
+    def save(self, message: str = "") -> Saved:
         seen = self.seen
         seen.phase = "save"
-        saved = self.workspace.save(self.job.title, self.job.agent)
+        saved = self.workspace.save(message or self.job.title, self.job.agent)
         self.has_unsaved_work = False
         if saved.commit != seen.commit:
             seen.check_exit_code = None
         seen.branch, seen.commit, seen.base_commit = saved.branch, saved.commit, saved.base_commit
-        seen.changed = saved.changed and saved.commit != self._baseline
+        seen.changed = saved.changed
         seen.other_branches = list(saved.other_branches)
         self.warn(saved.warnings)
         return saved
 
-    def check(self) -> CommandResult:
-        self.seen.phase = "check"
-        self._announce(f"check: {self.job.check}")
-        result = self._shell(self.job.check)
+    def check(self, *, keep_edits: bool) -> CommandResult:
+        result = self._run_command("check", self.job.check, keep_edits=keep_edits)
         self.seen.check_exit_code, self.seen.check_output = result.code, result.tail
         self._announce(f"check failed: {result.failure}" if result.failure else "check passed")
         return result
@@ -190,6 +178,17 @@ class Steps:
     def _observe(self, session: str | None, usage: Usage) -> None:
         vars(self.seen).update(vars(usage), session=session)
 
+    def _run_command(self, phase: str, script: str, *, keep_edits: bool) -> CommandResult:
+        self.seen.phase = phase
+        self._announce(f"{phase}: {script}")
+        self.workspace.begin_command()
+        result = self._shell(script)
+        if paths := self.workspace.end_command(keep_edits=keep_edits and not result.was_cut_off):
+            rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
+            names = ", ".join(map(repr, paths[:MAX_NAMED]))
+            self.warn([f"Changes by {phase} to unignored files are not saved: {names}{rest}."])
+        return result
+
     def _shell(self, script: str, *arguments: str) -> CommandResult:
         tail = ""
 
@@ -202,7 +201,7 @@ class Steps:
         code, cutoff = self._execute(command, environment=self._variables, limits=limits, receive=receive)
         if cutoff:  # a command may answer SIGTERM with exit code 0
             failure = _describe(cutoff, limits, self.job.command_limit_s)
-            return CommandResult(code=code or -1, failure=failure, tail=tail.strip())
+            return CommandResult(code=code or -1, failure=failure, tail=tail.strip(), was_cut_off=True)
         return CommandResult(code=code, failure=f"exit code {code}" if code else None, tail=tail.strip())
 
     def _execute(

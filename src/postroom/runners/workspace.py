@@ -13,7 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
-from postroom.runners import remotes, submodules
+from postroom.runners import generated, remotes, submodules
 from postroom.runners.clone import Clone
 from postroom.runners.git import Git, GitError, Repository
 from postroom.runners.saving import CONTINUATION, Saved, Saver, State
@@ -115,6 +115,27 @@ class Workspace:
         fork = base if start == base else clone.git.query("merge-base", base, start) or base
         return Prepared(commit=start, base_commit=fork, conflict=conflict, warnings=list(dict.fromkeys(warnings)))
 
+    def begin_command(self) -> None:
+        """Note that what changes from now on is not the agent's work. All its work must be saved."""
+        state = self._load()
+        state.generated, state.in_command = generated.untouched(self.folder, state.generated), True
+        state.write(self._state_file)
+
+    def end_command(self, *, keep_edits: bool = False) -> list[str]:
+        """Leave the command's files out of saves until the agent writes or stages them, and return the new ones.
+
+        With `keep_edits`, its changes to tracked files count as work.
+        """
+        state, git_dir = self._load(), self._clone.git_dir
+        found = generated.find_unstaged(self._source, folder=self.folder, git_dir=git_dir, tracked=not keep_edits)
+        copied = tuple(f"{path}/" for path in state.copied)
+        paths = {str(file.relative_to(self.folder)) for file in found} - state.generated.keys()
+        new = sorted(path for path in paths if not f"{path}/".startswith(copied))
+        state.generated = {path: generated.stamp(self.folder / path) for path in (*state.generated, *new)}
+        state.in_command = False
+        state.write(self._state_file)
+        return new
+
     def save(self, message: str, author: str) -> Saved:
         """Commit what is uncommitted and advance the branch. Idempotent; end the agent's processes first."""
         return self._save(message, author, advance=True)[0]
@@ -155,7 +176,8 @@ class Workspace:
             Path(scratch, "info").mkdir()
             Path(scratch, "info/alternates").write_text(f"{clone.git_dir / 'objects'}\n")
             git = clone.git.using(GIT_OBJECT_DIRECTORY=scratch)
-            tree = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.copied).tree()
+            skip = generated.untouched(self.folder, state.generated)
+            tree = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.copied, skip=skip).tree()
             return _diff(git, git.query("merge-base", state.base, state.tip) or state.base, tree, limit)
 
     def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, bool]:
@@ -168,6 +190,9 @@ class Workspace:
             clone.export(head)
             clone.check_out(head)
             (clone.git_dir / "MERGE_HEAD").unlink(missing_ok=True)
+        elif state.in_command:  # it was interrupted
+            self.end_command()
+            state = self._load()
         with TemporaryDirectory(dir=self._metadata) as scratch:
             saver = Saver(
                 clone=clone,
