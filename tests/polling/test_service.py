@@ -5,6 +5,7 @@ from datetime import datetime
 
 import pytest
 
+from pages import test_pages
 from polling.polled import Polled
 from postroom.polling.model import Watched
 from postroom.polling.service import Polling
@@ -13,6 +14,8 @@ from standins.forges.web import Reply
 from webhooks.test_contracts import send
 from webhooks.test_lifecycle import ask, complete, sqlite_only
 from webhooks.test_trust import by, event
+
+browser, stranger = test_pages.browser, test_pages.stranger
 
 
 @pytest.fixture
@@ -205,3 +208,13 @@ async def test_a_source_without_secrets_replays_and_samples_but_refuses_webhooks
     todo = await anna.get(id)
     assert (todo["queue"], todo["trusted"]) == ("triage", True)
     assert (await anna.request("POST", "/v1/sources/forge/rotate", {}))["accepts_webhooks"]
+
+
+@sqlite_only
+async def test_the_page_shows_quota_and_errors_as_text(polled, github, browser):
+    await polled.configure()
+    github.server.intercept = lambda request: Reply(401, {"message": "<b>Expired</b>"})
+    await polled.attempt()
+    page = await test_pages.read(browser, "/webhooks")
+    assert f"{github.server.remaining:,} of 5,000" in page
+    assert "&lt;b&gt;Expired" in page
