@@ -31,6 +31,8 @@ class IssuePolicy:
         issue = facts.issue
         if issue.is_closed:
             return f"{facts.number} is closed"
+        if issue.is_outdated:
+            return "the check result is outdated"
         if self.require_label and not has_name(issue.labels, self.label):
             return f"the label {self.label} is required"
         is_routine = issue.did(Action.COMMENT, Action.COMMENT_EDITED, Action.EDITED, Action.LABELLED)

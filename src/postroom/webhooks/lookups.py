@@ -6,15 +6,18 @@ import re
 from dataclasses import replace
 
 from postroom.forges.errors import ForgeError
-from postroom.forges.model import Action
+from postroom.forges.model import Action, Ref
 from postroom.webhooks.access import is_repository
 from postroom.webhooks.connections import Connections
 from postroom.webhooks.model import Facts
+from postroom.webhooks.providers.provider import MAX_PROSE
 from postroom.webhooks.sources import Source
 from postroom.webhooks.store import WebhookStore
 
 PERMISSION_TIMEOUT_S = 3
 """Gitea waits 5 seconds for a webhook's response, GitHub and GitLab 10."""
+REVIEW_TIMEOUT_S = {"github": 5, "gitea": 1.5}
+"""What remains of that time. GitLab sends each line comment as a webhook of its own."""
 
 logger = logging.getLogger(__name__)
 
@@ -38,6 +41,28 @@ async def find_difference(store: WebhookStore, source: Source, facts: Facts) -> 
         changed=["labels"] if added else [],
         provenance=replace(facts.provenance, added_labels=[] if before is None else added),
     )
+
+
+async def find_line_comments(forges: Connections, source: Source, facts: Facts) -> Facts:
+    """Add a review's line comments to its text. Gitea names no id, so its latest review with the same text counts."""
+    if facts.action not in ("submitted", "reviewed") or source.provider not in REVIEW_TIMEOUT_S:
+        return facts
+    history = []
+    if source.token and is_repository(facts.repository) and re.fullmatch(r"#\d{1,15}", facts.number):
+        try:
+            async with asyncio.timeout(REVIEW_TIMEOUT_S[source.provider]):
+                forge = await forges.get(source.name, facts.repository)
+                history = await forge.activities(Ref(number=int(facts.number[1:]), pull=True))
+        except (ForgeError, TimeoutError) as error:
+            logger.warning("cannot read the reviews of %s: %s", facts.subject, str(error) or "timeout")
+    for review in reversed(history):
+        is_same = review.text == facts.text if source.provider == "gitea" else review.key == facts.item
+        if is_same and (review.action, review.actor) == (Action.REVIEW, facts.provenance.actor):
+            lines = [f"{each.path}:{each.line or ''} {each.body}" for each in review.line_comments]
+            return replace(facts, text="\n\n".join(filter(None, [facts.text, *lines]))[:MAX_PROSE])
+    if facts.text or facts.outcome == "approved":
+        return facts
+    return replace(facts, text=f"The review has only line comments. Read them at {facts.url}")
 
 
 async def find_writers(forges: Connections, source: Source, facts: Facts) -> Facts:

@@ -47,6 +47,8 @@ class IssueState:
     removed: Sequence[str] = ()
     is_vague: bool = False
     """Labels or assignees may have changed, but the payload does not say which."""
+    is_outdated: bool = False
+    """The event repeats an earlier check result, or the pull request has a newer commit than the checked one."""
     at: int | None = None
     """For a polled event, the latest time at which it can have happened."""
 
@@ -124,6 +126,7 @@ class OpenTodo:
     """An unfinished todo that a new event may update or approve."""
 
     id: str
+    title: str
     event_id: str | None
     payload: Any
     trusted: bool

@@ -8,6 +8,7 @@ from typing import Self
 from postroom.ids import new_id
 from postroom.todos.service import Todos
 from postroom.todos.transitions import TodoTransaction
+from postroom.webhooks import checks
 from postroom.webhooks.intake import Intake, Planned, plan
 from postroom.webhooks.lifecycle import Lifecycle
 from postroom.webhooks.model import EventTodo, Facts, IssueState
@@ -51,7 +52,7 @@ class Arrival:
 
 
 async def record(todos: Todos, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]:
-    """Store events in order. Those about issues depend on each other; the todos of the rest are created together."""
+    """Store events in order. Those about issues and checks depend on each other; the rest are handled together."""
     store, ids = WebhookStore(tx), []
     links: list[EventTodo] = []
     batch: list[Planned] = []
@@ -63,6 +64,9 @@ async def record(todos: Todos, tx: TodoTransaction, arrivals: Sequence[Arrival])
         concerns_issue = facts.issue.actions or facts.issue.is_deleted or facts.provenance.added_labels
         if facts.subject and concerns_issue and not each.request.is_sample:
             links += await Lifecycle(todos, tx, source=each.source, event_id=each.id, facts=facts).apply(decision)
+        elif facts.provenance.is_check and each.source.is_preset(checks.RULE):
+            commit = checks.CommitChecks(Intake(todos, tx), each.source, facts)
+            links += await commit.apply(plan(decision, event_id=each.id, source=each.source.name))
         else:
             batch += plan(decision, event_id=each.id, source=each.source.name)
     links += await Intake(todos, tx).receive(batch)

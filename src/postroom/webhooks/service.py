@@ -25,7 +25,7 @@ from postroom.webhooks.bodies import parse
 from postroom.webhooks.connections import Connections
 from postroom.webhooks.hidden import remove_comments_in
 from postroom.webhooks.intake import Intake, plan
-from postroom.webhooks.lookups import find_difference, find_writers
+from postroom.webhooks.lookups import find_difference, find_line_comments, find_writers
 from postroom.webhooks.model import FACTS, Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
 from postroom.webhooks.providers.provider import Body, values
 from postroom.webhooks.recorder import Arrival, Stored, record
@@ -277,6 +277,8 @@ class Webhooks:
         if facts.issue.is_vague:
             facts = await find_difference(self.store, source, facts)
         decision = arrival.genuine.decision
+        if decision.todos:
+            facts = await find_line_comments(self.forges, source, facts)
         if decision.untrusted and (decision.todos or facts.issue.actions):
             facts = await find_writers(self.forges, source, facts)
         return arrival if facts is arrival.genuine.facts else await asyncio.to_thread(arrival.with_facts, facts)
@@ -344,6 +346,8 @@ def _readable(source: Source | None, request: WebhookRequest, *, trusted_only: b
     if trusted_only and not request.is_sample and source.trust.objection(facts.provenance):
         return {name: value for name, value in vars(source.visible(facts)).items() if value and name in FACTS}
     body = body or _parse_leniently(request.body)
+    if trusted_only and facts.provenance.is_check:
+        body.pop("last_run", None)  # Forgejo adds the run before, which may be a fork's
     if trusted_only and isinstance(run := body.get("workflow_run"), dict):
         run.pop("display_title", None)  # a pull request's title, whose author the payload does not name
     return remove_comments_in(body) if source.trust.applies_to(facts.provenance) else body

@@ -248,7 +248,7 @@ class Source(ApiSettings, BaseModel):
             return Decision([], [f"{facts.kind} makes no work"])
         if any(is_own(action, facts.text) for action in facts.issue.actions):
             return Decision([], ["Postroom wrote this"])
-        if self.ignores(facts.author):
+        if self.ignores(facts.author) and not (self.is_forge and facts.kind == "status"):  # CI often uses a bot's token
             return Decision([], [f"the author {facts.author} is ignored"])
         words = {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
         untrusted = "" if is_sample or self.trust.approves(facts.provenance) else self.trust.objection(facts.provenance)

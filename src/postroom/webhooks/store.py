@@ -154,5 +154,5 @@ def _issue_todo(row: Row) -> IssueTodo:
 
 
 def _open_todo(row: Row) -> OpenTodo:
-    id, event_id, payload, trusted = row
-    return OpenTodo(id=id, event_id=event_id, payload=from_json(payload or "null"), trusted=bool(trusted))
+    id, event_id, payload, trusted, title = row
+    return OpenTodo(id=id, title=title, event_id=event_id, payload=from_json(payload or "null"), trusted=bool(trusted))

@@ -30,7 +30,7 @@ join todos on todos.queue = rows.queue and idempotency_key = rows.key
 where state <> 'done' and reason is null and trusted;
 
 -- name: unapproved
-select distinct todos.id, todos.event_id, payload, trusted from events
+select distinct todos.id, todos.event_id, payload, trusted, todos.title from events
 join event_todos on event_todos.event_id = events.id
 join todos on todos.id = todo_id and todos.event_id = events.id
 where events.source = :source and events.subject = :subject and not trusted and state <> 'done' and reason is null
@@ -76,7 +76,7 @@ join todos on todos.id = todo_id and todos.event_id = event_todos.event_id
 where event_todos.event_id = :id and trusted;
 
 -- name: waiting
-select id, event_id, payload, trusted from todos
+select id, event_id, payload, trusted, title from todos
 where queue = :queue and idempotency_key = :key and state <> 'done' and reason is null and lease_id is null
 {for update};
 

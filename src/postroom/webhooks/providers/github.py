@@ -67,10 +67,10 @@ def read_as(kind: str, body: Body) -> Facts:
         repository=text(body, "repository.full_name"),
         number=number and f"#{number}",
         title=text(body, TITLES),
-        text=written,
+        text=prose(body, "description check_run.output.title") if kind in ("status", "check_run") else written,
         url=text(body, f"{THINGS}.html_url target_url compare repository.html_url"),
         author=_author(kind, body),
-        branch=text(body, BRANCHES).removeprefix("refs/heads/"),
+        branch=_branch(body),
         ref=text(body, f"{CHECKS}.head_sha pull_request.head.sha comment.commit_id sha after {TAGS}"),
         outcome=text(body, f"{CHECKS}.conclusion review.state deployment_status.state state"),
         item=text(body, f"{THINGS}.id"),
@@ -79,6 +79,15 @@ def read_as(kind: str, body: Body) -> Facts:
         new_text=written if is_new else "",
         old_text=prose(body, "changes.body.from"),
     )
+
+
+def _branch(body: Body) -> str:
+    """A review is about the head branch. A fork's branch gets its owner's name, since a fork has a `main` too."""
+    reviewed = text(body, "pull_request.head.ref") if body.get("review") else ""
+    branch = reviewed or text(body, BRANCHES).removeprefix("refs/heads/")
+    head = text(body, "pull_request.head.repo.full_name" if reviewed else "workflow_run.head_repository.full_name")
+    is_fork = code_origin(head, text(body, "repository.full_name")) == "fork"
+    return f"{head.partition('/')[0]}:{branch}" if is_fork else branch
 
 
 def _author(kind: str, body: Body) -> str:
@@ -143,9 +152,11 @@ def issue(facts: Facts, body: Body) -> IssueState:
     """Read what an event did to its issue or pull request."""
     action = ACTIONS.get(facts.kind, {}).get(facts.action)
     target = texts(body, "label.name assignee.login")
+    heads = texts(body, f"{CHECKS}.pull_requests.head.sha") or [facts.ref]
     return IssueState(
         actions=[action] if action else [],
         is_closed=text(body, "issue|pull_request.state") == "closed",
+        is_outdated=facts.action in ("rerequested", "requested_action") or facts.ref not in heads,
         is_deleted=facts.kind == "issues" and facts.action in ("deleted", "transferred"),
         labels=texts(body, "issue|pull_request.labels.name"),
         assignees=texts(body, "issue|pull_request.assignees.login"),

@@ -48,6 +48,8 @@ def read(headers: Headers, body: Body) -> Facts:
     is_new = action in ("create", "open") or (action == "update" and values(body, "changes.description"))
     added = {name: _added(action, name, body) for name in LISTS}
     branch = text(body, "merge_request|object_attributes.target_branch object_attributes.ref ref")
+    if check and (proposed := text(body, "merge_request.source_branch")):
+        branch = f"fork:{proposed}" if _code(kind, body) == "fork" else proposed
     return Facts(
         kind=kind,
         action=action,
