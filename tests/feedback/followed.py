@@ -7,6 +7,7 @@ from postroom.publishing.origin import facts_of
 from postroom.publishing.pulls import OwnPulls
 from postroom.todos.model import TodoFilter
 from publishing.project import Project, settle
+from webhooks.test_lifecycle import complete
 
 sqlite = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 
@@ -37,6 +38,16 @@ class Followed(Project):
         """Keep follow-ups waiting."""
         await self.change(runner={"queues": ["other"]})
 
+    async def subscribe(self):
+        """Add a notification target. Its URL is unset, so notifications stay in the outbox."""
+        with self.post.settings.config.open("a") as file:
+            file.write('\n[[notify]]\nname = "phone"\nurl = "env:UNSET_NOTIFY_URL"\n')
+        await self.post.let_pass(0)
+
+    async def notified(self):
+        digests = [facts_of(each) for each in await self.todos("_outbox") if each.kind == "notification"]
+        return [item["headline"] for digest in digests for item in digest["items"]]
+
     async def look(self):
         """Inspect the pull request, and return all follow-ups, oldest first."""
         if self.hosted.kind == "gitlab":
@@ -54,11 +65,17 @@ class Followed(Project):
         page = await self.state.todos.find(DAEMON, TodoFilter.model_construct(queue=queue, limit=200))
         return [await self.state.todos.get(DAEMON, each.id) for each in reversed(page.todos)]
 
+    async def finish(self, agent):
+        """Complete the waiting follow-up without a commit, as an interactive agent."""
+        [todo] = await agent.claim_next(wait_s=20)
+        await complete(agent, todo)
+        await settle(self.post)
+
     async def stored(self):
         return await OwnPulls(self.state.database).by_number("forge", self.repository, self.ref.number)
 
-    async def problems(self):
-        return (await self.state.monitor.status(DAEMON)).problems
+    async def problems(self, kind="pull_request"):
+        return [each for each in (await self.state.monitor.status(DAEMON)).problems if each.kind == kind]
 
     def head(self):
         return self.hosted.branches()[self.branch]
