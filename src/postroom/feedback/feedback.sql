@@ -24,7 +24,7 @@ where subject in (:subject, '_outbox:' || :subject) and state <> 'done' and reas
 order by id desc;
 
 -- name: count_today
-select count(*) from todos where subject = :subject and kind = :kind and created_at > {now} - 86400000;
+select count(*) from todos where subject = :subject and kind = :kind and claimed_at > {now} - 86400000;
 
 -- name: routing
 select assignee, priority from todos where id = :id;

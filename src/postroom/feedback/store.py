@@ -37,7 +37,7 @@ class FeedbackStore:
         ]
 
     async def count_today(self) -> int:
-        """Count the follow-ups for reviews and comments in the last 24 hours."""
+        """Count the follow-ups for reviews and comments that started in the last 24 hours."""
         [(count,)] = await self._db.run("feedback.count_today", subject=self._pull.subject, kind=FEEDBACK)
         return int(count)
 
