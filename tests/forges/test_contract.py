@@ -155,13 +155,12 @@ async def test_a_backlog_is_read_in_batches_across_pages(hosted, forge):
 async def test_a_pull_request_from_creation_to_merge(hosted, forge):
     issue, bystander = hosted.open_issue(), hosted.open_issue()
     assert await forge.find_pull_request("postroom/1") is None
-    pull = await publish(hosted, forge)
+    summary = f"Fixes #{bystander.number}, closes {(await forge.issue(bystander)).url}"
+    body = f"Closes #{issue.number}\n\n{markup.quote(summary)}"
+    pull = await publish(hosted, forge, body=body)
     assert (pull.head, pull.base, pull.author, pull.open, pull.fork) == ("postroom/1", "main", "bot", True, False)
     assert pull.head_sha == hosted.branches()["postroom/1"]
     assert (await forge.create_pull_request(head="postroom/1", base="main", title="Again", body="")).ref == pull.ref
-    summary = f"Fixes #{bystander.number}, closes {(await forge.issue(bystander)).url}"
-    body = f"Closes #{issue.number}\n\n{markup.quote(summary)}"
-    await forge.update_pull_request(pull.number, body=body)
     assert [(each.title, each.body) for each in hosted.pulls()] == [("Fix the cart", body)]
     assert (await settled(forge, pull.number)).conflict is False
 

@@ -31,3 +31,13 @@ def test_the_stand_in_cannot_depart_from_the_description(github, query, issue):
     exchange({"state": "open"}, {"number": 1})
     with pytest.raises((KeyError, ValueError)):
         exchange(query, issue)
+
+
+async def test_a_reply_to_a_line_comment_is_a_review(github):
+    github.commit("work", {"cart": "empty"})
+    ref = github.open_pull("work")
+    github.review(ref, lines=[("cart", 1, "Fill it")])
+    github.record(ref, "replied", "owner", verdict="commented", lines=[("cart", 1, "Still empty")])
+    async with github.connect() as forge:
+        lines = [line.body for each in await forge.activities(ref) for line in each.line_comments]
+    assert lines == ["Fill it", "Still empty"]

@@ -9,7 +9,7 @@ import pytest
 
 from postroom.forges import errors, http
 from postroom.forges.connect import connect
-from postroom.forges.model import Location, Ref
+from postroom.forges.model import Check, Location, Ref
 from standins.forges.driver import git
 from standins.forges.web import Reply, serve
 from standins.server import Cut
@@ -140,3 +140,28 @@ async def test_a_token_is_read_as_people_save_it():
     for token in ("", "two\nlines", "“quoted”"):
         with pytest.raises(errors.BadToken):
             connect(forge.location, token)
+
+
+@pytest.mark.parametrize("status", [401, 503])
+async def test_an_unavailable_log_is_a_notice_and_no_error(status):
+    check = Check(id="run:1", name="unit", state="failed", description="", url="", job_id=1)
+    with serve(lambda _: Reply(status, HTML)) as storage:
+        async with answering(lambda _: Reply(302, headers={"location": storage})) as forge:
+            assert "could not be downloaded" in await forge.log_tail(check)
+
+
+async def test_the_token_is_never_posted(github):
+    ref = github.open_issue()
+    async with github.connect() as forge:
+        await forge.create_comment(ref, f"oauth_token: {github.tokens['bot']}", marker="a")
+    assert github.comments(ref)[0].body.startswith("oauth_token: [redacted]")
+
+
+@pytest.mark.parametrize("setting", ["insteadOf", "pushInsteadOf"])
+async def test_git_uses_the_token_although_the_user_rewrites_urls_to_ssh(github, tmp_path, setting):
+    clone = github.clone(tmp_path / "clone")
+    git(clone, "config", f"url.git@127.0.0.1:.{setting}", f"{github.url}/")
+    async with github.connect() as forge:
+        variables = forge.git_environment() | {"GIT_SSH_COMMAND": "false"}
+    git(clone, "push", github.clone_url, "HEAD:refs/heads/work", env=variables)
+    assert "work" in github.branches()

@@ -4,13 +4,13 @@ import hashlib
 import time
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Self
 
 from postroom.forges import git
 from postroom.forges.cursor import Backlog, Cursor
-from postroom.forges.errors import BadResponse, Denied, ForgeError, Locked, Missing, Moved, Rejected
+from postroom.forges.errors import BadResponse, Denied, ForgeError, Locked, Missing, Moved, RateLimited, Rejected
 from postroom.forges.http import Http, Query, exchange
 from postroom.forges.markup import marker_of, plain, shorten, with_marker
 from postroom.forges.model import (
@@ -133,9 +133,8 @@ class Forge(ABC):
                         target=spelling,
                     )
                     history = [unattributed, *await self._history(issue, EPOCH)]
-                    found += [each for each in history if (each.action, each.target) == (Action.LABELLED, spelling)][
-                        -1:
-                    ]
+                    added = [each for each in history if (each.action, each.target) == (Action.LABELLED, spelling)]
+                    found.append(added[-1])
         return sorted(found, key=lambda each: (each.at, each.issue.ref.number))
 
     async def changes(self, cursor: str | None, *, label: str = "") -> Changes:
@@ -182,20 +181,26 @@ class Forge(ABC):
             raise
 
     @abstractmethod
-    async def update_pull_request(self, number: int, *, body: str, title: str | None = None) -> PullRequest: ...
-
-    @abstractmethod
     async def checks(self, sha: str) -> list[Check]:
         """Return the latest result of each check of a commit."""
 
     async def log_tail(self, check: Check, *, size: int = 16_000) -> str:
-        """Return the last `size` bytes of a check's log as plain text, or "" if the forge offers no log."""
-        if check.job_id is not None:
-            with suppress(Missing, Denied, BadResponse):
-                log = await self._http.tail(self._log_path(check.job_id), size + 1)
-                notice = "[earlier output omitted]\n" if len(log) > size else ""
-                return notice + plain(log[-size:].decode("utf-8-sig", errors="replace"))
-        return ""
+        """Return the last `size` bytes of a check's log as plain text, or "" if the forge offers no log.
+
+        A failed download gives a notice. Logs are often on another host, and a firewall there must not stall polling.
+        """
+        if check.job_id is None:
+            return ""
+        try:
+            log = await self._http.tail(self._log_path(check.job_id), size + 1)
+        except (Missing, Denied, BadResponse):
+            return ""
+        except RateLimited:
+            raise
+        except ForgeError as error:
+            return f"[the log could not be downloaded: {error}]"
+        notice = "[earlier output omitted]\n" if len(log) > size else ""
+        return notice + plain(log[-size:].decode("utf-8-sig", errors="replace"))
 
     # Comments
 
@@ -231,8 +236,12 @@ class Forge(ABC):
         """Return the variables with which git can fetch from and push to `Repository.clone_url`.
 
         `instead_of` is another address of the repository, such as its SSH URL, for which git then uses HTTP too.
+        The HTTP address is also mapped to itself: the longest match wins over a user's rule that turns it into SSH.
         """
-        rewrites = [(f"url.{self.url}/{self.location.repository}.git.insteadOf", instead_of)] if instead_of else []
+        url = f"{self.url}/{self.location.repository}.git"
+        rewrites = [
+            (f"url.{url}.{key}", old) for key in ("insteadOf", "pushInsteadOf") for old in (url, instead_of) if old
+        ]
         return git.environment(self.url, self._token, *rewrites)
 
     def git_error(self, output: str) -> ForgeError:

@@ -104,30 +104,25 @@ class GitHub(GitHubStyle):
         found = [each for entry in entries for each in entry]
         if merge := next((each for each in found if each.action is Action.MERGED), None):  # a merge also logs "closed"
             found = [each for each in found if each.action is not Action.CLOSED or each.at < merge.at]
-        lines = None
-        for index, each in enumerate(found):
-            if each.action is Action.REVIEW and each.at >= since:
-                if lines is None:
-                    lines = await self._http.pages(f"pulls/{number}/comments", _read_line, self._page)
-                own = tuple(line for review, author, line in lines if (review, author) == (each.key, each.actor))
-                found[index] = each.model_copy(update={"line_comments": own})
+        reviews = await self._reviews(issue, since) if issue.ref.pull else []
+        return list({each.id: each for each in found + reviews}.values())  # keeps the timeline's order within a second
+
+    async def _reviews(self, issue: Issue, since: datetime) -> list[Activity]:
+        """The timeline is not enough: it omits reviews that only reply to line comments."""
+        path, found = f"pulls/{issue.ref.number}", []
+        reviews = await self._http.pages(f"{path}/reviews", lambda raw: _read_review(issue, raw), self._page)
+        reviews = [each for each in reviews if each.at >= since]
+        lines = await self._http.pages(f"{path}/comments", _read_line, self._page) if reviews else []
+        for each in reviews:
+            own = tuple(line for review, author, line in lines if (review, author) == (each.key, each.actor))
+            found.append(each.model_copy(update={"line_comments": own}))
         return found
 
     def _entry(self, issue: Issue, raw: Any) -> list[Activity]:
         event = raw.get("event")
         if event == "commented":
             return comment_activities(issue, self._comment(issue.ref, raw))
-        if event == "reviewed" and raw["state"].lower() in tuple(Verdict):  # neither pending nor dismissed
-            review = Activity(
-                key=str(raw["id"]),
-                action=Action.REVIEW,
-                issue=issue,
-                actor=login(raw["user"]),
-                at=raw["submitted_at"],
-                text=raw["body"],
-                url=raw["html_url"],
-                verdict=raw["state"].lower(),
-            )
+        if event == "reviewed" and (review := _read_review(issue, raw)):
             return [review]
         if event not in _ACTIONS:
             return []
@@ -146,6 +141,21 @@ class GitHub(GitHubStyle):
 
     def _conflict(self, pull: Any) -> bool | None:
         return None if pull.get("mergeable") is None else not pull["mergeable"]
+
+
+def _read_review(issue: Issue, raw: Any) -> Activity | None:
+    if raw["state"].lower() not in tuple(Verdict):  # pending or dismissed
+        return None
+    return Activity(
+        key=str(raw["id"]),
+        action=Action.REVIEW,
+        issue=issue,
+        actor=login(raw["user"]),
+        at=raw["submitted_at"],
+        text=raw["body"],
+        url=raw["html_url"],
+        verdict=raw["state"].lower(),
+    )
 
 
 def _read_line(raw: Any) -> tuple[str, str, LineComment]:

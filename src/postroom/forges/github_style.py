@@ -5,7 +5,6 @@ from typing import Any
 from urllib.parse import quote
 
 from postroom.forges.forge import Forge, login
-from postroom.forges.markup import shorten
 from postroom.forges.model import Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
 
 _STATES = {
@@ -25,10 +24,6 @@ class GitHubStyle(Forge):
 
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"pulls/{number}", self._pull)
-
-    async def update_pull_request(self, number: int, *, body: str, title: str | None = None) -> PullRequest:
-        content = {"body": shorten(body)} | ({"title": title} if title else {})
-        return await self._http.write("PATCH", f"pulls/{number}", self._pull, content)
 
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
         return await self._http.write(

@@ -10,7 +10,6 @@ from urllib.parse import quote
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_notes import note_activities, read_note
-from postroom.forges.markup import shorten
 from postroom.forges.model import Action, Activity, Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
 
 DEVELOPER = 30
@@ -76,10 +75,6 @@ class GitLab(Forge):
 
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"merge_requests/{number}", _read_pull)
-
-    async def update_pull_request(self, number: int, *, body: str, title: str | None = None) -> PullRequest:
-        content = {"description": shorten(body)} | ({"title": title} if title else {})
-        return await self._http.write("PUT", f"merge_requests/{number}", _read_pull, content)
 
     async def checks(self, sha: str) -> list[Check]:
         checks = await self._http.pages(f"repository/commits/{quote(sha)}/statuses", _read_check, self._page)

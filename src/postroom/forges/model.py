@@ -163,6 +163,12 @@ class Activity(Record):
         """Unique within the repository, and the same whichever method returned the activity."""
         return f"{self.issue.ref}:{self.action}:{self.key}"
 
+    @property
+    def full_text(self) -> str:
+        """The text, followed by a review's line comments."""
+        lines = [f"{each.path}:{each.line or ''} {each.body}" for each in self.line_comments]
+        return "\n\n".join(filter(None, [self.text, *lines]))
+
 
 class Changes(Record):
     activities: tuple[Activity, ...]

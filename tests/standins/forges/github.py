@@ -118,7 +118,7 @@ class GitHubServer(StandIn):
         item = find(call, number)
         entries = [openapi.instance("timeline-committed-event", {"event": "committed"})] if item.ref.pull else []
         for event in item.events:
-            if event.kind != "edited":
+            if event.kind not in ("edited", "replied"):  # the timeline omits replies to line comments
                 entries.append(openapi.instance(*show_event(call, item, event)))
             if event.kind == "merged":
                 entries.append(entries[-1] | {"id": event.id + 1, "event": "closed"})
@@ -162,10 +162,10 @@ class GitHubServer(StandIn):
             raise refuse(404, "Not Found")
         return Reply(200, show_pull(call, item) | {"mergeable": bool(call.repository.merged_tree(item))})
 
-    @route("PATCH", "pulls/{pull_number}")
-    def update_pull(self, call, number):
-        call.repository.edit(find(call, number).ref, **call.body)
-        return self.get_pull(call, number)
+    @route("GET", "pulls/{pull_number}/reviews")
+    def list_reviews(self, call, number):
+        item = find(call, number)
+        return self.page(call, [show_review(call, item, each) for each in item.events if each.verdict])
 
     @route("GET", "pulls/{pull_number}/comments")
     def list_line_comments(self, call, number):
@@ -283,6 +283,17 @@ def show_comment(call, item, event):
     }
 
 
+def show_review(call, item, event):
+    return {
+        "id": event.id,
+        "user": {"login": event.by},
+        "state": event.verdict.upper(),
+        "body": event.body,
+        "html_url": f"{link(call, item)}#pullrequestreview-{event.id}",
+        "submitted_at": timestamp(event.at),
+    }
+
+
 def show_event(call, item, event):
     """Return the schema's name and the content of a timeline entry."""
     shown = {"id": event.id, "event": event.kind, "actor": {"login": event.by}, "created_at": timestamp(event.at)}
@@ -298,9 +309,7 @@ def show_event(call, item, event):
         case "renamed":
             return "renamed-issue-event", shown
         case "reviewed":
-            shown["user"], shown["submitted_at"] = shown.pop("actor"), shown.pop("created_at")
-            shown["html_url"] = f"{link(call, item)}#pullrequestreview-{event.id}"
-            return "timeline-reviewed-event", shown | {"state": event.verdict, "body": event.body or None}
+            return "timeline-reviewed-event", show_review(call, item, event) | {"event": "reviewed"}
     return "state-change-issue-event", shown
 
 

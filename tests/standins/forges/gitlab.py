@@ -160,12 +160,6 @@ class GitLabServer(StandIn):
         ref = repository.open_pull(head, call.body["title"], call.body["description"], by=call.account, base=base)
         return Reply(201, show_item(call, repository.items[ref]))
 
-    @route("PUT", "merge_requests/{iid}")
-    def update_merge_request(self, call, number):
-        item = find(call, "merge_requests", number)
-        call.repository.edit(item.ref, title=call.body.get("title", item.title), body=call.body["description"])
-        return Reply(200, show_item(call, item))
-
     @route("GET", "repository/commits/{sha}/statuses")
     def list_statuses(self, call, sha):
         statuses = [
