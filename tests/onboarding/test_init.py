@@ -21,8 +21,8 @@ def init(tmp_path):
         (tmp_path / "bin" / name).chmod(0o755)
     base = {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
 
-    def run(folder, *flags, typed="", **variables):
-        command = [sys.executable, "-m", "postroom", "init", *flags]
+    def run(folder, *flags, name="init", typed="", **variables):
+        command = [sys.executable, "-m", "postroom", name, *flags]
         done = subprocess.run(
             command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=60
         )
@@ -85,3 +85,16 @@ def test_a_refusal_names_its_cause_and_changes_nothing(github, init, tmp_path):
     for cause, (code, said) in refusals.items():
         assert (code, cause in said) == (1, True), said
     assert (github.labels(), (tmp_path / "d").exists()) == ([], False)
+
+
+async def test_source_test_polls_instead_of_inventing_an_issue(github, init, tmp_path):
+    assert init(github.clone(tmp_path / "shop"), "--yes", GH_ENTERPRISE_TOKEN=github.tokens["owner"])[0] == 0
+    [token] = tmp_path.glob("d/tokens/*")
+    with serve(tmp_path / "d"):
+        code, said = init(tmp_path, "test", token.name, name="source")
+        assert (code, f"polls {github.name}: caught up" in said) == (0, True), said
+        token.write_text("expired")
+        code, said = init(tmp_path, "test", token.name, name="source")
+        assert (code, "401" in said, "Replace the token" in said) == (1, True, True), said
+        async with client(tmp_path / "d", "anna") as anna:
+            assert (await anna.request("GET", "/v1/todos"))["todos"] == []

@@ -1,8 +1,13 @@
-"""How `status`, `doctor` and `source polls` show polled repositories."""
+"""How `status`, `doctor` and `source` show polled repositories."""
 
+import time
 from typing import Any
 
+from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago
+from postroom.errors import PostroomError
+
+WAIT_S = 45
 
 
 def _quota(poll: dict[str, Any]) -> str:
@@ -29,3 +34,26 @@ def summarize(polls: list[dict[str, Any]]) -> dict[str, str]:
         if limited := [poll for poll in own if poll["quota_limit"]]:
             lines[source] += f", {_quota(min(limited, key=lambda poll: poll['quota_remaining']))} requests left"
     return lines
+
+
+def poll_and_wait(source: str) -> list[dict[str, Any]]:
+    """Poll a source's repositories and return their states, or raise the first problem."""
+
+    def read() -> dict[tuple[str, str | None, int], dict[str, Any]]:
+        """Every poll changes its repository's key."""
+        own = [poll for poll in call("GET", "/v1/polls") if poll["source"] == source]
+        return {(poll["repository"], poll["polled_at"], poll["failures"]): poll for poll in own}
+
+    before, deadline = read(), time.monotonic() + WAIT_S
+    call("POST", f"/v1/sources/{source}/poll")
+    while True:
+        polls = read()
+        is_done = all(key not in before and (poll["polled_at"] or poll["failures"]) for key, poll in polls.items())
+        if is_done or time.monotonic() > deadline:
+            break
+        time.sleep(0.2)
+    if failed := next((poll for poll in polls.values() if poll["error"]), None):
+        raise PostroomError(f"{failed['repository']}: {failed['error']}", hint=failed["fix"])
+    if not is_done:
+        raise PostroomError(f"{source} has not caught up within {WAIT_S} s", hint="postroom source polls")
+    return list(polls.values())

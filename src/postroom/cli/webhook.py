@@ -8,7 +8,7 @@ from postroom.cli import output
 from postroom.cli.command import QUEUE, SOURCE, Group, Id, remember
 from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago, short
-from postroom.cli.polls import POLLS
+from postroom.cli.polls import POLLS, poll_and_wait, summarize
 
 name_argument = click.argument("name", type=SOURCE)
 id_argument = click.argument("id", type=Id("event"))
@@ -84,7 +84,15 @@ def add(**new: Any) -> None:
 @source.command()
 @name_argument
 def test(name: str) -> None:
-    """Send a signed sample event and show the resulting todos."""
+    """Send a signed sample event and show the resulting todos.
+
+    A source that only polls is polled instead, which tests its token and repositories.
+    """
+    if any(each["name"] == name and not each.get("accepts_webhooks", True) for each in call("GET", "/v1/sources")):
+        states = poll_and_wait(name)
+        output.answer(states, summarize(states)[name])
+        output.next_steps(f"postroom event list --source {name}")
+        return
     call("POST", f"/v1/sources/{name}/sample")
     [event] = call("GET", "/v1/events", source=name, limit=1)
     remember(event["id"])

@@ -55,8 +55,7 @@ async def read_events(poll: Poll, *, handled: Collection[str]) -> list[Arrival]:
 def _facts(repository: str, activity: Activity, pull: PullRequest | None) -> Facts:
     issue, action = activity.issue, activity.action
     is_comment = action in (*COMMENTS, Action.REVIEW)
-    lines = [f"{each.path}:{each.line or ''} {each.body}" for each in activity.line_comments]
-    text = ("\n\n".join(filter(None, [activity.text, *lines])) if is_comment else issue.body)[:MAX_PROSE]
+    text = (activity.full_text if is_comment else issue.body)[:MAX_PROSE]
     targets = {Action.ASSIGNED: activity.target, Action.REVIEW_REQUESTED: activity.target, Action.REVIEW: issue.author}
     return Facts(
         repository=repository,

@@ -58,8 +58,7 @@ async def find_line_comments(forges: Connections, source: Source, facts: Facts) 
     for review in reversed(history):
         is_same = review.text == facts.text if source.provider == "gitea" else review.key == facts.item
         if is_same and (review.action, review.actor) == (Action.REVIEW, facts.provenance.actor):
-            lines = [f"{each.path}:{each.line or ''} {each.body}" for each in review.line_comments]
-            return replace(facts, text="\n\n".join(filter(None, [facts.text, *lines]))[:MAX_PROSE])
+            return replace(facts, text=review.model_copy(update={"text": facts.text}).full_text[:MAX_PROSE])
     if facts.text or facts.outcome == "approved":
         return facts
     return replace(facts, text=f"The review has only line comments. Read them at {facts.url}")
