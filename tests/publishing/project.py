@@ -60,7 +60,8 @@ class Project:
     async def add(self, script=FIX, *, facts=(), **fields):
         """Create a todo as the source would."""
         (self.post.settings.data / "agent").write_text(script)
-        payload = {"repository": self.repository, "number": str(self.issue), "labels": ["postroom"], **dict(facts)}
+        payload = {"repository": self.repository, "number": str(self.issue), "labels": ["postroom"]}
+        payload |= {"title": "Fix the cart", **dict(facts)}
         new = NewTodo(**{"queue": "inbox", "title": "Fix", "subject": self.subject, "payload": payload, **fields})
         [created] = await self.state.todos.create(DAEMON, [new], source="forge")
         return created.todo.id

@@ -227,3 +227,10 @@ async def test_a_pull_request_closed_after_a_lost_response_is_not_opened_again(p
     await project.post.let_pass(60)
     assert await settle(project.post) == []
     assert len(hosted.pulls()) == 1
+
+
+@one_forge
+async def test_the_pull_request_has_the_approved_title_and_not_a_later_edit(project, hosted):
+    hosted.edit(project.issue, title="Not approved", by="stranger")
+    await project.work()
+    assert [pull.title for pull in hosted.pulls()] == ["Fix the cart"]

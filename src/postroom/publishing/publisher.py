@@ -14,7 +14,7 @@ from postroom.outbox.service import Outbox
 from postroom.publishing import wording
 from postroom.publishing.effects import DAEMON, Message, NewComment, Publication, Submission
 from postroom.publishing.model import OwnPull
-from postroom.publishing.origin import Origin, open_forge
+from postroom.publishing.origin import Origin, facts_of, open_forge
 from postroom.publishing.pulls import OwnPulls
 from postroom.publishing.push import Push, Pushed, remote_branch
 from postroom.publishing.replies import reply_target
@@ -126,14 +126,23 @@ class Publisher:
         issue = wanted.issue
         opening = f"{'Follows up on' if issue.ref.pull else 'Closes'} {work.origin.item}" if issue else ""
         report = wording.report(opening, todo=work.todo, runs=work.runs, commit=pushed.commit)
+        title = await self._approved_title(work) if issue else work.todo.title
         pull = await work.forge.create_pull_request(
             head=remote_branch(work.run),
             base=pushed.base,
-            title=inert_line(issue.title if issue else work.todo.title),
+            title=inert_line(title),
             body=with_marker(wording.markdown(report), work.marker),
         )
         await self._record(work, pull, pushed.head)
         return Publication(outcome="opened", url=pull.url)
+
+    async def _approved_title(self, work: _Work) -> str:
+        """Return the issue's title as a trusted todo has it. An untrusted author may have edited the current one."""
+        page = await self._todos.find(DAEMON, TodoFilter(subject=work.origin.subject))
+        for each in page.todos:
+            if each.trusted and (title := facts_of(await self._todos.get(DAEMON, each.id)).get("title")):
+                return str(title)
+        return work.todo.title
 
     async def _unchanged(self, work: _Work) -> Publication:
         summary = wording.clip(wording.summary_of(work.todo) or work.run.summary, wording.MAX_QUOTE // 2)
