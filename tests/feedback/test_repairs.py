@@ -91,3 +91,25 @@ async def test_a_repair_does_not_start_if_the_check_has_passed_meanwhile(unpolle
     await settle(unpolled.post)
     todo = (await unpolled.todos())[-1]
     assert (todo.reason, "nothing is left to repair" in todo.note) == ("cancelled", True)
+
+
+@sqlite
+@on("github")
+async def test_a_repair_that_is_no_longer_needed_leaves_the_status_ready_for_review(followed, hosted):
+    await followed.hold()
+    for state in ("failed", "passed"):
+        hosted.set_status(followed.head(), state)
+        [todo] = await followed.look()
+    await settle(followed.post)
+    assert todo.reason == "cancelled"
+    assert "ready for review" in followed.status()
+
+
+@sqlite
+@on("github")
+async def test_an_agent_that_a_person_asks_to_resolve_a_conflict_gets_the_merge(followed, hosted):
+    followed.script("if grep '<<<<<<<' cart; then echo both > cart; fi")
+    hosted.commit("main", {"cart": "theirs\n"})
+    hosted.comment(followed.ref, "Please resolve the conflict")
+    assert [todo.kind for todo in await followed.look()] == ["feedback"]
+    assert hosted.read(followed.branch, "cart") == "both\n"

@@ -37,3 +37,13 @@ async def test_a_review_of_another_pull_request_is_worked_on_with_its_files(post
     hosted.commit("feature", {"feature": "pushed later\n"})
     todo = await project.work("grep reviewed feature", kind="reviewed", facts={"ref": reviewed})
     assert todo.state == "done"
+
+
+@on("gitea")
+async def test_a_renamed_repository_is_still_fetched(post, hosted):
+    project = Project(post, hosted)
+    await project.configure(runner={"base": "origin/main"}, publish=False, replies=False)
+    latest = hosted.commit("main", {"news": "new\n"})
+    hosted.rename()
+    [run] = await project.state.runners.list_runs((await project.work()).id)
+    assert (run.base_commit, list(run.warnings)) == (latest, [])

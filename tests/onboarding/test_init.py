@@ -9,6 +9,7 @@ import pytest
 
 from postroom.onboarding.credentials import VARIABLES
 from processes import client, serve, until
+from standins.forges.driver import git
 
 
 @pytest.fixture
@@ -98,3 +99,26 @@ async def test_source_test_polls_instead_of_inventing_an_issue(github, init, tmp
         assert (code, "401" in said, "Replace the token" in said) == (1, True, True), said
         async with client(tmp_path / "d", "anna") as anna:
             assert (await anna.request("GET", "/v1/todos"))["todos"] == []
+
+
+@pytest.mark.timeout(400)
+async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_token(gitea, init, tmp_path):
+    shop = gitea.clone(tmp_path / "shop")
+    git(shop, "remote", "set-url", "origin", f"git@localhost:{gitea.name}.git")
+    gitea.commit("main", {"news": "new\n"})
+    gitea.api("PATCH", "", private=True)
+    (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ncat news >> cart; cp cart {tmp_path}")
+    code, said = init(shop, "--yes", "--url", gitea.url, "--program", "../bin/fixer", GITEA_TOKEN=gitea.tokens["owner"])
+    assert code == 0, said
+    file = tmp_path / "d/postroom.toml"
+    file.write_text(file.read_text().replace("poll = true", "poll = true\npoll_interval_s = 1"))
+    gitea.label(issue := gitea.open_issue())
+    with serve(tmp_path / "d", GIT_SSH_COMMAND="false"):
+        await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)
+        assert (tmp_path / "cart").read_text() == "new\n"
+        [pull] = gitea.pulls()
+        gitea.review(pull.ref, verdict="commented", lines=[("cart", 1, "Once more")])
+        await until(lambda: "Pushed an update" in str(gitea.comments(pull.ref)), 120)
+        gitea.close(pull.ref)
+        await until(lambda: "was closed" in str(gitea.comments(issue)), 60)
+    assert (tmp_path / "cart").read_text() == "new\nnew\n"

@@ -9,8 +9,6 @@ from postroom.publishing.model import OwnPull, PullState
 MAX_ROUNDS = 3
 FEEDBACK = "feedback"
 """The kind of the todo for reviews and comments."""
-REPAIR = "repair"
-"""The kind of the todo for failed checks and conflicts."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from postroom.db.engine import LIMIT_S
 from postroom.feedback import wording
 from postroom.feedback.cleanup import cleanup_effect
-from postroom.feedback.model import FEEDBACK, MAX_ROUNDS, REPAIR, Condition, Findings
+from postroom.feedback.model import FEEDBACK, MAX_ROUNDS, Condition, Findings
 from postroom.feedback.store import FeedbackStore
 from postroom.forges.model import Action, Activity, Verdict
 from postroom.notifications.model import Item, excerpt
 from postroom.notifications.service import Notifications
 from postroom.outbox.service import Outbox
 from postroom.polling.events import TIMESTAMP_STEP
-from postroom.publishing.model import OwnPull
+from postroom.publishing.model import REPAIR, OwnPull
 from postroom.publishing.pulls import OwnPulls
 from postroom.publishing.replies import Replies
 from postroom.todos.changes import TodoChanges

@@ -7,9 +7,10 @@ from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
 from postroom.feedback.inspection import read_condition
-from postroom.feedback.model import REPAIR
-from postroom.forges.errors import BadToken, ForgeError
+from postroom.feedback.model import FEEDBACK
+from postroom.forges.errors import ForgeError
 from postroom.publishing.effects import describe
+from postroom.publishing.model import REPAIR
 from postroom.publishing.origin import Origin, facts_of, open_forge, origin_of
 from postroom.publishing.pulls import OwnPulls
 from postroom.publishing.service import RETRY_START_S, Publishing
@@ -19,6 +20,7 @@ from postroom.runners.model import StartDecision
 from postroom.settings import Runner
 from postroom.todos.model import Todo
 from postroom.webhooks.service import Webhooks
+from postroom.webhooks.trust import has_name
 
 ON_THEIR_COMMIT = ("reviewed", "mention", "checks")
 """The presets' kinds of todo that can ask for changes to a pull request which Postroom did not open."""
@@ -37,15 +39,16 @@ class Starter:
         origin = origin_of(source, todo) if source and source.is_forge else None
         credentials = await self._credentials(runner, origin) if runner.fetch else {}
         git = Repository(runner.repository, **credentials)
-        if origin and todo.kind == REPAIR:
-            decision = await self._confirm_repair(git, origin, todo)
+        if origin and todo.kind in (REPAIR, FEEDBACK):
+            decision = await self._confirm_follow_up(git, origin, todo)
         elif origin and origin.item and todo.kind in ON_THEIR_COMMIT:
             commit = str(facts_of(todo).get("ref"))
             if await asyncio.to_thread(_obtain, git, commit, online=runner.fetch):
                 decision = replace(decision, merge=[commit])
         return replace(decision, fetch_variables=credentials)
 
-    async def _confirm_repair(self, git: Repository, origin: Origin, todo: Todo) -> StartDecision:
+    async def _confirm_follow_up(self, git: Repository, origin: Origin, todo: Todo) -> StartDecision:
+        """Veto an outdated repair. Merge a conflicting base, since the agent may not be allowed to."""
         pulls = await OwnPulls(self.webhooks.db).of_subject(origin.subject)
         if not pulls:  # a rule may use the same kind
             return StartDecision()
@@ -54,12 +57,14 @@ class Starter:
             condition = await read_condition(forge, pulls[-1])
         except ForgeError as error:
             return StartDecision(veto=f"cannot confirm the work: {describe(error)}", retry_in_s=RETRY_START_S)
-        if condition.head != facts_of(todo).get("ref"):
+        is_repair = todo.kind == REPAIR
+        if is_repair and condition.head != facts_of(todo).get("ref"):
             return StartDecision(veto="the pull request has a newer commit")
-        if condition.is_healthy:
+        if is_repair and condition.is_healthy:
             return StartDecision(veto="nothing is left to repair")
         remote = await asyncio.to_thread(remotes.default_remote, git)
-        return StartDecision(merge=[f"{remote}/{condition.base}"] if remote and condition.conflict is not False else [])
+        merges = is_repair if condition.conflict is None else condition.conflict
+        return StartDecision(merge=[f"{remote}/{condition.base}"] if remote and merges else [])
 
     async def _credentials(self, runner: Runner, origin: Origin | None) -> dict[str, str]:
         """Return git's variables for the source that covers the default remote. An SSH remote is read over HTTP."""
@@ -69,10 +74,16 @@ class Starter:
             address = urlsplit(source.base_url)
             name = remote.repository.removeprefix(f"{address.path.strip('/')}/")
             covered = [*source.repositories, *([origin.repository] if origin and origin.source == source.name else [])]
-            if remote.host == address.hostname and name.lower() in map(str.lower, covered):
-                with suppress(BadToken):  # the user's own credentials may still work
-                    forge = await self.webhooks.forges.get(source.name, name)
-                    url = await asyncio.to_thread(Repository(runner.repository), "config", f"remote.{remote.name}.url")
+            if not has_name(covered, name):
+                continue
+            url = await asyncio.to_thread(Repository(runner.repository), "config", f"remote.{remote.name}.url")
+            is_alias = source.queue in runner.queues and has_name(runner.serves, name) and not re.match("https?:", url)
+            if remote.host == address.hostname or is_alias:
+                with suppress(ForgeError):  # the user's own credentials may still work
+                    if origin and origin.source == source.name and has_name([origin.repository], name):
+                        forge, _ = await open_forge(self.webhooks.forges, origin)  # git follows no rename
+                    else:
+                        forge = await self.webhooks.forges.get(source.name, name)
                     return forge.git_environment(instead_of=url)
         return {}
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from postroom.db import Database, Transaction
-from postroom.feedback.model import FEEDBACK, REPAIR, LiveTodo
-from postroom.publishing.model import OwnPull
+from postroom.feedback.model import FEEDBACK, LiveTodo
+from postroom.publishing.model import REPAIR, OwnPull
 
 
 class FeedbackStore:

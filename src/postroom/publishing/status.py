@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from postroom.publishing import wording
 from postroom.publishing.effects import DAEMON, PUBLISH, Message, Publication, Submission
+from postroom.publishing.model import REPAIR
 from postroom.publishing.origin import Origin
 from postroom.publishing.pulls import OwnPulls
 from postroom.publishing.wanted import starts_over
@@ -35,7 +36,7 @@ def is_reported(todo: Todo) -> bool:
 async def read_status(todos: Todos, origin: Origin) -> Status:
     """Describe a subject by its active todo, or else by the one that ended last."""
     page = await todos.find(DAEMON, TodoFilter(subject=origin.subject))
-    todo = max((each for each in page.todos if each.source and is_reported(each)), key=_relevance, default=None)
+    todo = max(filter(_counts, page.todos), key=_relevance, default=None)
     pull = next(reversed(await OwnPulls(todos.db).of_subject(origin.subject)), None)
     summary = ""
     if pull and pull.closed_at and not (todo and starts_over(todo, pull)):
@@ -48,6 +49,11 @@ async def read_status(todos: Todos, origin: Origin) -> Status:
         state, summary = "done", wording.summary_of(await todos.get(DAEMON, todo.id))
     text = f"Postroom: {state}." + (f"\n\nPull request: {pull.url}" if pull else "")
     return Status(message=Message(text=text, quote=summary), edit_only=not todo or todo.reason == "cancelled")
+
+
+def _counts(todo: Todo) -> bool:
+    """A repair that is no longer needed is cancelled, and the pull request stays ready for review."""
+    return bool(todo.source) and is_reported(todo) and (todo.kind, todo.reason) != (REPAIR, "cancelled")
 
 
 def _relevance(todo: Todo) -> tuple[bool, bool, int]:
