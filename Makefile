@@ -42,6 +42,9 @@ bench: .venv/ready tmux postgresql npm .cache/bench/ready ## Measure latency, an
 bench-runners: .venv/ready postgresql ## Measure runner starts, large logs, and claims beside blocked todos (3 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/unattended.py $(ARGS)
 
+bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the cost of polling 50 quiet repositories (4 minutes)
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/quiet_polls.py $(ARGS)
+
 scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (5 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
@@ -107,5 +110,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-agents check lint bench bench-runners scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-agents check lint bench bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
 	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

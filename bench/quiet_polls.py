@@ -1,7 +1,4 @@
-"""Measure what quiet GitHub repositories cost a daemon. Linux only: CPU time comes from /proc.
-
-Run with `PYTHONPATH=tests .venv/bin/python bench/quiet_polls.py`.
-"""
+"""Measure what quiet GitHub repositories cost a daemon. Linux only: CPU time comes from /proc."""
 
 import argparse
 import asyncio
@@ -11,6 +8,7 @@ from pathlib import Path
 
 import tomlkit
 
+import report
 from processes import client, serve
 from standins.forges.github import GitHubServer
 
@@ -23,7 +21,7 @@ def cpu_s(pid: int) -> float:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-async def measure(folder: Path, server: GitHubServer, *, repositories: int, rounds: int) -> None:
+async def measure(folder: Path, server: GitHubServer, *, repositories: int, rounds: int, write: bool) -> None:
     """Compare a polling daemon with an idle one over whole intervals, after the first poll."""
     hosted = [server.create_repository() for _ in range(repositories)]
     for each in hosted:
@@ -40,17 +38,23 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, roun
         server.requests.clear()
         before = {"polling": (polling.pid, cpu_s(polling.pid)), "idle": (idle.pid, cpu_s(idle.pid))}
         await asyncio.sleep(rounds * INTERVAL_S)
-        for name, (pid, start) in before.items():
-            print(f"{name} daemon: {(cpu_s(pid) - start) / (rounds * INTERVAL_S):.2%} of a core")
+        share = {name: (cpu_s(pid) - start) / (rounds * INTERVAL_S) for name, (pid, start) in before.items()}
     statuses = [status for _, _, status in server.requests]
-    print(
-        f"{repositories} repositories: {len(statuses)} requests, {statuses.count(304) / len(statuses):.0%} answered 304"
+    text = (
+        f"A daemon that polls {repositories} quiet GitHub repositories every {INTERVAL_S} seconds uses "
+        f"{share['polling']:.2%} of a core (target: 1%), and an idle daemon {share['idle']:.2%}. "
+        f"Of {len(statuses)} requests after the first poll, {statuses.count(304) / len(statuses):.0%} get a 304, which "
+        "uses no quota (target: 95%). The database is SQLite, and the forge a stand-in on loopback, without TLS."
     )
+    print(text)
+    if write:
+        report.write("polling", "Cost", "make bench-polling ARGS=--write", text)
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--repositories", type=int, default=50)
     parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--write", action="store_true", help="write the result into docs/polling.md")
     with tempfile.TemporaryDirectory() as name, GitHubServer.serve() as github:
         asyncio.run(measure(Path(name), github, **vars(parser.parse_args())))

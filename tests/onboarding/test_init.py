@@ -1,6 +1,8 @@
 """`postroom init` in clones of hosted repositories."""
 
+import asyncio
 import os
+import re
 import subprocess
 import sys
 import tomllib
@@ -122,3 +124,22 @@ async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_toke
         gitea.close(pull.ref)
         await until(lambda: "was closed" in str(gitea.comments(issue)), 60)
     assert (tmp_path / "cart").read_text() == "new\nnew\n"
+
+
+async def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, tmp_path):
+    (tmp_path / "bin/systemctl").write_text('#!/bin/sh\ntouch "$HOME/$2"\n')
+    asking = asyncio.create_task(
+        asyncio.to_thread(init, github.clone(tmp_path / "shop"), "--yes", GH_ENTERPRISE_TOKEN=github.tokens["bot"])
+    )
+    await until((tmp_path / "restart").exists, 60)
+
+    def doctor():
+        environment = {"HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
+        command = [sys.executable, "-m", "postroom", "doctor"]
+        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60).stdout
+
+    with serve(tmp_path / "d"):  # as systemd would
+        code, said = await asking
+        assert (code, "next: postroom open" in said) == (0, True), said
+        await until(lambda: re.search(r"✓ polling .*caught up .* ago.*5,?000", doctor()), 60)
+    assert github.tokens["bot"] not in (tmp_path / ".config/systemd/user/postroom.service").read_text()
