@@ -7,7 +7,7 @@ where name = :name;
 -- name: list
 -- Without names that nobody has used yet, and without a person who only looks. Whose place has closed has gone at once.
 select agents.*, coalesce(seen_at > {now} - :alive_ms and (adapter is null or endpoint_id is not null), false),
-       (select max(id) from todos where state = 'claimed' and owner = name)
+       (select max(id || '') from todos where state = 'claimed' and owner = name)
 from agents
 where endpoint_id is not null or (token is not null and name <> 'admin')
   or name in (select owner from todos where state = 'claimed')

@@ -260,7 +260,9 @@ class PostgresTransaction:
 
 
 def _table(columns: list[list[str]]) -> str:
-    return f"json_to_recordset(:rows) as rows ({', '.join(map(' '.join, columns))})"
+    """The planner expects 100 rows and would scan a mid-sized table to join them. An opaque limit makes that 10."""
+    rows = f"json_to_recordset(:rows) as given ({', '.join(map(' '.join, columns))})"
+    return f"(select * from {rows} limit (select null::bigint)) as rows"
 
 
 MARKS = Marks(

@@ -3,7 +3,7 @@
 insert into events (id, source, key, kind, title, decision, secret, copy_of, received_at, digest, headers, body,
                     subject, is_sample, is_polled, labels, assignees)
 values (:id, :source, :key, :kind, :title, :decision, :secret,
-        (select min(id) from events where :may_be_copied and source = :source and digest = :digest and key <> :key),
+        (select min(id || '') from events where :may_be_copied and source = :source and digest = :digest and key <> :key),
         {now}, :digest, :headers, :body, :subject, :is_sample, :is_polled, :labels, :assignees)
 on conflict (source, key) do update set deliveries = events.deliveries + 1
 returning id;
