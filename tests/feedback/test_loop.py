@@ -4,6 +4,7 @@ import time
 
 import pytest
 
+from postroom.runners.programs import program_for
 from processes import client, free_port, serve
 from publishing.project import configure
 from standins.agents import Home
@@ -77,7 +78,8 @@ def test_claude_code_gets_the_review_in_the_same_conversation(gitea, tmp_path):
             ("complete", {"id": "$td", "lease_id": "$ls", "result": f"Added {fruit}"}),
             f"The cart has {fruit}.",
         ]
-    runner = {"program": "claude", "arguments": ["--allowedTools", "Bash"], "environment": home.environment}
+    arguments = program_for("claude").suggest_arguments("make test")  # as `postroom init` writes them
+    runner = {"program": "claude", "arguments": arguments, "environment": home.environment}
     configure(data, gitea, runner=runner, poll=True, poll_interval_s=1, repositories=[gitea.name], require_label=True)
     with serve(data):
         merge(gitea, *label_and_review(gitea))

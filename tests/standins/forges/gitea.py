@@ -16,7 +16,11 @@ from processes import free_port
 from standins.forges.driver import Hosted, SeenComment, SeenPull
 
 PASSWORD = "pass-word-123"
-USER = "nobody" if os.geteuid() == 0 else None
+UID_MAP = Path("/proc/self/uid_map")
+ONLY_ROOT = UID_MAP.exists() and UID_MAP.read_text().split()[::2] == ["0", "1"]
+"""True in the user namespace of `make test-agents`, which has no other user to switch to."""
+WRAPPER = ["unshare", "--map-user=nobody"] if ONLY_ROOT else []
+USER = "nobody" if os.geteuid() == 0 and not ONLY_ROOT else None
 """Gitea refuses to run as root."""
 CONFIG = """
 [server]
@@ -58,13 +62,16 @@ def serve_gitea(program):
                 shutil.chown(path, USER)
         with (folder / "output").open("w") as log:
             options = {"user": USER, "cwd": name, "env": variables, "stdout": log, "stderr": log}
-            process = subprocess.Popen([program, "web"], **options)
+            process = subprocess.Popen([*WRAPPER, program, "web"], **options)
             try:
                 with httpx2.Client(base_url=f"http://127.0.0.1:{port}/api/v1", timeout=60) as http:
                     _wait_until_ready(http, process, folder / "output")
                     admin = f"--username root --password {PASSWORD} --email root@example.test --admin"
                     subprocess.run(
-                        [program, "admin", "user", "create", *admin.split()], check=True, timeout=60, **options
+                        [*WRAPPER, program, "admin", "user", "create", *admin.split()],
+                        check=True,
+                        timeout=60,
+                        **options,
                     )
                     yield GiteaServer(f"http://127.0.0.1:{port}", http)
             finally:
