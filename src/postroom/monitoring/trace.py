@@ -40,7 +40,8 @@ class Tracer:
         todo = await self.todos.get(caller, id)
         events = [Event(*row) for row in await self.db.run("trace.events", todo_id=todo.id)]
         steps = [*map(_received, events), *await self._todo_steps(caller, todo)]
-        story = [] if todo.queue == OUTBOX else await Story(todos=self.todos, runners=self.runners).of(caller, todo)
+        has_story = todo.queue != OUTBOX and not caller.run  # it would show a run the titles of unapproved todos
+        story = await Story(todos=self.todos, runners=self.runners).of(caller, todo) if has_story else []
         return Trace(id=todo.id, title=todo.title, steps=steps, subject=todo.thread, story=story)
 
     async def _trace_event(self, caller: model.Caller, id: str) -> Trace:
