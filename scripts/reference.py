@@ -6,6 +6,7 @@ from pathlib import Path
 import reference_commands
 import reference_http
 import reference_settings
+import reference_upgrading
 
 DOCS = Path(__file__).parent.parent / "docs"
 MARK = "<!-- `make reference` writes what follows. -->\n\n"
@@ -13,6 +14,7 @@ PAGES = {
     "commands.md": reference_commands.render,
     "http.md": reference_http.render,
     "settings.md": reference_settings.render,
+    "upgrading.md": reference_upgrading.render,
 }
 
 
