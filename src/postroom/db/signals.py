@@ -93,7 +93,11 @@ class Signals:
         Signals.publish(self, [Change(""), *map(Change, self.waiting)])  # the first one is for those who watch
 
     async def wait(
-        self, look: Callable[[], Coroutine[Any, Any, Found]], topics: Collection[str], seconds: float, undo: Undo[Found]
+        self,
+        look: Callable[[], Coroutine[Any, Any, Found]],
+        topics: Collection[str],
+        seconds: float,
+        undo: Undo[Found] | None = None,
     ) -> Found:
         """Call `look` now and after each signal until it finds something, and return its last answer.
 
@@ -103,7 +107,7 @@ class Signals:
         with self.listen(topics) as changed:
             while True:
                 changed.clear()
-                found = await self._find(look, undo)
+                found = await (self._find(look, undo) if undo else look())
                 left = deadline - time.monotonic()
                 if found or left <= 0 or self.ending:
                     return found

@@ -17,8 +17,8 @@ async def create(todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Creat
     ]
 
 
-async def get(todos: Todos, caller: Caller, id: str) -> Todo:
-    return _withhold(caller, await todos.get(caller, id))
+async def get(todos: Todos, caller: Caller, id: str, wait_s: float = 0) -> Todo:
+    return _withhold(caller, await todos.wait(caller, id, wait_s))
 
 
 async def find(todos: Todos, caller: Caller, wanted: TodoFilter) -> Page:

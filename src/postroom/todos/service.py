@@ -8,6 +8,7 @@ from typing import TypeVar
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
+from postroom.db.lookup import Lookup
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
 from postroom.queues.model import OUTBOX
@@ -45,6 +46,7 @@ class Todos:
         self.claims = Claims(self.store, self.transitions)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self.store.create)
+        self.finished = Lookup(db, "todos.finished")
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
         """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
 
@@ -222,6 +224,15 @@ class Todos:
         attempts = await self.store.attempts([todo.id])
         questions = await self.store.questions([todo.id]) if attempts else []
         return replace(_hide_lease(todo, caller), attempts=tuple(attempts), questions=tuple(questions))
+
+    async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
+        """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
+        todo = await self.get(caller, id)
+        if todo.is_finished or not wait_s:
+            return todo
+        topics = [f"todos:{todo.queue}", f"queue:{todo.queue}"]
+        await self.db.signals.wait(lambda: self.finished(todo.id), topics, wait_s)
+        return await self.get(caller, todo.id)
 
     async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
         """Return todos without payload and result, newest first."""
