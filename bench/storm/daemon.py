@@ -13,8 +13,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from postroom.cli.main import main
-from postroom.db import engine as schema
-from postroom.db import postgres, sqlite
+from postroom.db import postgres, schema, sqlite
 from postroom.db.postgres import PostgreSQL
 from postroom.db.sqlite import SQLite
 from postroom.delivery.opencode import Opencode

@@ -2,7 +2,7 @@
 
 from postroom.db import connect
 from postroom.db.copy import open_side
-from postroom.db.engine import VERSIONS, load_migrations
+from postroom.db.schema import VERSIONS, load_migrations
 
 URL = "https://user:hunter2@ops.example.com/hunter2?token=hunter2"
 DOUBT = "it may have arrived already"

@@ -12,7 +12,8 @@ import psycopg
 
 from postroom.db import postgres, sqlite
 from postroom.db.connections import SERVER_KEEPALIVES, BlockingConnection, connect_options, is_pooled, set_sql
-from postroom.db.engine import VERSIONS, Dialect, Marks, Row, check_version, load_migrations
+from postroom.db.engine import Dialect, Marks, Row
+from postroom.db.schema import LOCK, VERSIONS, load_migrations, read_version_blocking
 from postroom.errors import Conflict, Invalid, Unavailable
 
 READ_TIMEOUT_S = 60
@@ -49,7 +50,7 @@ def copy(source: Side, target: Side, replace: bool = False) -> dict[str, int]:
 
     Raise Conflict if the target has rows, unless they may be replaced.
     """
-    version = _read_version(source)
+    version = read_version_blocking(source.connection, source.dialect)
     _clear(target, replace)
     _create_tables(target, version)
     counts = {}
@@ -90,11 +91,12 @@ def write(side: Side, table: str, columns: Collection[str], rows: Iterable[Row])
 
 def _clear(side: Side, replace: bool) -> None:
     """Remove the tables of an earlier daemon, which may be of another version."""
-    sample = _make_sample(_read_version(side))
+    sample = _make_sample(read_version_blocking(side.connection, side.dialect))
     tables = [table for table in _list_tables(sample) if table not in HEARTBEATS]
     used = [table for table in tables if side.connection.execute(f"select 1 from {table} limit 1").fetchall()]
     if used and not replace:
         raise Conflict(f"the database has {', '.join(used)} already", hint="add --replace to delete what it has")
+    side.connection.execute(VERSIONS)
     made = "select type, name from sqlite_schema where type in ('table', 'view') order by rowid desc"
     for kind, name in sample.connection.execute(made):
         side.connection.execute(f"drop {kind} {name}")
@@ -112,13 +114,6 @@ def _create_tables(side: Side, version: int) -> None:
     for number, sql in load_migrations(side.dialect, side.marks).items():
         if number <= version:
             side.connection.execute(sql)
-
-
-def _read_version(side: Side) -> int:
-    side.connection.execute(VERSIONS)
-    [(version,)] = side.connection.execute("select coalesce(max(version), 0) from schema_version").fetchall()
-    check_version(version, load_migrations(side.dialect, side.marks))
-    return int(version)
 
 
 def _list_tables(sample: Side) -> dict[str, dict[str, str]]:
@@ -186,7 +181,7 @@ def open_side(url: str, shared: bool = False) -> Iterator[Side]:
 
 def _keep_daemons_away(server: BlockingConnection) -> None:
     """Let daemons that start wait for the end of the transaction; raise Conflict if one runs already."""
-    server.execute("select pg_advisory_xact_lock(7373)")
+    server.execute(LOCK)
     if name := _find_daemon(server):
         pid, _, host = name.removeprefix("postroom ").partition(" on ")
         raise Conflict(f"the database is in use by {name}", hint=f"kill {pid}  # on {host}")

@@ -32,11 +32,11 @@ from postroom.db.engine import (
     bind,
     do,
     load_statements,
-    pending_migrations,
     refuse_nesting,
 )
 from postroom.db.notify import PostgresSignals
-from postroom.errors import Invalid, Unavailable
+from postroom.db.schema import Importer, import_if_foreign, pending_migrations
+from postroom.errors import Invalid, PostroomError, Unavailable
 
 T = TypeVar("T")
 
@@ -76,8 +76,9 @@ class PostgreSQL:
 
     dialect: Dialect = "postgresql"
 
-    def __init__(self, url: str, pooler: bool = False) -> None:
+    def __init__(self, url: str, pooler: bool = False, importer: Importer | None = None) -> None:
         self.url = url
+        self.importer = importer
         self.marks = MARKS
         self.fault: str | None = None
         self.options = {**connect_options(url), "autocommit": True, "prepare_threshold": None}
@@ -105,9 +106,9 @@ class PostgreSQL:
         self.recovery: asyncio.Task[None] | None = None
 
     @classmethod
-    async def connect(cls, url: str, pooler: bool = False) -> Self:
+    async def connect(cls, url: str, pooler: bool = False, importer: Importer | None = None) -> Self:
         """Open the database, as soon as its server answers; raise Unavailable if that will not be enough."""
-        database = cls(url, pooler)
+        database = cls(url, pooler, importer)
         try:
             await database._open()
         except OUTAGES as error:
@@ -128,6 +129,7 @@ class PostgreSQL:
             await self._detect_pooler(tx)
             await connection.set_isolation_level(psycopg.IsolationLevel.READ_COMMITTED)
             try:
+                await import_if_foreign(tx, self.url, self.importer)
                 async with connection.transaction():
                     await tx.limit(STATEMENT_TIMEOUT_S)
                     for sql in await pending_migrations(tx, self.dialect, self.marks):
@@ -183,7 +185,7 @@ class PostgreSQL:
                     with suppress(Unavailable):  # which has updated `fault`
                         await self._connected(lambda tx: tx.execute(PROBE))
                         self.fault = None
-            except (psycopg.Error, Unavailable) as error:
+            except (psycopg.Error, PostroomError) as error:
                 self.fault = str(error)
 
     async def run(self, name: str, /, **values: Any) -> list[Row]:

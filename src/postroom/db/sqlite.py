@@ -23,9 +23,9 @@ from postroom.db.engine import (
     bind,
     do,
     load_statements,
-    migrate,
     refuse_nesting,
 )
+from postroom.db.schema import migrate
 from postroom.db.signals import Signals
 from postroom.errors import Conflict, Invalid, Unavailable
 
