@@ -4,10 +4,10 @@ import os
 import re
 import tomllib
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar, get_args
+from typing import Annotated, Any, Literal, NamedTuple, TypeVar, get_args
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo
 
@@ -221,6 +221,26 @@ class Settings(Table):
         """The file with the admin's token."""
         return self.data / ADMIN_TOKEN
 
+    def environment(self) -> dict[str, str]:
+        """Return the environment variables that another process needs to load the same settings and secrets."""
+        names = re.findall(r"\benv:(\w+)", read_text(self.config)) if self.config.exists() else []
+        secrets = {name: os.environ[name] for name in names if name in os.environ}
+        return secrets | {variable: str(getattr(self, key)) for key, variable in self.origin.items()}
+
+
+class Extension(NamedTuple):
+    """Further spellings of settings, which an entry point may enable for the whole process."""
+
+    models: Mapping[type[BaseModel], Any] = {}
+    """Subclasses that validate in place of these models."""
+    variables: Mapping[str, str] = {}
+    """Fallback environment variables, by key."""
+    files: Callable[[Mapping[str, str]], list[Path]] = lambda environment: []
+    """Returns the settings files to try if the data folder has none."""
+
+
+extension = Extension()
+
 
 def load(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Settings:
     """Read the settings; raise ValueError that names the flag, variable, or file, line and key of each mistake."""
@@ -235,17 +255,22 @@ def find_file(flags: Mapping[str, Any], environment: Mapping[str, str] = os.envi
     """Return the path of the settings file, which need not exist."""
     values, _ = _read_overrides(flags, environment)
     folder = expand_path(values.get("data", DATA_FOLDER))
-    return expand_path(values.get("config") or folder / "postroom.toml").absolute()
+    files = [folder / "postroom.toml", *extension.files(environment)]
+    return expand_path(values.get("config") or next(filter(os.path.exists, files), files[0])).absolute()
 
 
 def _read_overrides(flags: Mapping[str, Any], environment: Mapping[str, str]) -> tuple[dict[str, Any], dict[str, str]]:
     """Return the settings given as flags or variables, and the flag or variable of each."""
     values, origin = {}, {}
-    for key in Settings.model_fields:
-        if value := environment.get(variable := PREFIX + key.upper(), "").strip():
+    for key, variable in [
+        *extension.variables.items(),
+        *((key, PREFIX + key.upper()) for key in Settings.model_fields),
+    ]:
+        if value := environment.get(variable, "").strip():
             values[key], origin[key] = value, variable
-        if flags.get(key) is not None:
-            values[key], origin[key] = flags[key], f"--{key.replace('_', '-')}"
+    for key, flag in flags.items():
+        if flag is not None:
+            values[key], origin[key] = flag, f"--{key.replace('_', '-')}"
     return values, origin
 
 
@@ -293,8 +318,9 @@ def check(
     context: object = None,
 ) -> Model:
     """Return values as a model. `origin` names the flags and variables of those that do not come from the file."""
+    extended: type[Model] = extension.models.get(model, model)
     try:
-        return model.model_validate(values, context=context)
+        return extended.model_validate(values, context=context)
     except ValidationError as error:
         text, mistakes = read_text(file) if file.exists() else "", []
         for wrong in error.errors():

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
 from string import Formatter
-from typing import Annotated, Any, NamedTuple, TypeVar
+from typing import Annotated, Any, ClassVar, NamedTuple, TypeVar
 
 from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field
 
@@ -82,6 +82,27 @@ class Rule(BaseModel):
     delay_s: Annotated[float, Field(ge=0)] = 0
     """Seconds before the todo can be claimed."""
 
+    updates: ClassVar[bool] = True
+    """Whether an event updates or follows the unfinished todo with the same key, rather than only joining it."""
+
+    def mismatch(self, facts: Facts, accounts: Sequence[str]) -> str:
+        """Return the first condition that does not hold, in words, or an empty text."""
+        for name, patterns in self.when.items():
+            value = getattr(facts, name)
+            known = [value] if isinstance(value, str) else list(value) or [""]
+            if name == "kind":
+                known.append(f"{facts.kind}.{facts.action}")
+            if name == "number":
+                known.append(facts.number.strip(" #!-"))
+            wanted = name_accounts(patterns, accounts)
+            if not any(matches(one, pattern) for one in known for pattern in wanted):
+                return f"{name} is {', '.join(filter(None, known)) or 'empty'}, not {' or '.join(wanted)}"
+        return ""
+
+    def make_todo(self, facts: Facts, words: Mapping[str, str], *, trusted: bool) -> NewTodo:
+        """Return the todo for a matching event."""
+        return _make_todo(self, facts, words, trusted=trusted)
+
 
 class Decision(NamedTuple):
     """What an event becomes: todos with the rules that make them, and how each rule was judged."""
@@ -92,6 +113,8 @@ class Decision(NamedTuple):
     """The names of the rules that have `append` set."""
     untrusted: str = ""
     """Why the todos need approval; empty if they do not."""
+    joining: frozenset[str] = frozenset()
+    """The names of the rules that leave an unfinished todo with the same key as it is."""
 
     @property
     def summary(self) -> str:
@@ -124,11 +147,15 @@ def decide(
     if facts.stops:
         return Decision(todos=[], steps=["stop signal: cancels the session's todos"])
     decision = Decision(
-        todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append), untrusted=untrusted
+        todos=[],
+        steps=[],
+        appending=frozenset(rule.name for rule in rules if rule.append),
+        untrusted=untrusted,
+        joining=frozenset(rule.name for rule in rules if not rule.updates),
     )
     outcome = "no rule matches"
     for rule in rules or [Rule(name="every event")]:
-        if why := _mismatch(rule, facts, accounts):
+        if why := rule.mismatch(facts, accounts):
             decision.steps.append(f"{rule.name}: {why}")
             continue
         if veto := (vetoes or {}).get(rule.name):
@@ -136,7 +163,7 @@ def decide(
             outcome = veto
             continue
         if not rule.drop:
-            decision.todos.append((rule.name, _make_todo(rule, visible or facts, words, trusted=not untrusted)))
+            decision.todos.append((rule.name, rule.make_todo(visible or facts, words, trusted=not untrusted)))
         decision.steps.append(f"{rule.name}: {'dropped' if rule.drop else 'todo'}")
         if not rule.goes_on:
             return decision
@@ -163,21 +190,6 @@ def name_accounts(patterns: Sequence[str], accounts: Sequence[str]) -> list[str]
     """Return the patterns with the accounts in the place of `@me`."""
     us = [account.removesuffix("[bot]") for account in accounts] or ["?*"]
     return [name for pattern in patterns for name in (us if pattern == ME else [pattern])]
-
-
-def _mismatch(rule: Rule, facts: Facts, accounts: Sequence[str]) -> str:
-    """Return the first condition that does not hold, in words, or an empty text."""
-    for name, patterns in rule.when.items():
-        value = getattr(facts, name)
-        known = [value] if isinstance(value, str) else list(value) or [""]
-        if name == "kind":
-            known.append(f"{facts.kind}.{facts.action}")
-        if name == "number":
-            known.append(facts.number.strip(" #!-"))
-        wanted = name_accounts(patterns, accounts)
-        if not any(matches(one, pattern) for one in known for pattern in wanted):
-            return f"{name} is {', '.join(filter(None, known)) or 'empty'}, not {' or '.join(wanted)}"
-    return ""
 
 
 def _make_todo(rule: Rule, facts: Facts, words: Mapping[str, str], *, trusted: bool) -> NewTodo:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from html.parser import HTMLParser
 from pathlib import Path
-from typing import Annotated, Any, NamedTuple, Self
+from typing import Annotated, Any, ClassVar, NamedTuple, Self
 
 import tomlkit
 from markdown_it import MarkdownIt
@@ -138,6 +138,9 @@ class Source(ApiSettings, BaseModel):
     max_bytes: Annotated[int, Field(ge=1024, le=32 * 1024 * 1024)] = 25 * 1024 * 1024
     """Maximum size of a request body; a larger one gets 413. The default covers GitHub's maximum."""
 
+    digest_key: ClassVar[str] = "{} {}"
+    """The key of a delivery without an id, from its body's digest and its time."""
+
     @model_validator(mode="after")
     def check(self) -> Self:
         """Raise ValueError if a secret cannot sign, or a rule can never match."""
@@ -209,15 +212,19 @@ class Source(ApiSettings, BaseModel):
         found = re.search(r"\b\d{10,13}\b", headers.get(provider.time_header, ""))
         signed = Signed(request.body, id, found[0] if found else "")
         check_time(signed.time, now, self.tolerance_s)
-        secret = verify(provider.sign, self.secrets, request, signed)
+        secret = self.verify(request, signed)
         body, facts = self.read(request)
         if provider.time_path:
             check_time(text(body, provider.time_path), now, self.tolerance_s)
         stamp = signed.time or time.strftime("%Y-%m-%d", time.gmtime(now))  # the same body tomorrow is another event
-        key = facts.id or first_line(id) or f"{hashlib.sha256(request.body).hexdigest()} {stamp}"
+        key = facts.id or first_line(id) or self.digest_key.format(hashlib.sha256(request.body).hexdigest(), stamp)
         may_be_copied = not (facts.id or signed.time)
         decision = self.decide(facts, key, is_sample=request.is_sample)
         return Genuine(key, facts, decision, fingerprint(secret), may_be_copied, provider.answer(body))
+
+    def verify(self, request: WebhookRequest, signed: Signed) -> str:
+        """Return the secret that has signed a request; raise Refused if none has."""
+        return verify(self.contract.sign, self.secrets, request, signed)
 
     def read(self, request: WebhookRequest) -> tuple[Body, Facts]:
         """Return the body and its facts. One that cannot be read is an event too, since a retry would not help."""
@@ -310,7 +317,7 @@ def load_sources(file: Path) -> dict[str, Source]:
     return load_settings_file(file).sources
 
 
-def edit_sources(file: Path, change: Callable[[AoT], None]) -> dict[str, Source]:
+def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: bool = True) -> dict[str, Source]:
     """Let `change` edit the tables, and return the sources. From then on only the owner can read the file.
 
     Raise Invalid if the file has a mistake, or would have one.
@@ -323,7 +330,7 @@ def edit_sources(file: Path, change: Callable[[AoT], None]) -> dict[str, Source]
             document["source"] = tomlkit.aot()
         change(document["source"])
         text = tomlkit.dumps(document)
-        sources = _check(tomlkit.parse(text).unwrap(), file).sources
+        sources = _check(tomlkit.parse(text).unwrap(), file, resolve_secrets=resolve_secrets).sources
         settings.write(file, text)
     except (OSError, ValueError) as error:
         raise Invalid(str(error)) from None
@@ -331,7 +338,8 @@ def edit_sources(file: Path, change: Callable[[AoT], None]) -> dict[str, Source]
 
 
 def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
-    return settings.check(SettingsFile, values | {"config": file}, file, context={"resolve_secrets": resolve_secrets})
+    context = {"resolve_secrets": resolve_secrets, "folder": file.parent}
+    return settings.check(SettingsFile, values | {"config": file}, file, context=context)
 
 
 class MentionReader(HTMLParser):
