@@ -22,12 +22,20 @@ class Planned:
     rule: str
     todo: NewTodo
     appends: bool
+    joins: bool = False
 
 
 def plan(decision: Decision, *, event_id: str, source: str) -> list[Planned]:
     """Return the todos of a decision, with their origin."""
     return [
-        Planned(event_id=event_id, source=source, rule=rule, todo=todo, appends=rule in decision.appending)
+        Planned(
+            event_id=event_id,
+            source=source,
+            rule=rule,
+            todo=todo,
+            appends=rule in decision.appending,
+            joins=rule in decision.joining,
+        )
         for rule, todo in decision.todos
     ]
 
@@ -42,8 +50,9 @@ class Intake:
 
     async def receive(self, planned: Sequence[Planned]) -> list[EventTodo]:
         """Create the todos of new events, or update the waiting todos that have the same keys."""
-        replacing = [each for each in planned if not each.appends]
-        links = await self._create([each for each in replacing if each.todo.trusted], update=True)
+        links = await self._create([each for each in planned if each.joins], update=False)
+        replacing = [each for each in planned if not (each.appends or each.joins)]
+        links += await self._create([each for each in replacing if each.todo.trusted], update=True)
         links += await self._create_untrusted([each for each in replacing if not each.todo.trusted])
         for each in planned:
             if each.appends:  # one at a time, so that each sees the text of the one before
