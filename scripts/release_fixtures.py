@@ -164,6 +164,13 @@ def neutral_home() -> Iterator[Path]:
         shutil.rmtree(home)
 
 
+def dump_database(url: str) -> str:
+    """Return SQL that restores a database on any supported PostgreSQL version."""
+    dump = postgres.run("pg_dump", "--inserts", "--no-owner", url).splitlines(keepends=True)
+    version_specific = ("\\restrict", "\\unrestrict", "SET transaction_timeout")
+    return "".join(line for line in dump if not line.startswith(version_specific))
+
+
 def check_portable(output: Path) -> None:
     """Refuse fixtures that contain a path or the host name of this machine."""
     traces = [str(ROOT), sys.prefix, f":{platform.node()}:", f" on {platform.node()}"]
@@ -192,9 +199,7 @@ def main() -> None:
         subprocess.run(backup, env=os.environ | {"POSTROOM_DATA": str(data)}, check=True, timeout=60)
 
         record("postgresql", home, output, POSTROOM_DATABASE=url)
-        dump = postgres.run("pg_dump", "--inserts", "--no-owner", url).splitlines(keepends=True)
-        version_specific = ("\\restrict", "\\unrestrict", "SET transaction_timeout")
-        (output / "postgresql.sql").write_text("".join(line for line in dump if not line.startswith(version_specific)))
+        (output / "postgresql.sql").write_text(dump_database(url))
 
         check_portable(output)
         shutil.copytree(output, target)

@@ -1,4 +1,7 @@
-"""Data written by each release opens whole, and work on it continues. scripts/release_fixtures.py wrote the data."""
+"""Data written by each release opens whole, and work on it continues. scripts/release_fixtures.py wrote the data.
+
+Release 0.1 has another format, which test_data_0_1.py covers.
+"""
 
 import json
 import os
@@ -16,7 +19,7 @@ from postroom.client import Client
 from postroom.errors import PostroomError
 from postroom.settings import load
 
-RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/interface.txt"))
+RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/backup.db"))
 VOLATILE = {"alive", "seen_at", "status", "status_since", "waiting_for"}
 """Fields that describe an agent's presence right now."""
 

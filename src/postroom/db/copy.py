@@ -32,7 +32,7 @@ SETTINGS = {
 }
 DAEMONS = """
     select application_name, query_start from pg_stat_activity
-    where datname = current_database() and application_name like 'postroom %' and pid <> pg_backend_pid()
+    where datname = current_database() and application_name like %s and pid <> pg_backend_pid()
 """
 
 
@@ -51,8 +51,8 @@ def copy(source: Side, target: Side, replace: bool = False) -> dict[str, int]:
     Raise Conflict if the target has rows, unless they may be replaced.
     """
     version = read_version_blocking(source.connection, source.dialect)
-    _clear(target, replace)
-    _create_tables(target, version)
+    clear(target, replace)
+    create_tables(target, version)
     counts = {}
     for table, columns in _list_tables(_make_sample(version)).items():
         write(target, table, columns, _read(source, table, columns))
@@ -89,7 +89,7 @@ def write(side: Side, table: str, columns: Collection[str], rows: Iterable[Row])
         side.connection.execute(last)
 
 
-def _clear(side: Side, replace: bool) -> None:
+def clear(side: Side, replace: bool) -> None:
     """Remove the tables of an earlier daemon, which may be of another version."""
     sample = _make_sample(read_version_blocking(side.connection, side.dialect))
     tables = [table for table in _list_tables(sample) if table not in HEARTBEATS]
@@ -105,11 +105,12 @@ def _clear(side: Side, replace: bool) -> None:
 def _make_sample(version: int) -> Side:
     """Return an empty database that shows what a version has."""
     sample = Side(apsw.Connection(":memory:"))
-    _create_tables(sample, version)
+    create_tables(sample, version)
     return sample
 
 
-def _create_tables(side: Side, version: int) -> None:
+def create_tables(side: Side, version: int) -> None:
+    """Run the migrations up to a version on an empty database."""
     side.connection.execute(VERSIONS)
     for number, sql in load_migrations(side.dialect, side.marks).items():
         if number <= version:
@@ -182,20 +183,20 @@ def open_side(url: str, shared: bool = False) -> Iterator[Side]:
 def _keep_daemons_away(server: BlockingConnection) -> None:
     """Let daemons that start wait for the end of the transaction; raise Conflict if one runs already."""
     server.execute(LOCK)
-    if name := _find_daemon(server):
+    if name := find_daemon(server):
         pid, _, host = name.removeprefix("postroom ").partition(" on ")
         raise Conflict(f"the database is in use by {name}", hint=f"kill {pid}  # on {host}")
 
 
-def _find_daemon(server: BlockingConnection) -> str | None:
-    """Return the name of a running daemon.
+def find_daemon(server: BlockingConnection, pattern: str = "postroom %") -> str | None:
+    """Return the application name of a running daemon, which matches the LIKE pattern.
 
     A pooler's idle connections keep the name of their last client, so behind a pooler only new queries count.
     """
     [(pid, started)] = server.execute("select pg_backend_pid(), now()").fetchall()
     pooled, deadline = is_pooled(server, pid), time.monotonic() + OBSERVE_S
     while True:
-        for name, queried_at in server.execute(DAEMONS).fetchall():
+        for name, queried_at in server.execute(DAEMONS, [pattern]).fetchall():
             if not pooled or queried_at is None or queried_at > started:  # the times of other roles are hidden
                 return str(name)
         if not pooled or time.monotonic() > deadline:
