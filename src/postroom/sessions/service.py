@@ -74,7 +74,7 @@ class Hooks:
 
     async def _mention_work(self, caller: Caller, event: Event, session: Session) -> list[str]:
         """Ask once about a todo that is not finished when a turn ends; else say once that a queue has work."""
-        held = await self.todos.store.held(caller.name)
+        held = await self.todos.held(caller)
         if event == "Stop":
             if not held or held[0].lease_id in session.mentioned:
                 return []

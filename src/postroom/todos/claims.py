@@ -1,13 +1,24 @@
 """The start and the end of attempts. Callers have checked who may use which queue."""
 
+import asyncio
+from collections import defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
-from postroom.db import Row, Transaction, UniqueViolation
+from postroom.db import Batch, Row, Transaction, UniqueViolation
 from postroom.todos import metrics
 from postroom.todos.model import Claim, Lease, Outcome, Todo
 from postroom.todos.store import TodoStore
 from postroom.todos.transitions import TodoTransaction, Transition, Transitions
+
+
+@dataclass(eq=False, kw_only=True)
+class _Single:
+    """A claim of one todo."""
+
+    queues: frozenset[str]
+    owner: str
+    wanted: Claim
 
 
 class Claims:
@@ -16,6 +27,8 @@ class Claims:
     def __init__(self, store: TodoStore, transitions: Transitions) -> None:
         self.store = store
         self.transitions = transitions
+        self.claim_single = Batch(self._claim_singles)
+        self.complete_single = Batch(self._complete_singles)
 
     async def take(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
         """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
@@ -30,6 +43,9 @@ class Claims:
 
         if has_limit or self.transitions.is_observed("claimed", queues):
             claimed = await self.transitions.transaction(claim)
+        elif wanted.limit == 1:
+            claimed = await self.claim_single(_Single(queues=frozenset(queues), owner=owner, wanted=wanted))
+            claimed = claimed or await self.store.claim_again(queues, owner, 1, wanted)
         else:
             claimed = await self.store.claim(queues, owner, wanted.limit, wanted)
         if not claimed and not wanted.trusted_only:
@@ -62,8 +78,37 @@ class Claims:
         """Renew leases, and return the ids of the todos that are still held."""
         return await self.store.heartbeat(leases)
 
-    async def end(self, outcomes: Collection[Outcome]) -> set[str]:
+    async def end(self, outcomes: Sequence[Outcome]) -> set[str]:
         """Record at most one outcome a todo, and return the ids of the todos that were still held."""
+        if len(outcomes) == 1 and outcomes[0].outcome == "done":
+            return await self.complete_single(outcomes[0])
+        return await self._end(outcomes)
+
+    async def _claim_singles(self, singles: Sequence[_Single]) -> list[list[Todo] | Exception]:
+        """Serve concurrent claims on the same queues with one statement."""
+        groups: defaultdict[tuple[frozenset[str], bool], list[_Single]] = defaultdict(list)
+        for single in singles:
+            groups[single.queues, single.wanted.trusted_only].append(single)
+        answers: dict[_Single, list[Todo] | Exception] = {}
+
+        async def serve(group: list[_Single]) -> None:
+            claims = [(each.owner, each.wanted) for each in group]
+            try:
+                claimed = await self.store.claim_together(group[0].queues, claims, len(group))
+                answers.update(zip(group, claimed, strict=True))
+            except Exception as error:  # or `Batch` would claim again for the other groups
+                answers.update(dict.fromkeys(group, error))
+
+        await asyncio.gather(*map(serve, groups.values()))
+        return [answers[single] for single in singles]
+
+    async def _complete_singles(self, outcomes: Sequence[Outcome]) -> list[set[str]]:
+        """Record concurrent completions with one statement. Further ones for the same todo follow one by one."""
+        first = {outcome.id: outcome for outcome in reversed(outcomes)}
+        ended = await self._end(first.values())
+        return [ended & {each.id} if first[each.id] is each else await self._end([each]) for each in outcomes]
+
+    async def _end(self, outcomes: Collection[Outcome]) -> set[str]:
         done, failed, released, asked = (
             [outcome for outcome in outcomes if outcome.outcome == kind]
             for kind in ("done", "failed", "released", "asked")

@@ -8,7 +8,6 @@ from typing import TypeVar
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
-from postroom.db.lookup import Lookup
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
 from postroom.queues.model import OUTBOX
@@ -16,6 +15,7 @@ from postroom.queues.service import Queues
 from postroom.todos import metrics
 from postroom.todos.claims import Claims
 from postroom.todos.model import Changes, Claim, Created, Draft, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
+from postroom.todos.reader import TodoReader
 from postroom.todos.store import TodoStore
 from postroom.todos.transitions import Observer, TodoTransaction, Transition, Transitions
 from postroom.todos.upkeep import Upkeep
@@ -25,6 +25,7 @@ HeldT = TypeVar("HeldT", Lease, Outcome)
 Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
 
+WHOLE_ID_LENGTH = len(new_id("td"))
 DAY_MS = 86_400_000
 KEEP_DONE_MS = 14 * DAY_MS
 KEEP_DEAD_MS = 90 * DAY_MS
@@ -46,7 +47,7 @@ class Todos:
         self.claims = Claims(self.store, self.transitions)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self.store.create)
-        self.finished = Lookup(db, "todos.finished")
+        self.reader = TodoReader(db)
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
         """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
 
@@ -108,7 +109,7 @@ class Todos:
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
-        return await self.store.held(caller.name)
+        return await self.reader.held(caller.name)
 
     async def claim(self, caller: Caller, id: str, lease_s: int | None = None, *, claim_key: str | None = None) -> Todo:
         """Claim this todo, if it is pending and its queue gives out work. Who holds it already gets it again."""
@@ -196,7 +197,7 @@ class Todos:
     async def take_back(self, caller: Caller, id: str) -> Todo:
         """Release a todo in the place of its owner, who learns so at the next heartbeat."""
         id = await self.check_creator(caller, id)
-        [todo] = await self.store.get(id, caller.name)
+        [todo] = await self.reader.get(id, caller.name)
         lease_id = (todo.state == "claimed" and todo.lease_id) or ""
         outcome = Outcome(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
         return await self.after_change(caller, id, await self.finish(caller, [outcome]) == [None], "be released")
@@ -213,17 +214,14 @@ class Todos:
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
-        found = [todo for todo in await self.store.get(id, caller.name) if may_see(caller, todo.queue)]
+        found = [todo for todo in await self.reader.get(id, caller.name) if may_see(caller, todo.queue)]
         if len(found) > 1:
             found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
         if not found:
             raise NotFound(f"there is no todo {id}")
         if len(found) > 1:
             raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
-        [todo] = found
-        attempts = await self.store.attempts([todo.id])
-        questions = await self.store.questions([todo.id]) if attempts else []
-        return replace(_hide_lease(todo, caller), attempts=tuple(attempts), questions=tuple(questions))
+        return _hide_lease(found[0], caller)
 
     async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
         """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
@@ -231,7 +229,7 @@ class Todos:
         if todo.is_finished or not wait_s:
             return todo
         topics = [f"todos:{todo.queue}", f"queue:{todo.queue}"]
-        await self.db.signals.wait(lambda: self.finished(todo.id), topics, wait_s)
+        await self.db.signals.wait(lambda: self.reader.finished(todo.id), topics, wait_s)
         return await self.get(caller, todo.id)
 
     async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
@@ -286,7 +284,7 @@ class Todos:
 
     async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
         """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
-        if len(held.id) == len(new_id("td")):
+        if len(held.id) == WHOLE_ID_LENGTH:
             return held
         return held.model_copy(update={"id": (await self.get(caller, held.id)).id})
 
