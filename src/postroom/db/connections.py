@@ -4,6 +4,7 @@ Keepalives detect a peer that has vanished. Only a deadline detects a proxy or a
 packets. psycopg sends every round trip through `wait`, including commits, COPY and the pool's own calls.
 """
 
+import time
 from typing import Any, TypeVar
 
 import psycopg
@@ -21,6 +22,9 @@ REPLY_MARGIN_S = 2
 """How much longer the client waits than the server, whose timeout keeps the connection usable."""
 PING_TIMEOUT_S = 5
 POLL_INTERVAL_S = 0.1
+SLOW_S = 0.01
+REPLAN_INTERVAL_S = 5.0
+"""A slow statement discards its connection's plans, at most this often."""
 
 TCP_DEFAULTS = {
     "connect_timeout": 5,
@@ -54,6 +58,24 @@ class Connection(psycopg.AsyncConnection[Row]):
 
     timeout_s: float = STATEMENT_TIMEOUT_S + REPLY_MARGIN_S
     used_at = 0.0
+    planned_at = 0.0
+    was_slow = False
+
+    async def run(self, sql: str, values: dict[str, Any]) -> tuple[list[Row], int]:
+        """Return the rows of a statement, and how many it has affected.
+
+        A plan that was cached for a nearly empty table scans all of it. After a burst, PostgreSQL would keep that plan
+        for up to a minute, until autovacuum analyzes the table.
+        """
+        started = time.monotonic()
+        if self.was_slow and self.prepare_threshold is not None and started - self.planned_at > REPLAN_INTERVAL_S:
+            await self.execute("discard plans", prepare=False)
+            self.planned_at = started
+        cursor = await self.cursor(binary=True).execute(sql, values)
+        self.used_at = time.monotonic()
+        self.was_slow = self.used_at - started > SLOW_S
+        rows = [] if cursor.rownumber is None else await cursor.fetchall()  # `description` is slow to build
+        return rows, cursor.rowcount
 
     async def wait(self, gen: PQGen[T], interval: float = POLL_INTERVAL_S, timeout: float | None = None) -> T:
         if timeout is not None:  # `notifies` handles its own timeout

@@ -19,6 +19,7 @@ Dialect = Literal["sqlite", "postgresql"]
 LIMIT_S = 5.0
 """How long a transaction may take."""
 
+SCALAR = str | int | float | bytes | None
 PACKAGE = Path(__file__).parent.parent
 STATEMENT = re.compile(r"^-- name: (\w+)(?: \[(\w+)\])?\n(?:--[^\n]*\n)*(.*?);$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"{rows: ([^}]*)}")
@@ -110,10 +111,7 @@ async def do(work: Callable[[Transaction], Awaitable[T]], tx: Transaction, limit
 
 def bind(values: dict[str, Any], clock_offset_ms: int) -> dict[str, Any]:
     """Return the values of a statement. Lists, sets and dictionaries become JSON, as the marks want them."""
-    bound = {
-        name: value if isinstance(value, str | int | float | bytes | None) else to_json(value).decode()
-        for name, value in values.items()
-    }
+    bound = {name: value if isinstance(value, SCALAR) else to_json(value).decode() for name, value in values.items()}
     return {**bound, "clock_offset_ms": clock_offset_ms}
 
 

@@ -49,6 +49,8 @@ SESSION = {
     # All statements are short: to compile one, or to start processes for it, takes longer than to run it.
     "jit": "off",
     "max_parallel_workers_per_gather": 0,
+    # The live rows are in memory. The default cost favours scans, which never prune a queue's dead index entries.
+    "random_page_cost": 1.1,
     **SERVER_KEEPALIVES,
 }
 NAME = f"postroom {os.getpid()} on {os.uname().nodename}"
@@ -214,15 +216,18 @@ class PostgreSQL:
             raise Unavailable(f"the database cannot be used now: {self.fault}")
         while True:
             try:
-                async with self.pool.connection(0.5 if self.fault else LIMIT_S) as connection:
+                connection = await self.pool.getconn(0.5 if self.fault else LIMIT_S)
+                try:
+                    return await work(PostgresTransaction(self, connection))
+                except errors.ReadOnlySqlTransaction:
+                    await connection.close()  # this server follows another one now
+                    raise
+                finally:
+                    connection.timeout_s = Connection.timeout_s
                     try:
-                        return await work(PostgresTransaction(self, connection))
-                    except errors.ReadOnlySqlTransaction:
-                        await connection.close()  # this server follows another one now
-                        raise
-                    finally:
-                        connection.timeout_s = Connection.timeout_s
                         await self._drain_if_closed(connection)
+                    finally:
+                        await self.pool.putconn(connection)
             except (errors.DeadlockDetected, errors.SerializationFailure):
                 continue  # the server has undone this work and let the other one's pass
             except OUTAGES as error:
@@ -245,11 +250,10 @@ class PostgresTransaction:
     async def run(self, name: str, /, **values: Any) -> list[Row]:
         values = bind(values, self.database.clock_offset_ms)
         sql = self.database.statements[name]
-        cursor = await self.connection.execute(sql, values, binary=True)
-        self.connection.used_at = time.monotonic()
-        if self.database.fault and cursor.rowcount > 0 and not sql.startswith("select"):
+        rows, count = await self.connection.run(sql, values)
+        if self.database.fault and count > 0 and not sql.startswith("select"):
             self.database.fault = None
-        return [] if cursor.rownumber is None else await cursor.fetchall()  # to make `description` takes long
+        return rows
 
     async def execute(self, sql: str) -> list[Row]:
         cursor = await self.connection.execute(sql, prepare=False)
