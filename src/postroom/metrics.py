@@ -1,6 +1,11 @@
 """The counters and histograms of this process. Parts update them, and `monitoring/metrics.py` exports them."""
 
+from functools import cache
+from typing import TypeVar
+
 from prometheus_client import CollectorRegistry, Counter, Histogram
+
+MetricT = TypeVar("MetricT", Counter, Histogram)
 
 REGISTRY = CollectorRegistry()
 WORK_BUCKETS_S = (0.01, 0.1, 0.5, 1, 5, 15, 60, 300, 900, 1800, 3600, 14_400, 86_400)
@@ -13,6 +18,12 @@ LABEL_VALUES = {
 """The values of the labels that do not depend on settings or data."""
 LABELLED: dict[Counter | Histogram, tuple[str, ...]] = {}
 """The label names of each metric, so that all its series can be exported from zero."""
+
+
+@cache
+def series(metric: MetricT, *labels: str) -> MetricT:
+    """Return the series with these labels. The library's own lookup is slower than an update."""
+    return metric.labels(*labels)
 
 
 def _counter(name: str, help: str, *labels: str) -> Counter:

@@ -37,15 +37,21 @@ async def identify(request: Request) -> model.Caller:
 
 async def _own_origin(request: Request) -> Origin:
     """Return the request's origin without what its process has only inherited."""
-    origin, process = _origin(request), unquote(request.headers.get("postroom-process", ""))
+    headers = _own_headers(request)
+    origin, process = _origin(headers), headers.get("process", "")
     if not ID.fullmatch(process):
         return origin
     return await (await _agents(request)).drop_inherited(origin, canonical_id(process))
 
 
-def _origin(request: Request) -> Origin:
-    keys = ("ids", "agent", "program", "directory")
-    ids, name, program, directory = (unquote(request.headers.get(f"postroom-{key}", "")) for key in keys)
+def _own_headers(request: Request) -> dict[str, str]:
+    """Return the `Postroom-` headers, without that prefix."""
+    own = (header for header in reversed(request.scope["headers"]) if header[0].startswith(b"postroom-"))
+    return {name[len("postroom-") :].decode("latin-1"): unquote(value.decode("latin-1")) for name, value in own}
+
+
+def _origin(headers: dict[str, str]) -> Origin:
+    ids, name, program, directory = (headers.get(key, "") for key in ("ids", "agent", "program", "directory"))
     valid = tuple(canonical_id(id) for id in ids.split(",") if ID.fullmatch(id))
     return Origin(ids=valid, name=name or None, program=program or None, directory=directory or None)
 
@@ -64,7 +70,7 @@ async def list_agents(agents: Service, caller: Caller) -> list[AgentView]:
 @router.post("", status_code=201)
 async def attach(new: Attachment, agents: Service, caller: Caller, request: Request) -> Agent:
     """Register an agent's delivery endpoint. Panes can be attached over the daemon's Unix socket only."""
-    origin = _origin(request) if new.replace else await _own_origin(request)
+    origin = _origin(_own_headers(request)) if new.replace else await _own_origin(request)
     ids = (new.place,) if new.place else origin.ids
     if new.place == "inbox":
         ids = ()

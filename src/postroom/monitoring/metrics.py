@@ -67,8 +67,8 @@ class MeasureRequests:
         interface, started_at = INTERFACES.get(scope["path"][1:].partition("/")[0], "page"), time.monotonic()
 
         def record(status: int) -> None:
-            metrics.REQUESTS.labels(interface, f"{status // 100}xx").inc()
-            metrics.REQUEST_SECONDS.labels(interface).observe(time.monotonic() - started_at)
+            metrics.series(metrics.REQUESTS, interface, f"{status // 100}xx").inc()
+            metrics.series(metrics.REQUEST_SECONDS, interface).observe(time.monotonic() - started_at)
 
         async def send_and_record(message: Message) -> None:
             if message["type"] == "http.response.start":

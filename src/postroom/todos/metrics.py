@@ -1,4 +1,4 @@
-"""Record what happened to todos, after the commit. Each batch looks a series up once, since lookups are slow."""
+"""Record what happened to todos, after the commit."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
@@ -12,13 +12,13 @@ from postroom.todos.model import Todo
 def created(queues: Iterable[str]) -> None:
     """Count new todos, given as their queues."""
     for queue, count in Counter(queues).items():
-        metrics.TODOS_CREATED.labels(queue).inc(count)
+        metrics.series(metrics.TODOS_CREATED, queue).inc(count)
 
 
 def claimed(todos: Sequence[Todo]) -> None:
     """Count claims, and observe how long todos waited for their first one."""
     for queue, count in Counter(todo.queue for todo in todos).items():
-        metrics.TODOS_CLAIMED.labels(queue).inc(count)
+        metrics.series(metrics.TODOS_CLAIMED, queue).inc(count)
     untried = [todo for todo in todos if todo.note is None]
     _observe(metrics.WAIT_SECONDS, ((todo.queue, todo.updated_at - todo.created_at) for todo in untried))
 
@@ -31,7 +31,7 @@ def completed(durations_ms: Iterable[tuple[str, int]]) -> None:
 def ended(attempts: Iterable[tuple[str, str]]) -> None:
     """Count attempts, given as queue and outcome."""
     for labels, count in Counter(attempts).items():
-        metrics.ATTEMPTS.labels(*labels).inc(count)
+        metrics.series(metrics.ATTEMPTS, *labels).inc(count)
 
 
 def _observe(histogram: Histogram, durations_ms: Iterable[tuple[str, int]]) -> None:
@@ -39,6 +39,6 @@ def _observe(histogram: Histogram, durations_ms: Iterable[tuple[str, int]]) -> N
     for queue, duration in durations_ms:
         by_queue[queue].append(duration)
     for queue, durations in by_queue.items():
-        series = histogram.labels(queue)
+        series = metrics.series(histogram, queue)
         for duration in durations:
             series.observe(max(duration, 0) / 1000)  # the clock may have been set back
