@@ -28,7 +28,8 @@ def backup(file: Path) -> None:
 
     The backup holds the database, the settings and their secrets. Only you can read it. Daemons may keep running.
     """
-    from postroom.db.copy import copy, open_side, write
+    from postroom.compat.data.backup import copy
+    from postroom.db.copy import open_side, write
 
     if file.exists():
         other = file.parent / f"{date.today()}-{file.name}"
@@ -56,7 +57,8 @@ def restore(file: Path, replace: bool) -> None:
     Stop all daemons first. With --replace, a damaged SQLite database or settings file is moved to a damaged-* folder.
     """
     from postroom.cli.salvage import salvage_settings, set_aside
-    from postroom.db.copy import clear_damaged_database, copy, open_side, read_files
+    from postroom.compat.data.backup import copy, prepare_target
+    from postroom.db.copy import clear_damaged_database, open_side, read_files
     from postroom.settings import set_database, write
 
     files = read_files(file)
@@ -67,6 +69,7 @@ def restore(file: Path, replace: bool) -> None:
     if settings.config.exists() and not replace:
         raise Conflict(f"there are settings in {settings.config} already", hint="add --replace to overwrite them")
     clear_damaged_database(settings.database_url, replace=replace, set_aside=set_aside)
+    prepare_target(settings.database_url, replace=replace)
     with open_side(_to_url(file), shared=True) as source, open_side(settings.database_url) as target:
         counts = copy(source, target, replace)
     if damaged and settings.config.exists():
@@ -87,14 +90,18 @@ def move(database: str, replace: bool) -> None:
     DATABASE is postgresql://USER:PASSWORD@HOST/NAME, or a SQLite file. Stop all daemons first. The old database is
     left unchanged.
     """
-    from postroom.db.copy import copy, open_side
+    from postroom.compat.data.backup import copy, prepare_target
+    from postroom.compat.data.in_place import refuse_running
+    from postroom.db.copy import open_side
     from postroom.settings import set_database
 
     settings = load_settings({})
     url = database if "://" in database else _to_url(Path(database))
     if url == settings.database_url:
         raise Conflict(f"everything is in {hide_password(url)} already", hint="postroom config")
+    prepare_target(url, replace=replace)
     with open_side(settings.database_url) as source, open_side(url) as target:
+        refuse_running(source)
         counts = copy(source, target, replace)
     set_database(settings.config, url)
     _report(counts, url)

@@ -38,7 +38,7 @@ def archive_of(path: Path) -> Path:
 
 def refuse_running(side: Side) -> None:
     """Raise Conflict if 0.1 is connected to PostgreSQL. On SQLite, both releases take the same file lock."""
-    if side.dialect == "postgresql":
+    if side.dialect == "postgresql" and is_old(side):
         side.connection.execute(OLD_LOCK)
         if find_daemon(side.connection, pattern="postroom"):
             raise Conflict("Postroom 0.1 is still using the database", hint="stop its daemons and embedded programs")
