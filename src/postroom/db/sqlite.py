@@ -45,7 +45,7 @@ class Request(NamedTuple):
 
 
 class SQLite:
-    """A SQLite file that this process has for itself. Statements that wait at the same moment share one commit."""
+    """A SQLite file with at most one daemon. Statements that wait at the same moment share one commit."""
 
     dialect: Dialect = "sqlite"
 
@@ -56,7 +56,7 @@ class SQLite:
         self.signals = Signals()
         self.clock_offset_ms = 0
         self.statements = load_statements("sqlite", MARKS)
-        self.lock = lock(path)
+        self.lock = self._lock()
         self.writer = _open(path)
         self.file = path.stat().st_ino
         self.changes = 0
@@ -132,6 +132,9 @@ class SQLite:
             raise
         except OverflowError as error:
             raise Invalid(f"the database cannot hold this: {error}") from error
+
+    def _lock(self) -> Any:
+        return lock(self.path, allow_embedded=True)
 
     async def _write(self, requests: Sequence[Request]) -> list[list[Row] | Exception]:
         async with self.turn:
@@ -217,8 +220,21 @@ def find_damage(path: Path) -> str | None:
     return None if verdict == "ok" else verdict.splitlines()[-1]
 
 
-def lock(path: Path) -> Any:
+def lock_shared(path: Path) -> Any:
+    """Mark the file as used by an embedded client for as long as the returned file is open."""
+    file = path.with_name(f"{path.name}.clients").open("a")
+    fcntl.flock(file, fcntl.LOCK_SH)  # `lock` holds it only for an instant
+    return file
+
+
+def lock(path: Path, *, allow_embedded: bool = False) -> Any:
     """Keep other daemons away from the file for as long as the returned file is open."""
+    if not allow_embedded and (clients := path.with_name(f"{path.name}.clients")).exists():
+        with clients.open("a") as probe:
+            try:
+                fcntl.flock(probe, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                raise Conflict(f"{path} is in use by an embedded client", hint=f"lsof {clients}") from None
     file = path.with_name(f"{path.name}.lock").open("a+")
     try:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -1,0 +1,32 @@
+"""The backend that calls the services directly."""
+
+from functools import partial
+from typing import Any, Self
+
+from postroom.embedded.operations import OPERATIONS, Call
+from postroom.embedded.services import open_services
+from postroom.library.backend import Connection, Fields, PerLoop
+
+
+class Embedded:
+    """A `Backend` on a database."""
+
+    def __init__(self, url: str, *, name: str, pooler: bool) -> None:
+        self.url = url
+        self.name = name
+        self.pooler = pooler
+        self.services = PerLoop(partial(open_services, url, pooler))
+
+    def clone(self) -> Self:
+        return type(self)(self.url, name=self.name, pooler=self.pooler)
+
+    async def open(self) -> None:
+        await (await self.services.get()).identify(self.name)
+
+    async def close(self) -> None:
+        await self.services.close()
+
+    async def call(self, route: str, fields: Fields, agent: str | None, connection: "Connection | None") -> Any:
+        services = await self.services.get()
+        caller = await services.identify(agent or self.name)
+        return await OPERATIONS[route](Call(services=services, caller=caller, connection=connection), fields)

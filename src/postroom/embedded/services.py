@@ -1,0 +1,86 @@
+"""The services of an embedded client, and their periodic upkeep."""
+
+import asyncio
+import logging
+import re
+from collections.abc import AsyncGenerator
+from pathlib import Path
+
+from postroom import db
+from postroom.agents.service import Agents
+from postroom.auth.model import Caller
+from postroom.auth.service import ADMIN
+from postroom.compat.data import import_database
+from postroom.db.schema import check_file
+from postroom.errors import Invalid, Unavailable
+from postroom.fields import AGENT_NAME
+from postroom.messages.service import Messages
+from postroom.todos.blocking import Blocking
+from postroom.todos.service import Todos
+
+TICK_S = 1.0
+
+logger = logging.getLogger(__name__)
+
+
+class Services:
+    """The parts of the daemon that need no settings."""
+
+    def __init__(self, database: db.Database) -> None:
+        self.database = database
+        self.agents = Agents(database)
+        self.messages = Messages(database, self.agents)
+        self.todos = Todos(database, self.agents)
+        self.blocking = Blocking(self.todos)
+        self.callers: dict[str, Caller] = {}
+
+    async def identify(self, name: str) -> Caller:
+        """Return the admin with this name. `Agents.identify` would also sweep for exited agents, a daemon's job."""
+        if name not in self.callers:
+            if not re.fullmatch(AGENT_NAME, name):
+                raise Invalid(f"{name!r} cannot be the name of an agent", field="agent")
+            await self.agents.register_run(name)
+            self.callers[name] = Caller(name=name, role="admin", token=ADMIN)
+        self.agents.saw(name)
+        return self.callers[name]
+
+    async def tick(self) -> None:
+        await self.todos.tick()
+        await self.messages.tick()
+
+    async def keep_ticking(self) -> None:
+        """Tick until cancelled."""
+        while True:
+            await asyncio.sleep(TICK_S)
+            try:
+                await self.tick()
+            except Unavailable as error:  # calls report the outage
+                logger.info("upkeep failed: %s", error)
+            except Exception:
+                logger.exception("upkeep failed")
+
+
+async def open_services(url: str, pooler: bool) -> AsyncGenerator[Services, None]:
+    """Yield the services after a first tick, so that even a short script sees expired leases and delays."""
+    database = await _open_database(url, pooler)
+    try:
+        services = Services(database)
+        await services.tick()
+        ticking = asyncio.create_task(services.keep_ticking())
+        try:
+            yield services
+        finally:
+            ticking.cancel()
+            await asyncio.wait([ticking, *database.signals.undoing])
+    finally:
+        await database.close()
+
+
+async def _open_database(url: str, pooler: bool) -> db.Database:
+    if not url.startswith("sqlite:///"):
+        return await db.connect(url, pooler, importer=import_database)
+    from postroom.embedded.sqlite import SharedSQLite
+
+    path = Path(url.removeprefix("sqlite:///"))
+    await asyncio.to_thread(check_file, path, import_database)
+    return await SharedSQLite.connect(path)

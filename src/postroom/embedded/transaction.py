@@ -1,0 +1,88 @@
+"""Create todos inside the caller's own psycopg transaction."""
+
+import asyncio
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from typing import Any
+
+import psycopg
+from psycopg.pq import TransactionStatus
+from psycopg.rows import tuple_row
+from pydantic_core import to_json
+
+from postroom.auth.model import Caller
+from postroom.db import Change, Row
+from postroom.db.engine import bind
+from postroom.db.postgres import PostgreSQL
+from postroom.errors import Invalid
+from postroom.library.backend import Connection
+from postroom.queues.model import OUTBOX
+from postroom.todos.model import Created, Draft, NewTodo
+from postroom.todos.service import Todos
+from postroom.todos.transitions import TodoTransaction
+
+OWN = ("begin", "commit", "rollback")
+NESTED = ("savepoint postroom", "release postroom", "rollback to postroom")
+
+
+class CallersTransaction:
+    """Runs named statements on the caller's connection, whatever its row and cursor factories."""
+
+    def __init__(self, database: PostgreSQL, connection: Connection) -> None:
+        self.database = database
+        self.connection = connection
+        # Not a shared pool: calls that wait for this transaction's locks could take all its threads.
+        self.thread = ThreadPoolExecutor(1, "postroom-transaction")
+
+    async def run(self, name: str, /, **values: Any) -> list[Row]:
+        return await self.execute(self.database.statements[name], bind(values, self.database.clock_offset_ms))
+
+    async def execute(self, sql: str, values: dict[str, Any] | None = None) -> list[Row]:
+        if isinstance(self.connection, psycopg.Connection):
+            return await asyncio.wrap_future(self.thread.submit(_execute_blocking, self.connection, sql, values))
+        async with psycopg.AsyncCursor(self.connection, row_factory=tuple_row) as cursor:
+            await cursor.execute(sql, values)
+            return [] if cursor.rownumber is None else await cursor.fetchall()
+
+
+async def create_in_transaction(
+    connection: Connection, todos: Todos, caller: Caller, new: list[NewTodo]
+) -> list[Created]:
+    """Create all todos or none, leaving the transaction usable. psycopg's errors reach the caller unchanged."""
+    if not isinstance(todos.db, PostgreSQL):
+        raise Invalid("only PostgreSQL can join your transaction", field="connection")
+    if not isinstance(connection, psycopg.Connection | psycopg.AsyncConnection):
+        raise Invalid(f"expected a psycopg 3 connection, not {type(connection).__name__}", field="connection")
+    if any((todo.subject or "").startswith(f"{OUTBOX}:") for todo in new):
+        raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
+    tx = CallersTransaction(todos.db, connection)
+    is_outside = connection.autocommit and connection.info.transaction_status == TransactionStatus.IDLE
+    begin, commit, rollback = OWN if is_outside else NESTED
+    try:
+        await tx.execute(begin)
+        created = await _create(tx, todos, caller, new)
+        await tx.execute(commit)
+        return created
+    except BaseException:
+        with suppress(psycopg.Error):  # the first error says more
+            await tx.execute(rollback)
+        raise
+    finally:
+        tx.thread.shutdown(wait=False)
+
+
+async def _create(tx: CallersTransaction, todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    queues = sorted({todo.queue for todo in new})
+    await tx.run("embedded.add_queues", rows=[{"name": name} for name in queues])
+    created = await todos.create_in(TodoTransaction(tx), [Draft(todo=todo, created_by=caller.name) for todo in new])
+    await tx.run("embedded.notify", payloads=[to_json(["", Change(f"queue:{name}")]).decode() for name in queues])
+    for each in created:
+        if each.todo.owner != caller.name:
+            each.todo.lease_id = None
+    return created
+
+
+def _execute_blocking(connection: psycopg.Connection[Any], sql: str, values: dict[str, Any] | None) -> list[Row]:
+    with psycopg.Cursor(connection, row_factory=tuple_row) as cursor:
+        cursor.execute(sql, values)
+        return [] if cursor.rownumber is None else cursor.fetchall()

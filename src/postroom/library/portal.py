@@ -1,0 +1,82 @@
+"""Run an asynchronous client's calls from ordinary threads."""
+
+import asyncio
+import os
+import threading
+from collections.abc import Awaitable, Callable
+from concurrent.futures import CancelledError
+from typing import TypeVar
+
+from postroom.client import Client
+from postroom.errors import Unavailable
+
+T = TypeVar("T")
+
+CLOSE_TIMEOUT_S = 30
+
+_inherited: list["Portal"] = []
+"""The portals of parent processes. Finalizing one would close connections that the parent still uses."""
+
+
+class Portal:
+    """A client on an event loop in its own thread, which starts at the first call."""
+
+    def __init__(self, client: Client) -> None:
+        self.client = client
+        self.lock = threading.RLock()
+        self.loop: asyncio.AbstractEventLoop | None = None
+        self.thread = threading.Thread(target=self._serve, name="postroom-client", daemon=True)
+        self.closing = asyncio.Event()
+        self.is_closed = False
+
+    def run(self, call: Callable[[Client], Awaitable[T]]) -> T:
+        """Return the call's result. Ctrl-C cancels the call."""
+
+        async def run() -> T:
+            return await call(self.client)
+
+        with self.lock:
+            if self.is_closed:
+                raise Unavailable("the client is closed")
+            if self.loop is None:
+                self.loop = asyncio.SelectorEventLoop()
+                self.thread.start()
+            future = asyncio.run_coroutine_threadsafe(run(), self.loop)
+        try:
+            return future.result()
+        except CancelledError:
+            raise Unavailable("the client was closed during the call") from None
+        finally:
+            future.cancel()
+
+    def close(self, *, wait: bool) -> None:
+        """Cancel the calls in progress, and close the client."""
+        with self.lock:
+            if self.loop and not self.is_closed:
+                self.loop.call_soon_threadsafe(self.closing.set)
+            self.is_closed = True
+        if wait and self.loop:
+            self.thread.join(CLOSE_TIMEOUT_S)
+
+    def _serve(self) -> None:
+        loop = self.loop
+        assert loop
+        with asyncio.Runner(loop_factory=lambda: loop) as runner:
+            runner.run(self.closing.wait())
+            runner.run(self.client.aclose())
+
+
+class Portals:
+    """One portal for each process, since neither threads nor connections survive a fork."""
+
+    def __init__(self, client: Client) -> None:
+        self.client = client
+        self.by_pid: dict[int, Portal] = {}
+
+    def get(self) -> Portal:
+        """Return this process's portal."""
+        pid = os.getpid()
+        if pid not in self.by_pid:
+            _inherited.extend(portal for owner, portal in list(self.by_pid.items()) if owner != pid)
+            self.by_pid.setdefault(pid, Portal(self.client.clone()))
+        return self.by_pid[pid]
