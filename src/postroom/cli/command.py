@@ -90,12 +90,16 @@ class Group(click.Group):
 
             [near] = get_close_matches(words[0], self.list_commands(context), 1) or ["--help"]
             path = context.command_path
-            raise WrongUsage(f"there is no command {path} {words[0]}", hint=f"{path} {near}")
+            raise UnknownCommand(f"there is no command {path} {words[0]}", hint=f"{path} {near}")
         return super().resolve_command(context, words)
 
 
 class WrongUsage(Invalid):
     """A command was typed in a way that it does not have."""
+
+
+class UnknownCommand(WrongUsage):
+    """A group has no command of that name."""
 
 
 class Duration(click.ParamType[float]):
