@@ -214,11 +214,15 @@ class Agents:
         """Note a sign of life. The next tick writes it."""
         self.seen[name] = working or self.seen.get(name, False)
 
-    async def tick(self) -> None:
-        """Write down who was seen, and find out who has gone."""
+    async def record_seen(self) -> None:
+        """Store which agents have called since the last time."""
         if self.seen:
             seen, self.seen = self.seen, {}
             await self.store.saw(seen)
+
+    async def tick(self) -> None:
+        """Write down who was seen, and find out who has gone."""
+        await self.record_seen()
         for name in await self.store.detach_revoked():
             self.leave(name)
         if time.monotonic() > self.looked_at + LOOK_EVERY_S:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections import defaultdict
 from collections.abc import Iterable
+from contextlib import suppress
 
 import psycopg
 from psycopg_pool import AsyncConnectionPool
@@ -13,6 +14,7 @@ from postroom.db.connections import Connection, connect_options
 from postroom.db.signals import MOST_CHANGES, Change, Signals
 from postroom.ids import new_id
 
+FLUSH_TIMEOUT_S = 1
 PING_INTERVAL_S = 5
 NOTIFY_PAUSE_S = 0.01
 """How long the signals of a busy moment are gathered, so that a topic is sent once."""
@@ -31,6 +33,8 @@ class PostgresSignals(Signals):
         """By which this process knows its own notifications."""
         self.unsent: defaultdict[str, list[Change]] = defaultdict(list)
         self.has_unsent = asyncio.Event()
+        self.all_sent = asyncio.Event()
+        self.all_sent.set()
         self.tasks: list[asyncio.Task[None]] = []
 
     def start(self, listens: bool) -> None:
@@ -44,8 +48,12 @@ class PostgresSignals(Signals):
             self.unsent[change.topic].append(change)
         if changes:
             self.has_unsent.set()
+            self.all_sent.clear()
 
     async def close(self) -> None:
+        with suppress(TimeoutError):  # the last signals of a short script wake the workers
+            async with asyncio.timeout(FLUSH_TIMEOUT_S if self.tasks else 0):
+                await self.all_sent.wait()
         for task in self.tasks:
             task.cancel()
         await asyncio.gather(*self.tasks, return_exceptions=True)
@@ -65,6 +73,8 @@ class PostgresSignals(Signals):
                     )
             except psycopg.Error as error:
                 logger.info("could not signal other daemons: %s", error)
+            if not self.unsent:
+                self.all_sent.set()
 
     async def _receive(self) -> None:
         while True:

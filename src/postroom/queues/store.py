@@ -1,6 +1,7 @@
 """The statements of `queues.sql` as methods."""
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from postroom.db import Database, Transaction
 from postroom.queues.model import Queue, QueueChanges
@@ -18,17 +19,8 @@ class QueueStore:
 
     async def read(self) -> dict[str, Queue]:
         """Return all queues by name, removed ones included."""
-        return {
-            name: Queue(
-                name=name,
-                paused=bool(paused),
-                max_running=max_running,
-                lease_s=lease_s,
-                max_attempts=max_attempts,
-                removed=bool(removed),
-            )
-            for name, paused, max_running, lease_s, max_attempts, removed in await self.db.run("queues.list")
-        }
+        queues = [Queue(*row) for row in await self.db.run("queues.list")]
+        return {queue.name: replace(queue, paused=bool(queue.paused), removed=bool(queue.removed)) for queue in queues}
 
     async def update(self, name: str, changes: QueueChanges) -> None:
         """Update a queue's settings."""

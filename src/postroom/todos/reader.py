@@ -14,6 +14,7 @@ class TodoReader:
         self.store = TodoStore(db)
         self.by_id = Lookup(db, "todos.get")
         self.by_owner = Lookup(db, "todos.held")
+        self.claim_keys = Lookup(db, "todos.claim_keys")
         self.finished = Lookup(db, "todos.finished")
 
     async def get(self, id: str, agent: str) -> list[Todo]:
@@ -30,6 +31,10 @@ class TodoReader:
     async def held(self, owner: str) -> list[Held]:
         """Return the oldest 20 todos that an agent has to finish or to release."""
         return [Held(*row[1:]) for row in await self.by_owner(owner)]
+
+    async def has_claim(self, owner: str, claim_key: str) -> bool:
+        """Return whether the owner still holds a todo that it claimed with this key."""
+        return (owner, claim_key) in await self.claim_keys(owner)
 
     async def _with_history(self, row: Row) -> Todo:
         todo, has_attempts = Todo(*row[:-1]), row[-1]

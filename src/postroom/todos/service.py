@@ -1,5 +1,6 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
+import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -10,12 +11,13 @@ from postroom.auth.model import Caller
 from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
-from postroom.queues.model import OUTBOX
+from postroom.queues.model import KEEP_DEAD_S, KEEP_DONE_S, OUTBOX
 from postroom.queues.service import Queues
 from postroom.todos import metrics
 from postroom.todos.claims import Claims
 from postroom.todos.model import Changes, Claim, Created, Draft, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
 from postroom.todos.reader import TodoReader
+from postroom.todos.retention import Retention
 from postroom.todos.store import TodoStore
 from postroom.todos.transitions import Observer, TodoTransaction, Transition, Transitions
 from postroom.todos.upkeep import Upkeep
@@ -26,9 +28,8 @@ Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
 
 WHOLE_ID_LENGTH = len(new_id("td"))
-DAY_MS = 86_400_000
-KEEP_DONE_MS = 14 * DAY_MS
-KEEP_DEAD_MS = 90 * DAY_MS
+KEEP_DONE_MS = 1000 * KEEP_DONE_S
+KEEP_DEAD_MS = 1000 * KEEP_DEAD_S
 RETRY_BATCH = 50
 """How many todos one transaction retries. A transaction for thousands would hold up all others."""
 LONGEST_GAP_MS = 15_000.0
@@ -47,6 +48,7 @@ class Todos:
         self.claims = Claims(self.store, self.transitions)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self.store.create)
+        self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
         """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
@@ -94,7 +96,8 @@ class Todos:
         """
         for name in wanted.queues:
             _check_queue(caller, name)
-        if wanted.claim_key and (held := await self.store.repeat_claim(wanted.claim_key, caller.name)):
+        key, owner = wanted.claim_key, caller.name
+        if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
             return await self.claims.with_history(held)
 
         async def claim() -> list[Todo]:
@@ -148,6 +151,17 @@ class Todos:
         outcome = await self._with_whole_id(caller, outcome)
         _check(await self.finish(caller, [outcome]))
         return await self.get(caller, outcome.id)
+
+    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> list[Todo | PostroomError]:
+        """End attempts as concurrent calls of `finish_one` would, and return each todo or error."""
+
+        async def finish(outcome: Outcome) -> Todo | PostroomError:
+            try:
+                return await self.finish_one(caller, outcome)
+            except PostroomError as error:
+                return error
+
+        return await asyncio.gather(*map(finish, outcomes))
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
@@ -246,13 +260,13 @@ class Todos:
         """Return whether a queue is neither paused nor at its concurrency limit."""
         return bool(await self.store.queues_with_room([queue]))
 
-    async def tick(self) -> None:
+    async def tick(self, *, embedded: bool = False) -> None:
         """Do what time does: end delays and leases, and delete what is old. Called every second, by every daemon."""
         await self.queues.refresh()
         await self.upkeep.end_delays()
-        await self.upkeep.end_leases(LONGEST_GAP_MS)
+        await self.upkeep.end_leases(LONGEST_GAP_MS, embedded=embedded)
         await self.upkeep.unblock()
-        await self.store.delete_old(KEEP_DONE_MS, KEEP_DEAD_MS)
+        await self.retention.sweep()
 
     async def _retry(self, ids: Sequence[str]) -> bool:
         """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""

@@ -22,17 +22,18 @@ class Upkeep:
         while available := await self.store.make_available():
             self.transitions.publish(available)
 
-    async def end_leases(self, longest_gap_ms: float) -> None:
+    async def end_leases(self, longest_gap_ms: float, *, embedded: bool) -> None:
         """End the leases that have expired, or whose agents have gone."""
         gone = set(self.agents.gone)
 
         async def end(tx: TodoTransaction) -> tuple[list[Row], list[Row], list[Change]]:
             store = TodoStore(tx)
-            await store.move_leases(longest_gap_ms)
+            if not embedded:
+                await store.move_leases(longest_gap_ms)
             await store.renew()
             released = await store.give_back(gone)
-            reminders = await _remind(tx)
-            expired = await store.expire()
+            reminders = [] if embedded else await _remind(tx)
+            expired = await store.expire(embedded)
             await self.transitions.report_rows(tx, released + expired)
             return released, expired, reminders
 
