@@ -1,0 +1,82 @@
+"""Decides when a worker claims, and how many todos."""
+
+import asyncio
+import secrets
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+
+from postroom.errors import PostroomError
+from postroom.worker.leases import BATCH, Leases
+from postroom.worker.slots import STALE_S, Slots
+
+WAIT_S = 20.0
+"""How long a claim waits for work."""
+PREFETCH_S = 0.2
+"""How much work is prefetched, at the recent throughput."""
+MAX_UNREPORTED = 2 * BATCH
+"""Claims pause while more outcomes than this wait to be sent, since a crash would repeat that work."""
+RECOVERY_TIMEOUT_S = 5.0
+
+
+class Claims:
+    """Claims a todo for each free slot, and more while handlers are fast and the queues have a backlog."""
+
+    def __init__(self, leases: Leases, slots: Slots, *, queues: str | Sequence[str], prefetch: int | None) -> None:
+        self.leases = leases
+        self.slots = slots
+        self.queues = queues
+        self.max_prefetch = 2 * BATCH if prefetch is None else prefetch
+        self.unanswered: set[str] = set()
+        """The keys of the claims in flight."""
+
+    async def run(self, until_empty: bool) -> None:
+        """Claim until cancelled; with `until_empty`, until a claim finds nothing although no todo is held."""
+        slots, leases, ahead = self.slots, self.leases, 0
+        while not slots.is_stopping:
+            started, handled, held = time.monotonic(), slots.handled, len(leases.held)
+            # A long poll never prefetches: earlier todos say little about those that arrive after a pause.
+            limit = min(max(slots.free, ahead), slots.free + self.max_prefetch, BATCH)
+            count = await self._claim(limit, wait_s=0 if until_empty or ahead else WAIT_S)
+            if not count:
+                slots.fast_streak = 0
+                if until_empty and not held:
+                    return
+            slots.low_water = min(count, self.max_prefetch) // 2
+            await self._wait_for_room()
+            while until_empty and not count and len(leases.held) >= held:  # a running todo may create or unblock more
+                await leases.wait()
+            throughput = (slots.handled - handled) / (time.monotonic() - started)
+            ahead = 1 + int(throughput * PREFETCH_S) if slots.is_fast else 0
+
+    async def recover(self) -> None:
+        """Repeat the cancelled claims by their keys. A response may have been on its way, with todos to release."""
+        with suppress(PostroomError, TimeoutError):  # then their leases expire
+            async with asyncio.timeout(RECOVERY_TIMEOUT_S):
+                for key in self.unanswered:
+                    client, lease_s = self.leases.client, self.leases.lease_s
+                    self.slots.add(await client.claim_next(self.queues, lease_s=lease_s, claim_key=key))
+
+    async def _claim(self, limit: int, wait_s: float = 0) -> int:
+        leases, key = self.leases, secrets.token_urlsafe(9)
+        self.unanswered.add(key)
+        todos = await leases.retrying(
+            leases.client.claim_next, self.queues, limit=limit, wait_s=wait_s, lease_s=leases.lease_s, claim_key=key
+        )
+        self.unanswered.remove(key)
+        self.slots.add(todos)
+        return len(todos)
+
+    async def _wait_for_room(self) -> None:
+        stale = asyncio.get_running_loop().call_later(STALE_S, self.slots.release_ready)
+        try:
+            while not self._has_room():
+                await self.leases.wait()
+        finally:
+            stale.cancel()
+
+    def _has_room(self) -> bool:
+        slots = self.slots
+        if slots.lease_checks or len(slots.reports.unsent) > MAX_UNREPORTED:
+            return False
+        return slots.free > 0 or (self.max_prefetch > 0 and slots.is_fast and len(slots.ready) <= slots.low_water)

@@ -1,0 +1,91 @@
+"""Sends a worker's outcomes in batches."""
+
+import asyncio
+import json
+from collections import deque
+from collections.abc import Callable
+
+from postroom.client import encode
+from postroom.errors import Invalid, TooLarge
+from postroom.worker.leases import BATCH, Lease, Leases, logger
+from postroom.worker.model import Outcome
+
+BATCH_BYTES = 1024 * 1024
+"""The most bytes of results and notes in one report. A larger outcome is sent alone."""
+MAX_RESULT_BYTES = 4 * 1024 * 1024
+"""No result over 1 MiB is stored. A result this long as ASCII is certainly over, and is not sent."""
+LINGER_S = 0.02
+"""How long outcomes accumulate while prefetched todos keep the handlers busy."""
+
+
+class Reports:
+    """The outcomes that are not stored yet."""
+
+    def __init__(self, leases: Leases) -> None:
+        self.leases = leases
+        self.unsent: deque[Lease] = deque()
+        self.wakeup = asyncio.Event()
+
+    def add(self, lease: Lease, details: Outcome | None = None) -> None:
+        """Queue the first outcome of a lease. Without details, the todo is done and has no result."""
+        if lease.has_ended:
+            return
+        if details:
+            encoded = encode(details)
+            if len(encoded) > MAX_RESULT_BYTES and "result" in details:
+                encoded = encode({"result": "(left out, since it was over 1 MiB)"})
+            lease.outcome |= json.loads(encoded)  # a copy, since the handler may change its result later
+            lease.outcome_bytes = len(encoded)
+        lease.has_ended = True
+        if not self.unsent:
+            self.wakeup.set()
+        self.unsent.append(lease)
+
+    async def run(self, expects_more: Callable[[], bool]) -> None:
+        """Keep sending the outcomes that have accumulated since the last request."""
+        unsent = self.unsent
+        while True:
+            while not unsent:
+                self.wakeup.clear()
+                await self.wakeup.wait()
+            if len(unsent) < BATCH // 4 and expects_more():
+                await asyncio.sleep(LINGER_S)
+            batch = [unsent.popleft()]
+            size = batch[0].outcome_bytes
+            while unsent and len(batch) < BATCH and (size := size + unsent[0].outcome_bytes) <= BATCH_BYTES:
+                batch.append(unsent.popleft())
+            await self._send(batch)
+
+    async def _send(self, batch: list[Lease]) -> None:
+        """Send outcomes. A refused batch is bisected, so that one bad outcome does not affect the others."""
+        try:
+            await self._store(batch)
+        except (Invalid, TooLarge) as error:
+            if half := len(batch) // 2:
+                await self._send(batch[:half])
+                await self._send(batch[half:])
+                return
+            [lease] = batch
+            logger.warning("the outcome of todo %s was refused: %s", lease.outcome["id"], error)
+            self.leases.notify(error, lease.todo)
+            ids = {key: lease.outcome[key] for key in ("id", "lease_id")}
+            if isinstance(error, TooLarge) and "result" in lease.outcome:  # the work is done, and must not be repeated
+                lease.outcome = ids | {"result": f"(left out: {error})"}
+            else:
+                lease.outcome = ids | {"outcome": "failed", "note": f"its result was refused: {error}"}
+            await self._store(batch)
+
+    async def _store(self, batch: list[Lease]) -> None:
+        leases, stats = self.leases, self.leases.stats
+        refusals = await leases.retrying(leases.client.finish, [lease.outcome for lease in batch])
+        for lease, refusal in zip(batch, refusals, strict=True):
+            if refusal:
+                leases.lose(lease, refusal)
+            elif "outcome" not in lease.outcome:
+                stats.completed += 1
+            elif lease.outcome["outcome"] == "failed":
+                stats.failed += 1
+            else:
+                stats.released += 1
+        leases.held.difference_update(batch)
+        leases.progress.set()

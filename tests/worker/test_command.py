@@ -1,0 +1,63 @@
+"""`postroom worker`."""
+
+import asyncio
+import json
+import subprocess
+import sys
+
+import pytest
+from click.testing import CliRunner
+
+from postroom import connect
+from postroom.cli.main import postroom
+from postroom.errors import PostroomError
+
+TASKS = """
+import asyncio, sys, time
+
+async def leave():
+    sys.exit(3)
+
+async def leave_in_a_subtask():
+    await asyncio.create_task(leave())
+
+def handle(todo):
+    if todo.title == "stuck":
+        time.sleep(600)
+    if todo.title == "stuck in an executor":
+        return asyncio.to_thread(time.sleep, 600)
+    return leave_in_a_subtask() if todo.title == "exit" else todo.title
+"""
+
+
+async def test_the_command_drains_a_database_and_exits_despite_stuck_threads(database_url, tmp_path):
+    (tmp_path / "tasks.py").write_text(TASKS)
+    async with connect(database_url) as client:
+        for title in ("stuck", "stuck in an executor", "exit", "good"):
+            await client.create("q", title)
+    command = [sys.executable, "-P", "-m", "postroom", "worker", "tasks:handle", "-q", "q", "--database", database_url]
+    command += ["--until-empty", "--time-limit", "1s", "--concurrency", "2", "--json"]
+    printed = await asyncio.to_thread(subprocess.check_output, command, cwd=tmp_path, timeout=40)
+    assert json.loads(printed) == {"claimed": 4, "completed": 1, "failed": 3, "released": 0, "lost": 0}
+
+
+@pytest.mark.parametrize(
+    ("handler", "problem"),
+    [
+        ("tasks", "name the handler as MODULE:FUNCTION"),
+        ("absent:f", "absent cannot be imported: ModuleNotFoundError: No module named 'absent'"),
+        ("./broken.py:f", "broken.py, line 2)"),
+        ("json:absent", "has no function absent"),
+        ("math:pi", "not a function"),
+        ("json:dumps", "the daemon does not answer"),
+    ],
+)
+def test_a_mistake_is_one_line(handler, problem, tmp_path, monkeypatch):
+    (tmp_path / "broken.py").write_text("\nraise ValueError('one\\ntwo')")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", sys.path.copy())
+    environment = {"POSTROOM_DATA": str(tmp_path), "POSTROOM_URL": None}
+    error = CliRunner(env=environment).invoke(postroom, ["worker", handler, "--queue", "q"]).exception
+    assert isinstance(error, PostroomError)
+    [line] = str(error).splitlines()
+    assert problem in line
