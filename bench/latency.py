@@ -7,7 +7,7 @@ import subprocess
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from subprocess import DEVNULL, PIPE
@@ -42,18 +42,7 @@ RUN = "new todo to runner program start"
 PROMPT = "webhook to opencode prompt"
 NEXT_TURN = "end of opencode turn to next queued prompt (p95)"
 PANE = "webhook to tmux pane"
-WEBHOOKS = "webhooks/s, each creating a todo"
-GOALS_MS = {
-    COMMAND: 120,
-    BRIDGE: 200,
-    HOOK: 60,
-    CLAIM: 5,
-    RUN: 500,
-    PROMPT: 50,
-    NEXT_TURN: 300,
-    PANE: 600,
-    WEBHOOKS: None,
-}
+GOALS_MS = {COMMAND: 120, BRIDGE: 200, HOOK: 60, CLAIM: 5, RUN: 500, PROMPT: 50, NEXT_TURN: 300, PANE: 600}
 
 found: defaultdict[str, list[float]] = defaultdict(list)
 
@@ -64,20 +53,6 @@ def note(name: str) -> Iterator[None]:
     started = time.perf_counter()
     yield
     found[name].append(1000 * (time.perf_counter() - started))
-
-
-async def measure_rate(work: Callable[[int], Awaitable[object]], callers: int, seconds: float) -> float:
-    """Return how often a second this is done by callers who do it again and again. `work` gets the caller's number."""
-    end = time.perf_counter() + seconds
-
-    async def call(number: int) -> int:
-        count = 0
-        while time.perf_counter() < end:
-            await work(number)
-            count += 1
-        return count
-
-    return sum(await asyncio.gather(*map(call, range(callers)))) / seconds
 
 
 async def measure(data: Path, url: str) -> dict[str, float]:
@@ -100,8 +75,6 @@ async def measure(data: Path, url: str) -> dict[str, float]:
                     await measure_next_turn(boss, opencode)
                     place = f"tmux:{pane.socket}:{pane.tmux('display-message', '-p', '#{pid}')}:%0"
                     await measure_notices(boss, PANE, place, lambda: pane.tmux("capture-pane", "-p").count("inbox"))
-                    rate = await measure_rate(lambda _: boss.request("POST", SAMPLE), callers=16, seconds=5)
-                    found[WEBHOOKS].append(rate)
     finally:
         pane.tmux("kill-server")
     return {name: sorted(all)[len(all) * (95 if "p95" in name else 50) // 100] for name, all in found.items()}

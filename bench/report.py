@@ -3,6 +3,7 @@
 import os
 import platform
 import re
+from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
 
@@ -11,6 +12,13 @@ import apsw
 import postgres
 
 DOCS = Path(__file__).parent.parent / "docs"
+REACHED = {True: "yes", False: "**no**"}
+
+
+def to_markdown(rows: Sequence[Sequence[str]]) -> str:
+    """Return a table whose first row names its columns."""
+    head, *others = (f"| {' | '.join(row)} |" for row in rows)
+    return "\n".join([head, "| --- |" + " ---: |" * (len(rows[0]) - 1), *others])
 
 
 def describe_machine() -> str:

@@ -11,6 +11,7 @@ import report
 from postroom.daemon import SOCKET
 from processes import client, serve
 from standins.night_shift import configure, start_run
+from testbed import memory_mb
 
 LOG_BYTES = 64 * 2**20
 ABOUT = """\
@@ -23,11 +24,6 @@ def tool_result(text: str) -> str:
     """Return a line of Claude Code's output."""
     event = {"type": "user", "message": {"content": [{"type": "tool_result", "content": text}]}}
     return f"{json.dumps(event, ensure_ascii=False)}\n"
-
-
-def memory_mb(pid: int, field: str) -> float:
-    """Return a memory figure of a process."""
-    return int(Path(f"/proc/{pid}/status").read_text().partition(f"{field}:")[2].split()[0]) * 1024 / 10**6
 
 
 async def measure(line: str) -> str:

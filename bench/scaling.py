@@ -1,28 +1,24 @@
 """How daemons on one PostgreSQL do while the table `todos` grows: `make scaling`."""
 
 import asyncio
-import json
-import re
 import time
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
-from typing import Any, Self
 
 import click
 import psycopg
 import uvloop
 
 import report
-from latency import measure_rate
+from load import Connection, measure_rate
 from page_latency import tidy
 from postgres import serve_postgres
-from postroom.daemon import ADMIN_TOKEN, SOCKET
 from postroom.db import connect
 from processes import serve
-from speed import to_markdown
+from report import to_markdown
 
 CALLERS = 18
 """How many requests are under way at a time, with all daemons together."""
@@ -38,31 +34,6 @@ FILL = """
          lateral (select %(now)s - 14 * %(day)s * (%(last)s - i) / (%(last)s - %(first)s) as ended) as times
 """
 """What was done in the last 14 days, which is how long finished todos are kept."""
-
-
-class Connection:
-    """Sends one request after the other to a daemon. A whole HTTP client would need as much time as the daemon."""
-
-    def __init__(self, data: Path, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.head = f"host: localhost\r\nauthorization: Bearer {(data / ADMIN_TOKEN).read_text()}\r\n"
-        self.reader = reader
-        self.writer = writer
-
-    @classmethod
-    async def open(cls, data: Path) -> Self:
-        """Connect to the daemon with this data folder."""
-        return cls(data, *await asyncio.open_unix_connection(data / SOCKET))
-
-    async def post(self, path: str, **values: Any) -> dict[str, Any]:
-        """Return the answer to a request."""
-        body = json.dumps(values)
-        head = f"POST {path} HTTP/1.1\r\n{self.head}content-type: application/json\r\ncontent-length: {len(body)}"
-        self.writer.write(f"{head}\r\n\r\n{body}".encode())
-        head = (await self.reader.readuntil(b"\r\n\r\n")).decode()
-        [length] = re.findall(r"content-length: (\d+)", head)
-        answer: dict[str, Any] = json.loads(await self.reader.readexactly(int(length)))
-        assert " 20" in head[:12], answer
-        return answer
 
 
 async def measure_work(daemons: Sequence[Path]) -> list[str]:

@@ -1,7 +1,6 @@
 """What runners and blocked todos cost, measured through a daemon's HTTP interface: `make bench-runners`."""
 
 import asyncio
-import json
 import subprocess
 import sys
 import time
@@ -13,17 +12,15 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import click
-import psutil
 import psycopg
 import uvloop
 
 import report
-from page_latency import sign_in
+from load import Connection
 from postgres import serve_postgres
 from postroom.client import Client
 from processes import client, serve
-from scaling import Connection
-from speed import REACHED, to_markdown
+from report import REACHED, to_markdown
 
 CLAIMERS = 4
 TURN_S = 1
@@ -31,7 +28,6 @@ TURN_S = 1
 BACKLOG = 3000
 """Claimable todos at the start of a turn."""
 STARTS = 9
-MB = 1_000_000
 RUNNER = """
 [[runner]]
 name = "fixer"
@@ -107,13 +103,12 @@ async def measure_claims(folder: Path, server: str | None, *, blocked: int, roun
     return ratios | {"plain": median(rates["plain"])}
 
 
-async def wait_for_run(admin: Client, todo_id: str) -> str:
-    """Return the id of a todo's run once the run has succeeded."""
+async def wait_for_run(admin: Client, todo_id: str) -> None:
+    """Wait until a todo's run has succeeded."""
     async with asyncio.timeout(60):
         while not (runs := await admin.request("GET", f"/v1/runs?todo_id={todo_id}")) or not runs[0]["ended_at"]:
             await asyncio.sleep(0.05)
     assert runs[0]["outcome"] == "done", runs
-    return str(runs[0]["id"])
 
 
 async def time_start(admin: Client, data: Path) -> float:
@@ -132,33 +127,16 @@ async def time_start(admin: Client, data: Path) -> float:
     return elapsed_ms
 
 
-async def write_and_read_log(admin: Client, data: Path, size: int) -> None:
-    """Have a run print this many bytes. Then read its page, transcript and log tail, and download the whole log."""
-    line = json.dumps({"type": "text", "text": "word " * 200})
-    (data / "program").write_text(f"yes '{line}' | head -c {size}")
-    run = await wait_for_run(admin, (await admin.create("fixes", "Talk"))["id"])
-    for part in ("log", "transcript"):
-        (await admin.http.get(f"/v1/runs/{run}/{part}")).raise_for_status()
-    async with sign_in(data) as browser:
-        (await browser.get(f"/runs/{run}")).raise_for_status()
-        assert len((await browser.get(f"/runs/{run}.log")).content) >= size
-
-
 async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
-    """Return a run's start time in ms, and by how many MB a large log raises the daemon's peak memory."""
+    """Return a run's start time in ms."""
     url = create_database(data, server)
     git = ["git", "-C", str(data), "-c", "user.name=bench", "-c", "user.email=bench@localhost"]
     for command in ("init --quiet shop", "-C shop commit --quiet --allow-empty --message=first"):
         await asyncio.to_thread(subprocess.run, [*git, *command.split()], check=True, timeout=10)
     (data / "postroom.toml").write_text(RUNNER.format(data=data))
-    with serve(data, POSTROOM_DATABASE=url) as daemon:
+    with serve(data, POSTROOM_DATABASE=url):
         async with client(data, "bench") as admin:
-            start_ms = median([await time_start(admin, data) for _ in range(STARTS)])
-            await write_and_read_log(admin, data, 1000)  # loads the templates
-            before = psutil.Process(daemon.pid).memory_info().rss
-            await write_and_read_log(admin, data, 64 * MB)
-            peak_kib = Path(f"/proc/{daemon.pid}/status").read_text().partition("VmHWM:")[2].split()[0]
-    return {"start": start_ms, "memory": (1024 * int(peak_kib) - before) / MB}
+            return {"start": median([await time_start(admin, data) for _ in range(STARTS)])}
 
 
 def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
@@ -166,7 +144,6 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
     rows = [["measurement", *found, "target", "met"]]
     for key, name, digits, target, is_met in (
         ("start", "new todo to running program (ms)", 0, "≤ 500", lambda value: value <= 500),
-        ("memory", "daemon memory for a 64 MB log (MB)", 1, "≤ 20", lambda value: value <= 20),
         ("plain", "plain claim and complete (todos/s)", 0, "", None),
         ("blocked", f"ratio beside {blocked:,} blocked todos", 2, "≥ 0.9", lambda value: value >= 0.9),
         ("subject", f"ratio beside {blocked // 10:,} todos of a busy subject", 2, "≥ 0.9", lambda value: value >= 0.9),
@@ -176,8 +153,8 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
         rows.append([name, *(f"{value:,.{digits}f}" for value in values), target, met])
     return (
         f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
-        "an empty repository, without fetch or setup. Memory is the peak RSS increase while the log is written, "
-        f"shown and downloaded. {CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
+        "an empty repository, without fetch or setup. "
+        f"{CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
         "queue. Ratios are medians of interleaved rounds."
     )
 
@@ -187,7 +164,7 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
 @click.option("--blocked", default=100_000, show_default=True, help="Blocked todos; a tenth as many share a subject.")
 @click.option("--rounds", default=7, show_default=True, help="Number of interleaved rounds.")
 def main(write: bool, blocked: int, rounds: int) -> None:
-    """Measure runner start time, memory for a large log, and claims beside blocked todos."""
+    """Measure runner start time, and claims beside blocked todos."""
     found = {}
     with TemporaryDirectory(prefix="bench-") as folder, serve_postgres() as postgres:
         for engine, server in (("SQLite", None), ("PostgreSQL", postgres)):

@@ -16,10 +16,12 @@ from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
 
 
 @contextmanager
-def serve(data: Path, *flags: str, **environment: str) -> Iterator[subprocess.Popen[bytes]]:
+def serve(
+    data: Path, *flags: str, python: str = sys.executable, **environment: str
+) -> Iterator[subprocess.Popen[bytes]]:
     """Run `postroom serve` on this data folder, and give its process when it listens. It is killed at the end."""
     settings = {"POSTROOM_DATA": str(data), "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", **environment}
-    daemon = subprocess.Popen([sys.executable, "-m", "postroom", "serve", *flags], env={**os.environ, **settings})
+    daemon = subprocess.Popen([python, "-m", "postroom", "serve", *flags], env={**os.environ, **settings})
     try:
         deadline = time.monotonic() + 30
         while not (data / ADMIN_TOKEN).exists() or not _listens(data / SOCKET):

@@ -1,0 +1,97 @@
+"""Empty databases and daemons for measurements, and the resources that they use."""
+
+import itertools
+import sys
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Literal
+
+import apsw
+import psutil
+import psycopg
+
+from processes import serve
+
+CACHE = Path(__file__).parent.parent / ".cache" / "bench"
+"""Where `make bench` installs the other work queues and release 0.2."""
+
+Engine = Literal["postgresql", "sqlite"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RunningDaemon:
+    data: Path
+    pid: int
+
+
+@dataclass(kw_only=True)
+class Testbed:
+    """A PostgreSQL server, and the sizes of one benchmark run."""
+
+    server: str
+    rounds: int
+    jobs: int
+    seconds: float
+    peaks_mb: list[float] = field(default_factory=list)
+    """The peak RSS of each daemon of this checkout."""
+    numbers: Iterator[int] = field(default_factory=itertools.count)
+
+    @contextmanager
+    def database(self, engine: Engine) -> Iterator[str]:
+        """Provide the URL of an empty database. It is dropped afterwards, so that its autovacuum slows nobody else."""
+        if engine == "sqlite":
+            with TemporaryDirectory(prefix="bench-") as folder:
+                yield f"sqlite:///{folder}/bench.db"
+            return
+        name = f"bench_{next(self.numbers)}"
+        execute(self.server, f"create database {name}")
+        yield self.server.replace("/postgres?", f"/{name}?")
+        execute(self.server, f"drop database {name} with (force)")
+
+    @contextmanager
+    def daemon(self, url: str, *, settings: str = "", python: str = sys.executable) -> Iterator[RunningDaemon]:
+        """Run a daemon on a database."""
+        with TemporaryDirectory(prefix="bench-") as folder:
+            data = Path(folder)
+            (data / "postroom.toml").touch(0o600)
+            (data / "postroom.toml").write_text(settings)
+            with serve(data, python=python, POSTROOM_DATABASE=url, HOME=folder) as process:
+                yield RunningDaemon(data=data, pid=process.pid)
+                if python == sys.executable:
+                    self.peaks_mb.append(memory_mb(process.pid, "VmHWM"))
+
+    @property
+    def server_pid(self) -> int:
+        """The process id of the PostgreSQL server."""
+        return int(Path(self.server.partition("host=")[2], "postmaster.pid").read_text().split()[0])
+
+
+def execute(url: str, sql: str) -> None:
+    """Run a statement on PostgreSQL."""
+    with psycopg.connect(url, autocommit=True) as connection:
+        connection.execute(sql)
+
+
+def count(url: str, rows: str) -> int:
+    """Count committed rows, given as `TABLE where CONDITION`, over a connection of its own."""
+    is_file = url.startswith("sqlite:")
+    with closing(apsw.Connection(url.removeprefix("sqlite:///")) if is_file else psycopg.connect(url)) as connection:
+        [(found,)] = connection.execute(f"select count(*) from {rows}").fetchall()
+    return int(found)
+
+
+def memory_mb(pid: int, figure: Literal["VmRSS", "VmHWM"]) -> float:
+    """Return the current or the peak RSS of a process."""
+    return int(Path(f"/proc/{pid}/status").read_text().partition(f"{figure}:")[2].split()[0]) * 1024 / 10**6
+
+
+def cpu_s(pid: int) -> float:
+    """Return the CPU time of a process and its children."""
+    parent, total = psutil.Process(pid), 0.0
+    for process in (parent, *parent.children()):
+        with suppress(psutil.NoSuchProcess):
+            total += sum(process.cpu_times()[:4])
+    return total
