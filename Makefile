@@ -3,6 +3,7 @@
 PYTHON ?= python3
 ARGS ?=
 BIN := .venv/bin
+BASELINE := .cache/bench/release-0.2
 RELEASE_PYTHON ?= $(BIN)/python
 # Containers often set this. Then each of the many processes would compile Postroom again, which an installed one does not.
 unexport PYTHONDONTWRITEBYTECODE
@@ -30,7 +31,7 @@ lint: .venv/ready ## Check formatting, style, types, import layers and generated
 	$(BIN)/python scripts/reference.py --check
 	$(BIN)/lint-imports --no-logo
 
-bench: .venv/ready tmux postgresql npm .cache/bench/ready ## Measure latency, and throughput against other work queues (12 minutes)
+bench: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINE)/ready tests/payloads/node_modules ## Measure latency, and throughput against other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
@@ -39,8 +40,20 @@ bench: .venv/ready tmux postgresql npm .cache/bench/ready ## Measure latency, an
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
-bench-runners: .venv/ready postgresql ## Measure runner starts, large logs, and claims beside blocked todos (3 minutes)
+$(BASELINE)/ready: | .venv/ready
+	@$(BIN)/python -m venv --clear --without-pip $(@D)
+	@git archive --prefix=source/ --output=$(@D)/source.tar 7bc80e3 || \
+	  { echo "The benchmark needs the history of this repository: git fetch --unshallow" >&2; exit 1; }
+	@tar -xf $(@D)/source.tar -C $(@D)
+	@$(UV) install --python $(@D) --require-hashes -r $(@D)/source/requirements/runtime.txt
+	@$(UV) install --python $(@D) --compile-bytecode --no-deps --build-constraints requirements/dev.txt $(@D)/source
+	@touch $@
+
+bench-runners: .venv/ready postgresql ## Measure runner starts, and claims beside blocked todos (3 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/unattended.py $(ARGS)
+
+bench-logs: .venv/ready ## Measure the daemon's memory while it serves a 64 MiB run log
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/run_log.py
 
 bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the cost of polling 50 quiet repositories (4 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/quiet_polls.py $(ARGS)
@@ -110,5 +123,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-agents check lint bench bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-agents check lint bench bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
 	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

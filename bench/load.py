@@ -24,10 +24,9 @@ class Connection:
         self.identity = identity
 
     @classmethod
-    async def open(cls, data: Path, agent: str = "") -> Self:
+    async def open(cls, data: Path, agent: str = "bench") -> Self:
         """Connect to the daemon with this data folder."""
-        identity = f"authorization: Bearer {(data / ADMIN_TOKEN).read_text()}\r\n"
-        identity += f"postroom-agent: {agent}\r\n" if agent else ""
+        identity = f"authorization: Bearer {(data / ADMIN_TOKEN).read_text()}\r\npostroom-agent: {agent}\r\n"
         return cls(*await asyncio.open_unix_connection(data / SOCKET), identity)
 
     async def post(self, path: str, **values: Any) -> Any:

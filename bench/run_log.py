@@ -60,7 +60,7 @@ async def main() -> None:
     for name, line in cases.items():
         rows.append(f"| {name} | {await measure(line)} |")
         print(rows[-1], flush=True)
-    report.write("runs", "Memory use", "PYTHONPATH=tests python bench/run_log.py", "\n".join([ABOUT, *rows]))
+    report.write("runs", "Memory use", "make bench-logs", "\n".join([ABOUT, *rows]))
 
 
 if __name__ == "__main__":
