@@ -137,11 +137,12 @@ def tmux() -> Iterator[Finding]:
 
 def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
     """Validate the settings files as the daemon does at startup."""
+    from postroom.cli.serve import find_settings_file
     from postroom.delivery.programs import load_programs
-    from postroom.settings import find_file, load
+    from postroom.settings import load
     from postroom.webhooks.sources import load_settings_file
 
-    file = find_file({})
+    file = find_settings_file()
     try:
         load_settings_file(file, resolve_secrets=resolve_secrets)
         load_programs(load({}).data / "programs.toml")

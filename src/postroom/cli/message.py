@@ -182,7 +182,7 @@ def ack(id: str) -> None:
 @click.option("--reply-to", help="The id of the message to reply to.")
 @click.option("--msg-id", "id", help="A message id of your choice, which makes the command idempotent.")
 @click.option("--direct", is_flag=True, help="Bypass the daemon and prompt the session, even if it is busy.")
-def pigeon(words: tuple[str, ...], direct: bool, **more: Any) -> None:
+def pigeon(words: tuple[str, ...], direct: bool, directory: str | None = None, **more: Any) -> None:
     """Send a message to an opencode session, and print its id. Use - as TEXT to read stdin."""
     *to, text = words
     text = read_stdin() if text == "-" else text
@@ -194,12 +194,14 @@ def pigeon(words: tuple[str, ...], direct: bool, **more: Any) -> None:
             click.echo(f"{error}: the session is prompted directly, even while it works", err=True)
             direct = True
     if direct:
-        prompt(str(new["recipient"]), text)
+        prompt(str(new["recipient"]), text, directory)
+    elif not more["sender"]:
+        raise click.MissingParameter(param_hint="'--from'", param_type="option")
     else:
         click.echo(call("POST", "/v1/messages", new)["message"]["id"])
 
 
-def prompt(session: str, text: str) -> None:
+def prompt(session: str, text: str, directory: str | None = None) -> None:
     """Prompt a session of the opencode server on this machine."""
     import base64
     import http.client
@@ -221,7 +223,7 @@ def prompt(session: str, text: str) -> None:
             raise NotFound(f"opencode answers {response.status} for the session {session}")
         return response.read()
 
-    headers["x-opencode-directory"] = quote(json.loads(ask("GET", ""))["directory"])
+    headers["x-opencode-directory"] = quote(directory or json.loads(ask("GET", ""))["directory"])
     ask("POST", "/prompt_async", {"parts": [{"type": "text", "text": text}]})
 
 

@@ -9,15 +9,14 @@ from tempfile import NamedTemporaryFile, mkdtemp
 
 import click
 
-from postroom.cli.serve import load_settings
-from postroom.daemon import data_folder
+from postroom.cli.serve import find_settings_file, load_settings
 from postroom.errors import Invalid
 from postroom.settings import Settings
 
 
 def salvage_settings() -> Settings:
     """Return settings from the environment and from the lines of a damaged file that locate the data."""
-    file = Path(os.environ.get("POSTROOM_CONFIG") or data_folder() / "postroom.toml").expanduser().absolute()
+    file = find_settings_file()
     # Dropping zero bytes also makes the ASCII of a UTF-16 file readable.
     text = file.read_bytes().replace(b"\0", b"").decode("utf-8-sig", errors="ignore") if file.exists() else ""
     values = {}

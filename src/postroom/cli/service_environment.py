@@ -1,13 +1,11 @@
 """Select the environment variables that `postroom service install` writes into the service file."""
 
 import os
-import re
 from collections.abc import Collection, Iterable
 from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, NamedTuple
 
 from postroom.errors import Invalid
-from postroom.files import read_text
 
 if TYPE_CHECKING:
     from postroom.settings import Settings
@@ -44,9 +42,8 @@ def select(settings: "Settings", extra: Collection[str]) -> Environment:
         if not any(fnmatchcase(name, pattern) for name in os.environ):
             name = pattern.partition("=")[0]
             raise Invalid(f"--env {name}: give the name of an exported variable", hint=f"export {name}=…")
-    secrets = re.findall(r"\benv:(\w+)", read_text(settings.config)) if settings.config.exists() else []
-    carried = {name: value for name, value in os.environ.items() if _matches(name, [*CARRIED, *secrets, *extra])}
-    carried |= {variable: str(getattr(settings, key)) for key, variable in settings.origin.items()}
+    carried = {name: value for name, value in os.environ.items() if _matches(name, [*CARRIED, *extra])}
+    carried |= settings.environment()
     dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
     return Environment(carried=carried, dropped=dropped)
 

@@ -30,11 +30,11 @@ def tail(**wanted: tuple[str, ...]) -> None:
     """Stream changes live. Reconnects after a restart of the daemon."""
     call("GET", "/health")
     click.echo("Watching. Ctrl-C ends it.", err=True)
-    for change in _watch(wanted):
+    for change in watch(f"/v1/stream?{urlencode(wanted, doseq=True)}"):
         _print_change(change)
 
 
-def _watch(wanted: dict[str, tuple[str, ...]]) -> Iterator[dict[str, Any]]:
+def watch(target: str) -> Iterator[dict[str, Any]]:
     """Give each change as it happens, also after the daemon was away."""
     from http.client import HTTPException
 
@@ -43,7 +43,7 @@ def _watch(wanted: dict[str, tuple[str, ...]]) -> Iterator[dict[str, Any]]:
         with suppress(OSError, HTTPException):
             connection = connect(daemon)
             headers = {**caller.headers(), **daemon.headers}
-            connection.request("GET", f"/v1/stream?{urlencode(wanted, doseq=True)}", headers=headers)
+            connection.request("GET", target, headers=headers)
             answer = connection.getresponse()
             if 400 <= answer.status < 500:
                 raise read_error(json.loads(answer.read())["error"])

@@ -13,13 +13,18 @@ MODULES = {
     "todos": ["todo"],
     "queues": ["queue"],
     "tokens": ["token"],
-    "messages": ["message", "ack", "retry", "history", "inbox", "channel"],
+    "messages": ["message", "ack", "retry", "history"],
+    "inbox": ["inbox"],
+    "channels": ["channel"],
     "send": ["send"],
     "endpoints": ["attach", "detach", "endpoints", "who"],
     "events": ["event", "trace"],
     "tail": ["tail"],
-    "setup": ["setup", "mcp"],
-    "tools": ["status", "doctor", "demo", "replay"],
+    "setup": ["setup"],
+    "mcp": ["mcp"],
+    "status": ["status", "doctor"],
+    "demo": ["demo"],
+    "replay": ["replay"],
     "serve": ["serve", "config"],
     "sources": ["source", "fire", "reload"],
     "rules": ["rules"],
@@ -52,8 +57,9 @@ def dispatch(current: click.Command, words: Sequence[str], rejection: UsageError
 
     If both trees reject the line, today's error is raised, unless only the old tree knows its command and options.
     """
+    old = postroom if current.name == postroom.name else importlib.import_module(f"{__name__}.pigeon").pigeon
     try:
-        return postroom(words, prog_name=current.name, standalone_mode=False)
+        return old(words, prog_name=current.name, standalone_mode=False)
     except (click.UsageError, UnknownCommand) as error:
         old_rejection = error
     if rejection is None:

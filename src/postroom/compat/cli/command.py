@@ -2,6 +2,7 @@
 
 import json
 import os
+from string import punctuation
 from typing import Any
 from urllib.parse import quote, urlencode
 
@@ -10,11 +11,15 @@ import click
 from postroom import caller
 from postroom.cli import command, connect
 from postroom.daemon import find_daemon
-from postroom.errors import PostroomError, Unavailable
+from postroom.errors import PostroomError, Unavailable, read_error
 from postroom.files import expand_path
 
 Json = dict[str, Any]
 
+PREFIX = "/v0.1"
+SESSION = "OPENCODE_SESSION_ID"
+
+ack_mode = click.option("--ack", "ack_mode", type=click.Choice(["injected", "acknowledged"]))
 request_id = click.option("--request-id")
 cursor = click.option("--cursor")
 limit = click.option("--limit", type=click.IntRange(1, 200))
@@ -26,12 +31,15 @@ def _use_data_folder(context: click.Context, parameter: click.Parameter, folder:
         os.environ.pop("POSTROOM_URL", None)
 
 
+data_option = click.Option(["--data"], is_eager=True, expose_value=False, callback=_use_data_folder)
+
+
 class Command(command.Command):
     """A command with `--json` and `--data`."""
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.params.append(click.Option(["--data"], is_eager=True, expose_value=False, callback=_use_data_folder))
+        self.params.append(data_option)
 
 
 class Group(command.Group):
@@ -61,27 +69,33 @@ class Unreachable(Unavailable):
         return {"error": super().as_json()["error"] | {"code": "unreachable"}}
 
 
-def request(method: str, path: str, body: Json | None = None, *, request_id: str | None = None, **query: Any) -> Any:
-    """Call a route of release 0.1, such as `/v1/todos`, and return its JSON. Query values of None are left out."""
-    headers = caller.headers() | ({"idempotency-key": quote(request_id, safe=_KEY_CHARACTERS)} if request_id else {})
-    target = f"/v0.1{path}?{urlencode(given(**query), doseq=True)}"
-    content = "" if body is None else json.dumps(body)
+def request(method: str, path: str, body: Json | None = None, **options: Any) -> Any:
+    """Call a route of release 0.1, such as `/v1/todos`, and return its JSON. See `request_bytes` for the options."""
+    try:
+        return json.loads(request_bytes(method, path, body, **options))
+    except json.JSONDecodeError:
+        raise Unreachable(f"{find_daemon().url} is not a Postroom daemon", hint="check POSTROOM_URL") from None
+
+
+def request_bytes(
+    method: str, path: str, body: Json | None = None, request_id: str | None = None, **query: Any
+) -> bytes:
+    """Return a response's body. `request_id` is the idempotency key. Query values of None are left out."""
+    outgoing = connect.Request(
+        method=method,
+        target=f"{PREFIX}{path}?{urlencode(given(**query), doseq=True)}",
+        headers=caller.headers() | ({"idempotency-key": quote(request_id, safe=punctuation)} if request_id else {}),
+        body="" if body is None else json.dumps(body),
+    )
     daemon = find_daemon()
     try:
-        status, data = connect.send(
-            daemon, connect.Request(method=method, target=target, headers=headers, body=content)
-        )
-        response = json.loads(data)
-        if status == 503:
-            raise Unavailable(response["error"]["message"], hint="postroom doctor")
+        status, data = connect.send(daemon, outgoing)
         if status >= 400:
-            raise Refused(response["error"])
-    except (OSError, LookupError, TypeError, ValueError) as error:
-        raise Unreachable(f"the daemon does not answer at {daemon.url}", hint="postroom serve") from error
-    return response
-
-
-_KEY_CHARACTERS = "".join(map(chr, range(32, 127)))
+            error = json.loads(data)["error"]
+            raise read_error(error) if status == 503 else Refused(error)
+    except (OSError, LookupError, TypeError, ValueError) as cause:
+        raise Unreachable(f"the daemon does not answer at {daemon.url}", hint="postroom serve") from cause
+    return data
 
 
 def segment(value: str) -> str:

@@ -40,6 +40,13 @@ def table(headers: str, rows: Iterable[Sequence[object]]) -> str:
     return _align([headers.upper().split(", "), *rows])
 
 
+def records(columns: str, rows: Iterable[Mapping[str, Any]]) -> str:
+    """Return a table of JSON objects. Each comma-separated column is a field's name, or `header=field`."""
+    keys = {column.partition("=")[0]: column.rpartition("=")[2] for column in columns.split(", ")}
+    cells = ([time(row.get(key)) if key.endswith("_at") else row.get(key) for key in keys.values()] for row in rows)
+    return table(", ".join(keys), cells)
+
+
 def fields(values: Mapping[str, object]) -> str:
     """Return a line for each field that has a value."""
     return _align([(name, value) for name, value in values.items() if value not in (None, "")])
