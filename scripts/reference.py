@@ -5,6 +5,7 @@ from pathlib import Path
 
 import reference_commands
 import reference_http
+import reference_python
 import reference_settings
 import reference_upgrading
 
@@ -13,6 +14,7 @@ MARK = "<!-- `make reference` writes what follows. -->\n\n"
 PAGES = {
     "commands.md": reference_commands.render,
     "http.md": reference_http.render,
+    "python-reference.md": reference_python.render,
     "settings.md": reference_settings.render,
     "upgrading.md": reference_upgrading.render,
 }

@@ -60,7 +60,7 @@ async def test_batches_pages_and_queues(client, name):
     last = await client.list_todos(queue=queue, cursor=first.next_cursor)
     assert [todo.title for todo in first.todos + last.todos] == ["c", "b", "a"]
     assert await client.claim_next(queue) == []
-    await client.update_queue(queue, paused=False)
+    assert (await client.update_queue(queue, paused=False, keep_done_s=timedelta(days=1))).keep_done_s == 86_400
     held = await client.claim_next(queue, limit=5)
     assert (
         await client.finish([{"id": todo.id, "lease_id": todo.lease_id, "note": None} for todo in held]) == [None] * 3

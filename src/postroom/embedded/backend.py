@@ -1,5 +1,6 @@
 """The backend that calls the services directly."""
 
+import asyncio
 from functools import partial
 from typing import Any, Self
 
@@ -28,5 +29,11 @@ class Embedded:
 
     async def call(self, route: str, fields: Fields, agent: str | None, connection: "Connection | None") -> Any:
         services = await self.services.get()
-        caller = await services.identify(agent or self.name)
-        return await OPERATIONS[route](Call(services=services, caller=caller, connection=connection), fields)
+        done = asyncio.get_running_loop().create_future()
+        services.calls.add(done)
+        try:
+            caller = await services.identify(agent or self.name)
+            return await OPERATIONS[route](Call(services=services, caller=caller, connection=connection), fields)
+        finally:
+            services.calls.remove(done)
+            done.set_result(None)

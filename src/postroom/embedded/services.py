@@ -3,7 +3,9 @@
 import asyncio
 import logging
 import re
+import time
 from collections.abc import AsyncGenerator
+from contextlib import suppress
 from pathlib import Path
 
 from postroom import db
@@ -16,9 +18,10 @@ from postroom.errors import Invalid, Unavailable
 from postroom.fields import AGENT_NAME
 from postroom.messages.service import Messages
 from postroom.todos.blocking import Blocking
-from postroom.todos.service import Todos
+from postroom.todos.service import LONGEST_GAP_MS, Todos
 
 TICK_S = 1.0
+CLOSE_TIMEOUT_S = 10
 
 logger = logging.getLogger(__name__)
 
@@ -32,7 +35,10 @@ class Services:
         self.messages = Messages(database, self.agents)
         self.todos = Todos(database, self.agents)
         self.blocking = Blocking(self.todos)
+        self.clock_drift_s = _clock_drift_s()
         self.callers: dict[str, Caller] = {}
+        self.calls: set[asyncio.Future[None]] = set()
+        """The calls in progress."""
 
     async def identify(self, name: str) -> Caller:
         """Return the admin with this name. `Agents.identify` would also sweep for exited agents, a daemon's job."""
@@ -45,8 +51,17 @@ class Services:
         return self.callers[name]
 
     async def tick(self) -> None:
-        await self.todos.tick()
-        await self.messages.tick()
+        """Expire leases and end delays, unless a daemon runs: its observers must see those transitions."""
+        await self.agents.record_seen()
+        drift_s = _clock_drift_s()
+        if await self.database.run("embedded.daemon_runs"):
+            await self.todos.queues.refresh()
+        else:
+            if abs(jump_ms := int(1000 * (drift_s - self.clock_drift_s))) > LONGEST_GAP_MS:
+                await self.database.run("todos.move_leases", by_ms=jump_ms)
+            await self.todos.tick(embedded=True)
+            await self.messages.tick()
+        self.clock_drift_s = drift_s
 
     async def keep_ticking(self) -> None:
         """Tick until cancelled."""
@@ -71,9 +86,17 @@ async def open_services(url: str, pooler: bool) -> AsyncGenerator[Services, None
             yield services
         finally:
             ticking.cancel()
-            await asyncio.wait([ticking, *database.signals.undoing])
+            database.signals.end()
+            await asyncio.wait([ticking, *services.calls, *database.signals.undoing], timeout=CLOSE_TIMEOUT_S)
+            with suppress(Unavailable):
+                await services.agents.record_seen()
     finally:
         await database.close()
+
+
+def _clock_drift_s() -> float:
+    """Jumps when the machine was suspended or its clock was set, so that no worker could renew a lease in time."""
+    return time.time() - time.monotonic()
 
 
 async def _open_database(url: str, pooler: bool) -> db.Database:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from postroom.errors import PostroomError, Unauthenticated, Unavailable
 
-MAX_CALLS = 500
+MAX_CALLS = 100
 MAX_BYTES = 512 * 1024
 """Within the limits of the batch routes, whatever the JSON holds."""
 

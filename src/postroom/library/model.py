@@ -151,6 +151,10 @@ class Queue(Record):
     max_running: int | None
     lease_s: int | None
     max_attempts: int
+    backoff_s: float
+    backoff_cap_s: float
+    keep_done_s: int
+    keep_dead_s: int
 
 
 class Message(Record):

@@ -1,7 +1,9 @@
 """One event loop's aiohttp connections. Imported at the first request, since aiohttp is slow to load."""
 
 import asyncio
+import io
 import ssl
+from collections import defaultdict
 from collections.abc import AsyncGenerator
 
 import aiohttp
@@ -9,30 +11,32 @@ import aiohttp
 KEEPALIVE_S = 4
 """The daemon closes an idle connection after 5 seconds."""
 MAX_CONNECTIONS = 100
+STREAM_BYTES = 2**20
+"""aiohttp warns about a larger body that is not streamed."""
 
 _sessions: set[aiohttp.ClientSession] = set()
 """Keeps a forgotten client's session from being garbage collected, with a warning, before it is closed."""
 
 
 class Pool:
-    """Long polls have their own connections, so they cannot hold up the calls that they wait for."""
+    """Reading and claiming long polls each have their own connections, so they never hold up what they wait for."""
 
     def __init__(self, session: aiohttp.ClientSession, base_url: str) -> None:
         self.session = session
         self.base_url = base_url
-        self.calls = asyncio.Semaphore(MAX_CONNECTIONS)
-        self.polls = asyncio.Semaphore(MAX_CONNECTIONS)
+        self.lanes: defaultdict[str, asyncio.Semaphore] = defaultdict(lambda: asyncio.Semaphore(MAX_CONNECTIONS))
 
     async def request(
         self, method: str, path: str, body: bytes | None, headers: dict[str, str], timeout_s: float, wait_s: float
     ) -> tuple[int, bytes]:
         """Return status and body. Raise ConnectionRefusedError if nothing was sent, else ConnectionError."""
         url = f"{self.base_url}/{path.lstrip('/')}"
+        data = io.BytesIO(body) if body and len(body) > STREAM_BYTES else body
         try:
             async with (
-                self.polls if wait_s else self.calls,
+                self.lanes[method if wait_s else ""],
                 asyncio.timeout(timeout_s + wait_s),
-                self.session.request(method, url, data=body, headers=headers, allow_redirects=False) as response,
+                self.session.request(method, url, data=data, headers=headers, allow_redirects=False) as response,
             ):
                 return response.status, await response.read()
         except TimeoutError:

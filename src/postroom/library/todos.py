@@ -18,6 +18,7 @@ class TodoVerbs(Verbs):
 
     async def create(
         self,
+        /,
         queue: str,
         title: str,
         *,

@@ -1,0 +1,65 @@
+"""The synchronous client under threads, forks and a running event loop."""
+
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from postroom import SyncClient, Unavailable
+from processes import until
+
+pytestmark = pytest.mark.parametrize("form", ["daemon", "sqlite", "postgresql"])
+
+FORKING = """
+import os, sys
+from postroom import SyncClient, connect
+
+queue, url = sys.argv[1:]
+client = SyncClient(connect(url) if url else None)
+client.create(queue, "before")
+opened, closed = os.pipe(), os.pipe()
+if not os.fork():
+    client.create(queue, "child")
+    os.write(opened[1], b".")
+    os.read(closed[0], 1)
+    client.create(queue, "child alone")
+    os._exit(0)
+if not os.fork():
+    sys.exit()
+os.wait()
+os.close(opened[1])
+os.read(opened[0], 1)
+client.create(queue, "parent")
+client.close()
+os.write(closed[1], b".")
+os.wait()
+"""
+
+
+async def test_threads_share_a_client_while_a_loop_runs(target, name):
+    with ThreadPoolExecutor(8) as threads, SyncClient(target) as client:
+        waiting = threads.submit(client.wait, client.create(name, "never done"))
+        titles = [str(n) for n in range(40)]
+        assert list(threads.map(lambda title: client.create(name, title).title, titles)) == titles
+    for call in (waiting.result, client.list_queues):
+        with pytest.raises(Unavailable, match="closed"):
+            call()
+
+
+async def test_a_forgotten_client_ends_its_threads(target):
+    before = set(threading.enumerate())
+    SyncClient(target).list_queues()
+    await until(lambda: set(threading.enumerate()) <= before)
+
+
+def test_parent_and_child_work_after_a_fork(form, target, name, daemon, request, monkeypatch):
+    monkeypatch.setenv("POSTROOM_DATA", str(daemon))
+    url = "" if form == "daemon" else request.getfixturevalue(f"shared_{form}")
+    command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", FORKING, name, url]
+    run = subprocess.run(command, capture_output=True, text=True, timeout=60)
+    assert (run.returncode, run.stderr) == (0, "")
+    with SyncClient(target) as client:
+        titles = {todo.title for todo in client.list_todos(queue=name).todos}
+    assert titles == {"before", "child", "parent", "child alone"}
