@@ -15,7 +15,7 @@ SECTIONS = {
     "Claims and outcomes": ["library/claims.py"],
     "Queues": ["library/queues.py"],
     "Messages": ["library/messages.py"],
-    "Workers": ["worker.py"],
+    "Workers": ["worker/lifecycle.py", "worker/model.py"],
     "Types": ["library/model.py"],
 }
 Function = ast.FunctionDef | ast.AsyncFunctionDef

@@ -8,14 +8,14 @@ from pydantic import Field
 
 from postroom.auth.model import Caller
 from postroom.embedded.services import Services
-from postroom.embedded.wire import Operation, render_todo
+from postroom.embedded.wire import Operation, render
 from postroom.errors import PostroomError
 from postroom.fields import Id, Key, Note, QueueName
 from postroom.library.backend import Connection, Fields
 from postroom.messages.model import History, Inbox, MessageFilter, NewMessage, Progress, Receipt, Sent, Wait
 from postroom.queues.model import Queue, QueueChanges
 from postroom.todos import model
-from postroom.todos.model import Ending, Lease, NewTodo, Outcome, Todo
+from postroom.todos.model import Created, Ending, Lease, NewTodo, Outcome, Todo
 
 OPERATIONS: dict[str, Operation] = {}
 NOT_LISTED = {"payload", "result", "attempts", "questions", "lease_id", "claim_key"}
@@ -36,12 +36,12 @@ def route(name: str) -> Callable[[Callable[..., Awaitable[Any]]], Operation]:
 
 
 @route("POST /v1/todos")
-async def create(call: Call, new: NewTodo) -> Fields:
+async def create(call: Call, new: NewTodo) -> Created:
     return (await _create(call, [new]))[0]
 
 
 @route("POST /v1/todos/batch")
-async def create_many(call: Call, todos: Annotated[list[NewTodo], Field(max_length=1000)]) -> list[Fields]:
+async def create_many(call: Call, todos: Annotated[list[NewTodo], Field(max_length=1000)]) -> list[Created]:
     return await _create(call, todos)
 
 
@@ -49,7 +49,7 @@ async def create_many(call: Call, todos: Annotated[list[NewTodo], Field(max_leng
 async def find(call: Call, wanted: model.TodoFilter) -> Fields:
     await call.services.todos.queues.refresh()
     page = await call.services.todos.find(call.caller, wanted)
-    todos = [{key: value for key, value in render_todo(todo).items() if key not in NOT_LISTED} for todo in page.todos]
+    todos = [{key: value for key, value in todo.items() if key not in NOT_LISTED} for todo in render(page.todos)]
     return {"todos": todos, "next_cursor": page.next_cursor}
 
 
@@ -68,7 +68,7 @@ async def claim_next(call: Call, wanted: model.Claim) -> Fields:
     todos = call.services.todos
     if not wanted.queues or not all(name in todos.queues.known for name in wanted.queues):
         await todos.queues.refresh()  # another process may have added one since the last tick
-    return {"todos": list(map(render_todo, await todos.claim_next(call.caller, wanted)))}
+    return {"todos": render(await todos.claim_next(call.caller, wanted))}
 
 
 @route("POST /v1/todos/{id}/claim")
@@ -201,14 +201,12 @@ async def inbox(
     return await call.services.messages.read_inbox(call.caller, since=since, limit=limit, wait_s=wait_s)
 
 
-async def _create(call: Call, new: list[NewTodo]) -> list[Fields]:
+async def _create(call: Call, new: list[NewTodo]) -> list[Created]:
     if call.connection is None:
-        created = await call.services.todos.create(call.caller, new)
-    else:
-        from postroom.embedded.transaction import create_in_transaction  # imports psycopg
+        return await call.services.todos.create(call.caller, new)
+    from postroom.embedded.transaction import create_in_transaction  # imports psycopg
 
-        created = await create_in_transaction(call.connection, call.services.todos, call.caller, new)
-    return [{"todo": render_todo(each.todo), "created": each.created} for each in created]
+    return await create_in_transaction(call.connection, call.services.todos, call.caller, new)
 
 
 def _results(refusals: list[PostroomError | None]) -> Fields:

@@ -2,18 +2,15 @@
 
 import inspect
 from collections.abc import Awaitable, Callable
-from dataclasses import fields as dataclass_fields
 from functools import cache, cached_property
-from operator import attrgetter
-from typing import Any, get_args
+from types import GenericAlias
+from typing import Any
 
-from pydantic import BaseModel, PlainSerializer, TypeAdapter, ValidationError, create_model
-from pydantic.fields import FieldInfo
+from pydantic import BaseModel, TypeAdapter, ValidationError, create_model
 
 from postroom.errors import Invalid
 from postroom.fields import Input
 from postroom.text import explain
-from postroom.todos.model import Todo
 
 
 class Operation:
@@ -50,41 +47,13 @@ class Operation:
 
 def render(value: Any) -> Any:
     """Return a service's result as a JSON value. A dictionary is taken to be one already."""
-    if type(value) is Todo:
-        return render_todo(value)
-    if isinstance(value, list | tuple):
-        return list(map(render, value))
-    if value is None or isinstance(value, dict):
+    if not value or isinstance(value, dict):
         return value
-    return _adapter(value.__class__).dump_python(value, mode="json")
-
-
-def render_todo(todo: Todo) -> dict[str, Any]:
-    """Apply the model's serializers without pydantic, which takes several times as long."""
-    rendered = _EMPTY.copy()
-    rendered.update(zip(_EMPTY, _read_fields(todo), strict=True))
-    for name, serialize in _SERIALIZERS:
-        if (value := rendered[name]) is not None:
-            rendered[name] = serialize(value)
-    for name in _TUPLES:
-        rendered[name] = render(value) if (value := rendered[name]) else []
-    return rendered
+    if not isinstance(value, list):
+        return render([value])[0]
+    return _list_adapter(value[0].__class__).dump_python(value, mode="json")
 
 
 @cache
-def _adapter(kind: type) -> TypeAdapter[Any]:
-    return TypeAdapter(kind)
-
-
-def _find(kind: type, annotation: Any) -> list[Any]:
-    """Return the metadata of a kind at any depth of an annotation."""
-    if isinstance(annotation, kind):
-        return [annotation]
-    return [found for part in get_args(annotation) for found in _find(kind, part)]
-
-
-_FIELDS = [each for each in dataclass_fields(Todo) if not any(info.exclude for info in _find(FieldInfo, each.type))]
-_EMPTY: dict[str, Any] = {each.name: None for each in _FIELDS}
-_SERIALIZERS = [(each.name, found.func) for each in _FIELDS for found in _find(PlainSerializer, each.type)]
-_TUPLES = [each.name for each in _FIELDS if each.default == ()]
-_read_fields = attrgetter(*_EMPTY)
+def _list_adapter(kind: type) -> TypeAdapter[Any]:
+    return TypeAdapter(GenericAlias(list, kind))
