@@ -257,7 +257,7 @@ class Source(ApiSettings, BaseModel):
             return Decision([], ["Postroom wrote this"])
         if self.ignores(facts.author) and not (self.is_forge and facts.kind == "status"):  # CI often uses a bot's token
             return Decision([], [f"the author {facts.author} is ignored"])
-        words = {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
+        words = self.words(key)
         untrusted = "" if is_sample or self.trust.approves(facts.provenance) else self.trust.objection(facts.provenance)
         vetoes = {} if is_sample else self._vetoes(facts)
         decision = decide(
@@ -266,6 +266,10 @@ class Source(ApiSettings, BaseModel):
         for _, todo in decision.todos if is_sample else ():
             todo.payload["sample"] = True
         return decision
+
+    def words(self, key: str) -> dict[str, str]:
+        """Return what templates can name besides the facts."""
+        return {"source": self.name, "provider": self.provider, "queue": self.queue, "delivery": key}
 
     def _vetoes(self, facts: Facts) -> dict[str, str]:
         """Return, by name, why built-in rules make no todo even if they match."""

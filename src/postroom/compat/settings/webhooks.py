@@ -1,0 +1,147 @@
+"""Incoming webhooks with the rule sets and secret files of release 0.1."""
+
+import json
+import secrets
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from itertools import count
+from pathlib import Path
+
+from postroom import settings
+from postroom.auth.model import Caller
+from postroom.compat.settings.rules import OldRule, to_table
+from postroom.compat.settings.sources import OldSource
+from postroom.compat.settings.tables import read_lines
+from postroom.db import Database
+from postroom.errors import Conflict, Invalid
+from postroom.fields import Time
+from postroom.todos.service import Todos
+from postroom.webhooks.model import Received, SourceShown
+from postroom.webhooks.service import Webhooks
+from postroom.webhooks.signatures import Signed, WebhookRequest
+from postroom.webhooks.sources import Source, load_sources
+
+MAX_RULES = 200
+
+
+@dataclass(frozen=True, kw_only=True)
+class RuleSet:
+    """The newest version of a source's stored rules, which come before those of the settings."""
+
+    version: int = 0
+    rules: list[OldRule] = field(default_factory=list)
+    created_by: str | None = None
+    created_at: Time | None = None
+
+
+class OldWebhooks(Webhooks):
+    """Applies the stored rules to sources of either form."""
+
+    def __init__(self, db: Database, todos: Todos, file: Path, port: int) -> None:
+        self.rule_sets: dict[str, RuleSet] = {}
+        self.has_read_rules = False
+        super().__init__(db, todos, file, port)
+
+    @property
+    def sources(self) -> dict[str, Source]:
+        """The sources with their stored rules. `configured` has them without."""
+        return self._sources
+
+    @sources.setter
+    def sources(self, configured: dict[str, Source]) -> None:
+        self.configured = configured
+        self._sources = {name: with_rules(source, self.rule_set(name).rules) for name, source in configured.items()}
+
+    def rule_set(self, name: str) -> RuleSet:
+        """Return a source's stored rules."""
+        return self.rule_sets.get(name) or RuleSet()
+
+    async def tick(self) -> None:
+        await super().tick()
+        if self.sources:
+            await self.read_rule_sets()
+
+    async def receive(self, name: str, request: WebhookRequest) -> Received | str:
+        if not self.has_read_rules:  # the database was away at startup
+            await self.read_rule_sets()
+        return await super().receive(name, request)
+
+    async def read_rule_sets(self) -> None:
+        """Load the edits of all daemons."""
+        for name, version, text, by, at in await self.db.run("old_settings.rule_sets"):
+            if version > self.rule_set(name).version:
+                rules = [OldRule(**table) for table in json.loads(text)]
+                self.rule_sets[name] = RuleSet(version=version, rules=rules, created_by=by, created_at=at)
+                self.sources = self.configured
+        self.has_read_rules = True
+
+    async def edit_rules(
+        self, caller: Caller, name: str, change: Callable[[list[OldRule]], list[OldRule]], *, version: int | None
+    ) -> None:
+        """Store a new version. Raise Conflict if `version` is given and is not the newest."""
+        caller.check_admin()
+        self.source(name)
+        while True:
+            await self.read_rule_sets()
+            current = self.rule_set(name)
+            if version not in (None, current.version):
+                raise Conflict(f"the rules of {name} are at version {current.version}, not {version}", field="version")
+            rules = name_rules(change(list(current.rules)), self.configured[name])
+            text = json.dumps([to_table(rule) for rule in rules])
+            row = {"source": name, "version": current.version + 1, "rules": text, "created_by": caller.token}
+            if await self.db.run("old_settings.add_rule_set", **row):
+                return await self.read_rule_sets()
+
+    def reload(self, caller: Caller) -> None:
+        """Read the sources and their secret files now. After an error, the previous sources stay in use."""
+        caller.check_admin()
+        try:
+            self.sources, self.problem = load_sources(self.file), None
+        except ValueError as error:
+            raise Invalid(str(error)) from None
+
+    def rotate_secret(self, caller: Caller, name: str, secret: str | None, drop_old: bool) -> SourceShown:
+        caller.check_admin()
+        source = self.source(name)
+        if not isinstance(source, OldSource):
+            return super().rotate_secret(caller, name, secret, drop_old)
+        new = (secret or "").strip() or (None if drop_old else secrets.token_hex(32))
+        rotate_file(source, self.file, new, drop_old=drop_old)
+        self.reload(caller)
+        return self._show(name, secret=new)
+
+
+def rotate_file(source: OldSource, settings_file: Path, new: str | None, *, drop_old: bool) -> int:
+    """Put a secret first in a source's `secrets_file`, and return how many secrets the file has."""
+    if not source.secrets_file:
+        hint = f"edit its secrets in {settings_file} or in the daemon's environment"
+        raise Invalid(f"the source {source.name} has no secrets_file", hint=hint)
+    file = settings_file.parent / source.secrets_file.expanduser()
+    try:
+        known = list(dict.fromkeys([*([new] if new else []), *read_lines(file)]))[: 1 if drop_old else None]
+        source.contract.sign(known[0], Signed(b""))
+        settings.write(file, "".join(f"{secret}\n" for secret in known))
+    except (OSError, ValueError) as error:
+        raise Invalid(str(error), field="secret") from None
+    return len(known)
+
+
+def name_rules(rules: list[OldRule], source: Source) -> list[OldRule]:
+    """Give each unnamed rule a free name. Raise Invalid for a repeated name or too many rules."""
+    if len(rules) > MAX_RULES:
+        raise Invalid(f"a source can store at most {MAX_RULES} rules", field="rules")
+    names = [rule.name for rule in (*rules, *source.rules)]
+    for rule in rules:
+        if rule.name and names.count(rule.name) > 1:
+            raise Invalid(f"two rules have the name {rule.name}", field="name")
+    free = (name for number in count(1) if (name := f"rule-{number}") not in names)
+    return [rule.model_copy(update={"name": rule.name or next(free)}) for rule in rules]
+
+
+def with_rules(source: Source, rules: Sequence[OldRule]) -> Source:
+    """Return a source with these rules before its own."""
+    if not rules:
+        return source
+    extended = source.model_copy(update={"rule": [*rules, *source.rules[: len(source.rule)]]})
+    del vars(extended)["rules"]  # the copy has the cached property too
+    return extended
