@@ -15,6 +15,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.compat.settings.file import Allow, OldSettings, enable
+from postroom.compat.settings.hooks import OldHooks
 from postroom.errors import Forbidden, Unavailable
 from postroom.files import read_text
 from postroom.messages.model import NewMessage
@@ -51,6 +52,7 @@ def more_listeners(settings: Settings) -> list[socket.socket]:
 
 def configure(state: State, settings: Settings) -> None:
     """Apply `[post]` now, and `[queue.NAME]` as soon as the database answers."""
+    state.data = settings.data.absolute()
     if not isinstance(settings, OldSettings):
         return
     state.messages.rate_limit = settings.post.rate_per_minute or math.inf
@@ -83,7 +85,8 @@ def _covers(globs: Iterable[str], name: str) -> bool:
 
 
 def add_middleware(app: FastAPI, settings: Settings) -> None:
-    """Apply `open` and `[http] hosts`. Call this last, so that it runs before the check of Host and Origin."""
+    """Call this last, so that `[http] hosts` applies before the check of Host and Origin."""
+    app.add_middleware(OldHooks)
     if isinstance(settings, OldSettings) and (settings.open or settings.http.hosts):
         app.add_middleware(Access, settings=settings)
 

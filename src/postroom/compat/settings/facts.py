@@ -9,6 +9,7 @@ from postroom.webhooks.providers.github import CHECKS, NUMBERED
 from postroom.webhooks.providers.provider import Body, Headers, first_line, prose, text, texts, values
 
 GITLAB_LISTS = ("labels", "assignees", "reviewers")
+GITHUB_BRANCHES = "pull_request.base.ref deployment.ref ref branches.name"
 GITHUB_SUBJECTS = (
     f"comment|review|{CHECKS}|deployment_status|{NUMBERED}|release|alert|deployment|milestone|package|forkee|head_commit"
 )
@@ -32,7 +33,8 @@ def _github(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
     subject = next((each for each in values(body, GITHUB_SUBJECTS) if isinstance(each, dict)), {})
     titles = {"push": "head_commit.message", "status": "context", "check_suite": "check_suite.app.name"}
     title = "ref" if facts.kind in ("create", "delete") else titles.get(facts.kind, "")
-    branches = f"{CHECKS}.head_branch check_run.check_suite.head_branch pull_request.base.ref deployment.ref ref"
+    check = values(body, CHECKS)[:1]
+    branch = text(check, "head_branch check_suite.head_branch") or text(body, GITHUB_BRANCHES)
     targets = facts.targets
     if facts.action in ("unassigned", "review_request_removed"):
         targets = texts(body, "assignee|requested_reviewer.login")
@@ -40,7 +42,8 @@ def _github(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
         "kind": facts.kind or "unknown",
         "title": text(body, f"{NUMBERED}.title {title}") or text(subject, "name title tag_name"),
         "url": text(subject, "html_url target_url") or text(body, "compare target_url repository.html_url"),
-        "branch": text(body, f"{branches} branches.name").removeprefix("refs/heads/"),
+        "branch": branch.removeprefix("refs/heads/"),
+        "author": text(check, "app.slug check_suite.app.slug") if facts.kind.startswith("check_") else facts.author,
         "item": _integer(subject, "id"),
         "labels": texts(body, f"{NUMBERED}.labels.name"),
         "label": text(body, "label.name") if facts.action in ("labeled", "unlabeled") else "",
@@ -106,6 +109,7 @@ def _linear(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
     assigns = facts.kind == "Issue" and (facts.action == "create" or "assignee" in facts.changed)
     return {
         "number": facts.number or text(body, f"{issue}.number"),
+        "url": facts.url or text(body, f"{issue}.url"),
         "title": text(body, f"{issue}.title data.title|name|body"),
         "labels": texts(body, f"{issue}.labels.name"),
         "outcome": text(body, f"{issue}.state.name"),

@@ -1,5 +1,6 @@
 """Incoming webhooks with the rule sets and secret files of release 0.1."""
 
+import asyncio
 import json
 import secrets
 from collections.abc import Callable, Sequence
@@ -16,7 +17,8 @@ from postroom.db import Database
 from postroom.errors import Conflict, Invalid
 from postroom.fields import Time
 from postroom.todos.service import Todos
-from postroom.webhooks.model import Received, SourceShown
+from postroom.webhooks.model import Event, Facts, Received, SourceShown
+from postroom.webhooks.rules import Decision
 from postroom.webhooks.service import Webhooks
 from postroom.webhooks.signatures import Signed, WebhookRequest
 from postroom.webhooks.sources import Source, load_sources
@@ -91,6 +93,20 @@ class OldWebhooks(Webhooks):
             row = {"source": name, "version": current.version + 1, "rules": text, "created_by": caller.token}
             if await self.db.run("old_settings.add_rule_set", **row):
                 return await self.read_rule_sets()
+
+    async def dry_run(
+        self, name: str, event: Event | WebhookRequest, rules: list[OldRule] | None
+    ) -> tuple[Facts, Decision]:
+        """Return what would become of an event, optionally with `rules` in place of the stored rules."""
+        source, configured = self.source(name), self.configured[name]
+        if rules is not None:
+            source = with_rules(configured, name_rules(rules, configured))
+        if isinstance(event, Event) and event.source != name:
+            raise Invalid(f"{event.id} came from {event.source}, not from {name}", field="event_id")
+        async with self.stored_body:
+            request, key = (await self.store.request(event.id), event.key) if isinstance(event, Event) else (event, "trial")
+            _, facts = await asyncio.to_thread(source.read, request)
+            return facts, await asyncio.to_thread(source.decide, facts, key)
 
     def reload(self, caller: Caller) -> None:
         """Read the sources and their secret files now. After an error, the previous sources stay in use."""
