@@ -57,7 +57,8 @@ def samples() -> str:
         for provider, make in old("sources.sample_bodies").BODIES.items()
         for kind, sample in make(moment).items()
     ]
-    return re.sub(r'"(<m?s>)"', r"\1", "\n".join(lines)).replace(str(NUMBER), "<number>") + "\n"
+    text = re.sub(r'"(<m?s>)"', r"\1", "\n".join(lines))
+    return text.replace(f"{NUMBER:06}", "<padded>").replace(str(NUMBER), "<number>") + "\n"
 
 
 def deliveries(table: dict[str, Any]) -> dict[str, Any]:
@@ -67,13 +68,20 @@ def deliveries(table: dict[str, Any]) -> dict[str, Any]:
     environment = dict.fromkeys(table.get("secrets_env", []), SECRET)
     source, found = old("sources.settings").build_sources([table], environment, ROOT).get(table["name"]), {}
     for kind in old("sources.samples").kinds(source.provider):
-        sample = old("sources.samples").sample(source.provider, kind, NOW_S * 1000, source.secrets[0], ID, source.sender)
+        sample = old("sources.samples").sample(
+            source.provider, kind, NOW_S * 1000, source.secrets[0], ID, source.sender
+        )
         headers = [(name.encode(), value.encode()) for name, value in sample.headers]
         event = source.receive(headers, sample.body, NOW_S * 1000, sample.query.encode())
         decision = old("services.rules").decide(event, source.rules, source.queue, source.ignore_authors)
         names = ("queue", "title", "kind", "priority", "assignee", "idempotency_key", "payload")
         todos = [{"rule": each.rule, **{name: getattr(each.new, name) for name in names}} for each in decision.todos]
-        found[kind] = {"headers": dict(sample.headers), "query": sample.query, "key": event.delivery_key, "todos": todos}
+        found[kind] = {
+            "headers": dict(sample.headers),
+            "query": sample.query,
+            "key": event.delivery_key,
+            "todos": todos,
+        }
     return found
 
 

@@ -15,7 +15,8 @@ where event_todos.event_id = :id
 order by todos.id;
 
 -- name: waiting
-select count(*), min(id) from todos where queue = :queue and available_at <= {now};
+select count(*), min(id) from todos
+where queue = :queue and state = 'pending' and available_at is null and blocked is null and assignee is null;
 
 -- name: dead_letter
 select id, queue, title, reason, attempt, max_attempts, note from todos where id = :id;

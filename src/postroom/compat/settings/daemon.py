@@ -62,7 +62,7 @@ def configure(state: State, settings: Settings) -> None:
 
     async def update_queues() -> None:
         for name, queue in list(pending.items()):
-            await state.queues.update(Caller(name="admin", role="admin"), name, queue.changes)
+            await state.queues.update(Caller(name="admin", role="admin"), name, queue)
             pending.pop(name, None)
 
     state.ticks.insert(0, update_queues)
@@ -85,7 +85,7 @@ def _covers(globs: Iterable[str], name: str) -> bool:
 
 
 def add_middleware(app: FastAPI, settings: Settings) -> None:
-    """Call this last, so that `[http] hosts` applies before the check of Host and Origin."""
+    """Add the middleware, which must run before the check of Host and Origin."""
     app.add_middleware(OldHooks)
     if isinstance(settings, OldSettings) and (settings.open or settings.http.hosts):
         app.add_middleware(Access, settings=settings)

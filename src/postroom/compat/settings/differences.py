@@ -15,14 +15,14 @@ HOOKS_PORT = Difference(
     old="No second port unless `hooks_port` is set",
     now="Port 7374 opens by default, so a second daemon needs `--hooks-port 0`. The main port still serves `/hooks/`.",
 )
-QUEUE_TIMES = Difference(
-    old="`backoff_s`, `backoff_cap_s`, `keep_done_s` and `keep_dead_s` in `[queue.NAME]`",
-    now="Backoff and retention are the same for all queues, and the daemon logs a warning. To choose a retry's delay, "
-    "pass `delay_s` to `fail`.",
+SOURCE_ADD = Difference(
+    old="`source add` with only `--provider` and `--queue`, and `source rotate` without `--secret-stdin`",
+    now="These are today's commands: they need the daemon and generate the secret. Add `--secret-stdin`, or set "
+    "`POSTROOM_API=0.1`.",
 )
 DELIVERY_TIMES = Difference(
     old="`lease_s`, `ack_s` and `unknown_s` in `[post]`",
     now="Delivery timeouts are fixed, and the daemon logs a warning. Remove the keys.",
 )
 
-DIFFERENCES = (AMBIGUOUS_SOURCE, AMBIGUOUS_RECEIVER, HOOKS_PORT, QUEUE_TIMES, DELIVERY_TIMES)
+DIFFERENCES = (AMBIGUOUS_SOURCE, AMBIGUOUS_RECEIVER, SOURCE_ADD, HOOKS_PORT, DELIVERY_TIMES)

@@ -11,7 +11,8 @@ from postroom.webhooks.providers.provider import Body, Headers, first_line, pros
 GITLAB_LISTS = ("labels", "assignees", "reviewers")
 GITHUB_BRANCHES = "pull_request.base.ref deployment.ref ref branches.name"
 GITHUB_SUBJECTS = (
-    f"comment|review|{CHECKS}|deployment_status|{NUMBERED}|release|alert|deployment|milestone|package|forkee|head_commit"
+    f"comment|review|{CHECKS}|deployment_status|{NUMBERED}"
+    "|release|alert|deployment|milestone|package|forkee|head_commit"
 )
 
 
@@ -68,6 +69,7 @@ def _gitlab(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
     page = pages.get(facts.kind) or ((sha := text(body, "checkout_sha")) and f"/-/commit/{sha}")
     adds_one_label = facts.action == "update" and "labels" in facts.changed and len(facts.labels) == 1
     return {
+        "kind": facts.kind or headers.get("x-gitlab-event", "unknown").removesuffix(" Hook").lower().replace(" ", "_"),
         "number": facts.number or text(body, f"{subject}.iid"),
         "title": text(values(body, "commits")[-1:], "message") or facts.title,
         "url": text(body, "object_attributes.url url") or (facts.url and facts.url + page),
@@ -106,7 +108,10 @@ def _slack(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
 
 def _linear(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
     issue = "data" if facts.kind == "Issue" else "data|notification|agentSession.issue"
-    assigns = facts.kind == "Issue" and (facts.action == "create" or "assignee" in facts.changed)
+    before = body["updatedFrom"] if isinstance(body.get("updatedFrom"), dict) else {}
+    names = [name.removesuffix("Id") for name in before if name not in ("updatedAt", "sortOrder")]
+    changed = [name for name in names if name in facts.changed or any(values(body, f"data.{name}"))]
+    assigns = facts.kind == "Issue" and (facts.action == "create" or "assignee" in changed)
     return {
         "number": facts.number or text(body, f"{issue}.number"),
         "url": facts.url or text(body, f"{issue}.url"),
@@ -114,7 +119,7 @@ def _linear(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
         "labels": texts(body, f"{issue}.labels.name"),
         "outcome": text(body, f"{issue}.state.name"),
         "targets": texts(body, "data.assignee.name data.assigneeId")[:1] if assigns else [],
-        "changed": [name for name in facts.changed if name not in ("updatedAt", "sortOrder")],
+        "changed": list(map(first_line, changed)),
     }
 
 
@@ -123,7 +128,7 @@ def _sentry(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
 
 
 def _stripe(facts: Facts, headers: Headers, body: Body) -> dict[str, Any]:
-    return {"title": facts.title.removeprefix(facts.kind).strip()}
+    return {"kind": facts.kind or "unreadable", "title": facts.title.removeprefix(facts.kind).strip()}
 
 
 CORRECTIONS = {

@@ -1,19 +1,22 @@
 """The top level of the settings file, with the keys of release 0.1."""
 
+# ruff: noqa: RUF012  # pydantic copies mutable defaults
+
+import math
 import os
 import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import BeforeValidator, Field, ValidationInfo, model_validator
+from pydantic import BeforeValidator, Field, ValidationInfo, field_validator, model_validator
 from pydantic_core import PydanticKnownError
 
 from postroom import settings
 from postroom.compat.settings import differences, tables
 from postroom.compat.settings.database import split_pooler
 from postroom.compat.settings.sources import OldSource, is_old
-from postroom.queues.model import MaxAttempts, QueueChanges
+from postroom.queues.model import QueueChanges
 from postroom.settings import UNIQUE_NAMES, OpencodeServer, QueueName, Settings, Table, UserPath, WebhookReceiver
 from postroom.webhooks.rules import Patterns
 from postroom.webhooks.sources import SettingsFile, Source
@@ -65,26 +68,15 @@ class Http(Table):
     hosts: list[str] = []
 
 
-class Queue(Table):
+class Queue(QueueChanges):
     """`[queue.NAME]`: applied at each start."""
 
-    paused: bool | None = None
-    lease_s: Annotated[float, Field(ge=1, le=86_400)] | None = None
-    max_attempts: MaxAttempts | None = None
-    max_in_flight: Annotated[int, Field(ge=1, le=1_000_000)] | None = None
-    backoff_s: float | None = None
-    backoff_cap_s: float | None = None
-    keep_done_s: float | None = None
-    keep_dead_s: float | None = None
+    max_running: Annotated[int | None, Field(alias="max_in_flight", ge=0, le=1_000_000)] = None
 
-    @property
-    def changes(self) -> QueueChanges:
-        return QueueChanges(
-            paused=self.paused,
-            lease_s=round(self.lease_s) if self.lease_s else None,
-            max_attempts=self.max_attempts,
-            max_running=self.max_in_flight,
-        )
+    @field_validator("lease_s", "keep_done_s", "keep_dead_s", mode="before")
+    @classmethod
+    def round_seconds(cls, value: Any) -> Any:
+        return round(value) if isinstance(value, float) and math.isfinite(value) else value
 
 
 class Allow(Table):
@@ -138,8 +130,6 @@ class OldSettings(Settings):
     def warnings(self) -> list[str]:
         """What the daemon logs at startup."""
         found = ["open: every local program is admin without a token, including runs"] if self.open else []
-        if any(key.startswith(("backoff", "keep")) for queue in self.queue.values() for key in queue.model_fields_set):
-            found.append(str(differences.QUEUE_TIMES))
         if self.post.model_fields_set - {"allow", "rate_per_minute"}:
             found.append(str(differences.DELIVERY_TIMES))
         return found
@@ -148,7 +138,7 @@ class OldSettings(Settings):
         names = [each.password_env for each in self.opencode if isinstance(each, OldOpencode)]
         names += [each.secret_env for each in self.webhook if isinstance(each, OldReceiver)]
         for source in self.source:
-            names += given if isinstance(given := source.get("secrets_env"), list) else [given]
+            names += given if isinstance(given := source.get("secrets_env", ""), list) else [given]
         names += VARIABLES.values()
         return super().environment() | {name: value for name, value in os.environ.items() if name in names}
 
@@ -156,7 +146,7 @@ class OldSettings(Settings):
 class OldSettingsFile(OldSettings, SettingsFile):
     """The same with validated sources."""
 
-    source: Annotated[list[Annotated[Source, tables.or_old(OldSource, is_old)]], UNIQUE_NAMES] = []  # type: ignore[assignment]
+    source: Annotated[list[Annotated[Source, tables.or_old(OldSource, is_old)]], UNIQUE_NAMES] = []
 
 
 def _user_files(environment: Mapping[str, str]) -> list[Path]:

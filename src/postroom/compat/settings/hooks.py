@@ -33,7 +33,9 @@ class OldHooks:
 
         await self.app(scope, receive, collect)
         if messages[0]["status"] < 300 and Headers(scope=messages[0])["content-type"] == "application/json":
-            return await JSONResponse(await receipt(webhooks.db, from_json(messages[1]["body"])), 202)(scope, receive, send)
+            return await JSONResponse(await receipt(webhooks.db, from_json(messages[1]["body"])), 202)(
+                scope, receive, send
+            )
         for message in messages:
             await send(message)
         return None

@@ -1,5 +1,7 @@
 """Rules in the form of release 0.1, evaluated by today's `decide`."""
 
+# ruff: noqa: RUF012  # pydantic copies mutable defaults
+
 import hashlib
 import re
 import tomllib

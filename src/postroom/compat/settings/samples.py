@@ -16,7 +16,11 @@ def samples(source: Source, *, id: str = "", now: int = 0) -> dict[str, WebhookR
     """Return the unsigned samples of a source's provider by kind, the default first."""
     digest, provider = hashlib.sha256(id.encode()).hexdigest(), source.words(id)["provider"]
     values = {"hash": digest, "HASH": digest.upper(), "number": int(digest[:4], 16) + 1, "s": now, "ms": now * 1000}
-    values |= {"id": id, "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(now))}
+    values |= {
+        "id": id,
+        "padded": f"{values['number']:06}",
+        "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(now)),
+    }
     text = re.sub(
         r"<(\w+)(?: (\d+) (\d+))?>",
         lambda found: str(values[found[1]])[int(found[2] or 0) : int(found[3] or 64)],

@@ -1,5 +1,7 @@
 """`[[source]]` tables in the form of release 0.1."""
 
+# ruff: noqa: RUF012  # pydantic copies mutable defaults
+
 import re
 import secrets
 import zlib
@@ -11,11 +13,11 @@ from typing import Annotated, Any, ClassVar, Literal, Self
 
 from pydantic import AfterValidator, ConfigDict, Field, PrivateAttr, ValidationInfo, model_validator
 
+from postroom import settings
 from postroom.compat.settings import tables
 from postroom.compat.settings.facts import correct
 from postroom.compat.settings.rules import OLD_WORDS, OldRule, fits, preset_rules, presets
-from postroom.edges.http import LOCAL_HOSTS
-from postroom.errors import TooLarge
+from postroom.errors import Invalid, TooLarge
 from postroom.webhooks.model import Facts, IssueState
 from postroom.webhooks.providers import PROVIDERS
 from postroom.webhooks.providers.generic import Signature
@@ -33,6 +35,7 @@ SCHEME_KEYS = {
 GENERIC_KEYS = {"scheme", "id_header", "id_pointer"}
 CURRENT_KEYS = {"poll", "publish", "replies", "require_label", "signature"}
 """Today's keys that would have no effect, since old rules ignore the lifecycle of issues."""
+LOOPBACK = re.compile(r"(localhost|127(\.\d+){3}|\[::1\])(:\d+)?", re.IGNORECASE)
 PROXY_HEADERS = {"origin", "forwarded", "x-forwarded-for", "x-forwarded-host", "via"}
 
 
@@ -90,7 +93,7 @@ class OldSource(Source):
     digest_key: ClassVar[str] = "sha256:{}@{}"
 
     @model_validator(mode="after")
-    def check(self, info: ValidationInfo) -> Self:  # type: ignore[override]
+    def check(self, info: ValidationInfo) -> Self:
         """Read the secrets and derive today's settings. 0.1 allowed rules that can never match."""
         if mixed := self.model_fields_set & CURRENT_KEYS:
             raise ValueError(f"{min(mixed)} needs a table without the keys of Postroom 0.1; see docs/upgrading.md")
@@ -188,7 +191,7 @@ class OldSource(Source):
 
     def verify(self, request: WebhookRequest, signed: Signed) -> str:
         headers = dict(request.headers)
-        is_remote = re.sub(r":\d+$", "", headers.get("host", "")).lower() not in LOCAL_HOSTS
+        is_remote = not LOOPBACK.fullmatch(headers.get("host", ""))
         if self.is_local and not request.is_sample and (is_remote or PROXY_HEADERS & headers.keys()):
             raise Refused("this source is only for programs on this machine; public = true opens it")
         if self.insecure:
@@ -234,6 +237,21 @@ class OldSource(Source):
         if len(body) > self.max_bytes:
             raise TooLarge(f"the inflated body is over {self.max_bytes} bytes, the source's max_bytes")
         return request._replace(body=body)
+
+
+def rotate_file(source: OldSource, settings_file: Path, new: str | None, *, drop_old: bool) -> int:
+    """Put a secret first in a source's `secrets_file`, and return how many secrets the file has."""
+    if not source.secrets_file:
+        hint = f"edit its secrets in {settings_file} or in the daemon's environment"
+        raise Invalid(f"the source {source.name} has no secrets_file", hint=hint)
+    file = settings_file.parent / source.secrets_file.expanduser()
+    try:
+        known = list(dict.fromkeys([*([new] if new else []), *tables.read_lines(file)]))[: 1 if drop_old else None]
+        source.contract.sign(known[0], Signed(b""))
+        settings.write(file, "".join(f"{secret}\n" for secret in known))
+    except (OSError, ValueError) as error:
+        raise Invalid(str(error), field="secret") from None
+    return len(known)
 
 
 def _follow(pointer: str, value: Any) -> str:

@@ -8,11 +8,9 @@ from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 
-from postroom import settings
 from postroom.auth.model import Caller
 from postroom.compat.settings.rules import OldRule, to_table
-from postroom.compat.settings.sources import OldSource
-from postroom.compat.settings.tables import read_lines
+from postroom.compat.settings.sources import OldSource, rotate_file
 from postroom.db import Database
 from postroom.errors import Conflict, Invalid
 from postroom.fields import Time
@@ -20,7 +18,7 @@ from postroom.todos.service import Todos
 from postroom.webhooks.model import Event, Facts, Received, SourceShown
 from postroom.webhooks.rules import Decision
 from postroom.webhooks.service import Webhooks
-from postroom.webhooks.signatures import Signed, WebhookRequest
+from postroom.webhooks.signatures import WebhookRequest
 from postroom.webhooks.sources import Source, load_sources
 
 MAX_RULES = 200
@@ -104,7 +102,9 @@ class OldWebhooks(Webhooks):
         if isinstance(event, Event) and event.source != name:
             raise Invalid(f"{event.id} came from {event.source}, not from {name}", field="event_id")
         async with self.stored_body:
-            request, key = (await self.store.request(event.id), event.key) if isinstance(event, Event) else (event, "trial")
+            request, key = (
+                (await self.store.request(event.id), event.key) if isinstance(event, Event) else (event, "trial")
+            )
             _, facts = await asyncio.to_thread(source.read, request)
             return facts, await asyncio.to_thread(source.decide, facts, key)
 
@@ -125,21 +125,6 @@ class OldWebhooks(Webhooks):
         rotate_file(source, self.file, new, drop_old=drop_old)
         self.reload(caller)
         return self._show(name, secret=new)
-
-
-def rotate_file(source: OldSource, settings_file: Path, new: str | None, *, drop_old: bool) -> int:
-    """Put a secret first in a source's `secrets_file`, and return how many secrets the file has."""
-    if not source.secrets_file:
-        hint = f"edit its secrets in {settings_file} or in the daemon's environment"
-        raise Invalid(f"the source {source.name} has no secrets_file", hint=hint)
-    file = settings_file.parent / source.secrets_file.expanduser()
-    try:
-        known = list(dict.fromkeys([*([new] if new else []), *read_lines(file)]))[: 1 if drop_old else None]
-        source.contract.sign(known[0], Signed(b""))
-        settings.write(file, "".join(f"{secret}\n" for secret in known))
-    except (OSError, ValueError) as error:
-        raise Invalid(str(error), field="secret") from None
-    return len(known)
 
 
 def name_rules(rules: list[OldRule], source: Source) -> list[OldRule]:
