@@ -21,6 +21,7 @@ from fastapi import FastAPI
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from postroom.app import create_app
+from postroom.compat.settings.daemon import more_listeners
 from postroom.edges.limits import MAX_HEAD
 from postroom.errors import Invalid, Unavailable
 from postroom.settings import Settings
@@ -130,7 +131,7 @@ def run(settings: Settings) -> None:
     # garbage collection. Keep both waits short.
     sys.setswitchinterval(0.001)
     gc.freeze()
-    uvloop.run(_serve(app, [pages, hooks, unix], say))
+    uvloop.run(_serve(app, [pages, hooks, unix, *more_listeners(settings)], say))
 
 
 async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str], None]) -> None:
