@@ -17,6 +17,8 @@ from load import Connection, measure_rate
 from page_latency import tidy
 from postgres import serve_postgres
 from postroom.db import connect
+from postroom.queues.service import Queues
+from postroom.todos.retention import Retention
 from processes import serve
 from report import to_markdown
 
@@ -59,9 +61,10 @@ async def measure_work(daemons: Sequence[Path]) -> list[str]:
 async def measure_clean_up(url: str) -> str:
     """Return how long it takes to delete the 1,000 todos that a daemon deletes each second, if they are old."""
     database, times_ms = await connect(url), []
+    database.clock_offset_ms = 7 * DAY_MS
     for _ in range(3):
         started = time.perf_counter()
-        await database.run("todos.delete_old", keep_done_ms=7 * DAY_MS, keep_dead_ms=7 * DAY_MS)
+        await Retention(database, Queues(database)).sweep()
         times_ms.append(1000 * (time.perf_counter() - started))
     await database.close()
     return f"{median(times_ms):.0f} ms"
@@ -71,6 +74,7 @@ def fill(url: str, first: int, last: int) -> str:
     """Add finished todos, and return the size of their table with its indexes."""
     with psycopg.connect(url, autocommit=True) as connection:
         connection.execute(FILL, {"first": first, "last": last, "now": int(time.time() * 1000), "day": DAY_MS})
+        connection.execute("insert into queues (name) select 'q' || generate_series(0, 19) on conflict do nothing")
         tidy(url)
         [(size,)] = connection.execute("select pg_size_pretty(pg_total_relation_size('todos'))").fetchall()
     return str(size)

@@ -1,15 +1,15 @@
 """Empty databases and daemons for measurements, and the resources that they use."""
 
 import itertools
+import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Literal
 
-import apsw
 import psutil
 import psycopg
 
@@ -77,10 +77,14 @@ def execute(url: str, sql: str) -> None:
 
 def count(url: str, rows: str) -> int:
     """Count committed rows, given as `TABLE where CONDITION`, over a connection of its own."""
-    is_file = url.startswith("sqlite:")
-    with closing(apsw.Connection(url.removeprefix("sqlite:///")) if is_file else psycopg.connect(url)) as connection:
-        [(found,)] = connection.execute(f"select count(*) from {rows}").fetchall()
-    return int(found)
+    sql = f"select count(*) from {rows}"
+    if url.startswith("sqlite:"):  # two copies of SQLite in one process would release each other's file locks
+        script = "import apsw, sys; print(apsw.Connection(sys.argv[1]).execute(sys.argv[2]).get)"
+        return int(
+            subprocess.check_output([sys.executable, "-c", script, url.removeprefix("sqlite:///"), sql], timeout=60)
+        )
+    with psycopg.connect(url) as connection:
+        return int(connection.execute(sql).fetchall()[0][0])
 
 
 def memory_mb(pid: int, figure: Literal["VmRSS", "VmHWM"]) -> float:

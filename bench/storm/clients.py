@@ -17,7 +17,6 @@ from typing import Any
 
 from standardwebhooks import Webhook
 
-import postroom.worker
 from postroom.client import Client, Todo
 from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.errors import PostroomError, Unavailable
@@ -105,7 +104,8 @@ async def unblock(agent: Agent) -> None:
     for queue in itertools.cycle((*SUBJECT_QUEUES, "repairs")):
         await asyncio.sleep(random.random())
         with suppress(Unavailable):
-            page = await Client.request(agent.client(), "GET", f"/v1/todos?queue={queue}&state=pending&limit=200")
+            async with Client(agent.client().daemon) as unrecorded:
+                page = await unrecorded.request("GET", f"/v1/todos?queue={queue}&state=pending&limit=200")
             for todo in reversed(page["todos"]):
                 if not todo["trusted"]:
                     if queue == "repairs":  # for the runner's program to check
@@ -154,7 +154,6 @@ async def work(agent: Agent) -> None:
             raise random.choice([Retry("not now", delay_s=0.5), Release("not me")])
         return str(todo["lease_id"])
 
-    postroom.worker.Client = Recorder  # type: ignore[attr-defined]
     await Worker(agent.client(), QUEUES, handle, concurrency=4, lease_s=LEASE_S).run()
 
 

@@ -20,7 +20,6 @@ from postroom.delivery.opencode import Opencode
 from postroom.delivery.tmux import Tmux
 from postroom.messages import service as messages
 from postroom.runners import launch
-from postroom.todos import service as todos
 from postroom.webhooks import service as webhooks
 
 ENGINES: tuple[Any, Any] = (postgres, sqlite)
@@ -67,8 +66,8 @@ def answer_early() -> None:
     postgres.SESSION["synchronous_commit"] = "off"
     connect = SQLite.connect
 
-    async def connect_badly(path: Path) -> Any:
-        database: Any = await connect(path)
+    async def connect_badly(path: Path, *arguments: Any, **options: Any) -> Any:
+        database: Any = await connect(path, *arguments, **options)
         begin, end = database._begin, database._end
         database._begin = lambda: database.writer.in_transaction or begin()
         database._end = lambda: random.random() < 0.8 or end()
@@ -114,7 +113,8 @@ if __name__ == "__main__":
     jumping = property(lambda _: int.from_bytes(clock[:8], "little", signed=True), lambda *_: None)
     SQLite.clock_offset_ms = PostgreSQL.clock_offset_ms = jumping  # type: ignore[assignment]
     if keep_ms := int(os.environ.get("STORM_KEEP_MS", 0)):
-        todos.KEEP_DONE_MS = todos.KEEP_DEAD_MS = keep_ms
+        for column in ("keep_done_s", "keep_dead_s"):
+            change_sql("retention.expired", column, str(keep_ms // 1000))
         messages.KEEP_BODY_MS = messages.KEEP_MS = webhooks.KEEP_EVENTS_MS = keep_ms
     logging.getLogger("postroom.delivery").setLevel(logging.INFO)
     PLANTS.get(os.environ.get("STORM_PLANT", ""), lambda: None)()

@@ -13,7 +13,10 @@ from pathlib import Path
 from typing import Any
 
 from postroom.client import Client
+from postroom.daemon import Daemon
 from postroom.errors import PostroomError, Unavailable
+from postroom.library.remote import Remote
+from postroom.library.transport import Transport
 
 Facts = dict[str, Any]
 
@@ -65,34 +68,43 @@ def find_calls(events: list[Facts]) -> Iterator[Call]:
 
 
 class Recorder(Client):
-    """A client that writes down all that it asks and learns.
-
-    One request in 30 is sent twice, loses its answer, or is cut off while it is under way.
-    """
+    """A client whose requests, from its verbs and its clones too, go into the history."""
 
     log: Log
+
+    def __init__(self, daemon: Daemon) -> None:
+        self._backend = Remote(RecordingTransport(daemon, daemon.headers, timeout_s=30))
+
+
+class RecordingTransport(Transport):
+    """Records each request and response. One request in 30 is sent twice, loses its response, or is cut off."""
+
     numbers = itertools.count()
 
-    async def request(self, method: str, path: str, body: Facts | None = None) -> Facts:
+    def clone(self) -> Transport:
+        return RecordingTransport(self.daemon, self.headers, self.timeout_s)
+
+    async def request(self, method: str, path: str, body: bytes | None, **options: Any) -> Any:
         fault = random.choice(["twice", "lost", "cut"]) if random.random() < 1 / 30 else ""
+        options["idempotent"] = False  # a retry within the transport would be missing from the history
         if fault == "twice":
-            twin = asyncio.create_task(self._record(method, path, body))
+            twin = asyncio.create_task(self._record(method, path, body, **options))
             twin.add_done_callback(lambda task: task.cancelled() or task.exception())
         try:
             async with asyncio.timeout(random.random() / 50 if fault == "cut" else None):
-                return await self._record(method, path, body, loses=fault == "lost")
+                return await self._record(method, path, body, loses=fault == "lost", **options)
         except TimeoutError:
             raise Unavailable("the line was cut") from None
 
-    async def _record(self, method: str, path: str, body: Facts | None, loses: bool = False) -> Facts:
+    async def _record(self, method: str, path: str, body: bytes | None, *, loses: bool = False, **options: Any) -> Any:
         call = f"{os.getpid()}.{next(self.numbers)}"
-        self.log.note("request", call=call, request=f"{method} {path}", body=body)
+        Recorder.log.note("request", call=call, request=f"{method} {path}", body=body and json.loads(body))
         try:
-            answer = await super().request(method, path, body)
+            answer = await super().request(method, path, body, **options)
         except PostroomError as error:
-            self.log.note("refusal", call=call, code=error.code, text=str(error))
+            Recorder.log.note("refusal", call=call, code=error.code, text=str(error))
             raise
         if loses:
             raise Unavailable("the answer was lost")
-        self.log.note("answer", call=call, answer=answer)
+        Recorder.log.note("answer", call=call, answer=answer)
         return answer
