@@ -24,12 +24,13 @@ limit 1;
 -- What is held waits until the year 9999, or until `resume`.
 with new as (
   select * from {rows: id text, seq bigint, priority integer, recipient text, channel text, endpoint_id text,
-                       sender text, created_by text, ttl_s float, held boolean}
+                       sender text, created_by text, ttl_s float, held boolean, ack_within_s integer}
 )
 insert into deliveries (message_id, agent, endpoint_id, seq, priority, max_attempts, ack_within_ms, due_at, last_error,
                         expires_at, updated_at)
 select id, name, due.endpoint_id, seq, priority,
-       coalesce(max_attempts, case adapter when 'opencode' then 10 when 'webhook' then 8 else 5 end), ack_within_ms,
+       coalesce(max_attempts, case adapter when 'opencode' then 10 when 'webhook' then 8 else 5 end),
+       nullif(coalesce(1000 * ack_within_s, ack_within_ms), 0),
        case when held then 253370764800000 else {now} end, case when held then 'until a person writes to one of them' end,
        {now} + cast(1000 * ttl_s as bigint), {now}
 from (
@@ -134,6 +135,19 @@ set state = case when ack_within_ms is null then 'delivered' else 'awaiting_ack'
 from {rows: id text, place bigint}
 where message_id = rows.id and agent = :agent and state = 'pending'
 returning message_id;
+
+-- name: unnumbered
+select message_id from deliveries
+join agents on name = agent and (adapter is null or agents.endpoint_id is null)
+where agent = :agent and due_at < 253370764800000 and state = 'pending' and deliveries.inbox_seq is null
+  and (deliveries.endpoint_id is null or deliveries.endpoint_id = agents.endpoint_id)
+order by seq
+limit 1000;
+
+-- name: number
+update deliveries set inbox_seq = rows.place
+from {rows: id text, place bigint}
+where message_id = rows.id and agent = :agent and inbox_seq is null;
 
 -- name: fetched
 select * from messages

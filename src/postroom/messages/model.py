@@ -167,6 +167,10 @@ class NewMessage(Input):
     ttl_s: (
         Annotated[float, Field(gt=0, le=31_536_000, description="Seconds until an undelivered message expires.")] | None
     ) = None
+    ack_within_s: (
+        Annotated[int, Field(ge=0, le=86_400, description="Overrides the recipient's setting; 0 for no redelivery.")]
+        | None
+    ) = None
 
     @model_validator(mode="after")
     def _check_recipient(self) -> Self:

@@ -2,7 +2,7 @@
 
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 
 from postroom.agents.service import ALIVE_MS, Agents
@@ -45,6 +45,9 @@ class Messages:
         self.sent: Counter[str] = Counter()
         """How many messages came with each token in this minute."""
         self.minute = 0.0
+        self.rate_limit: float = MOST_A_MINUTE
+        self.check_send: Callable[[Caller, NewMessage], Awaitable[None]] | None = None
+        """An optional policy, which raises to refuse a message."""
         self.talks: dict[frozenset[str | None], list[tuple[float, str]]] = {}
         """When two agents have answered each other, and who it was, since a person wrote to one of them."""
 
@@ -53,9 +56,11 @@ class Messages:
 
         If that one was for an attachment that has gone, it moves to the one that is named now.
         """
-        if caller.role != "admin" and self.sent[caller.token] >= MOST_A_MINUTE:
-            raise RateLimited(f"you have sent {MOST_A_MINUTE} messages in a minute")
+        if caller.role != "admin" and self.sent[caller.token] >= self.rate_limit:
+            raise RateLimited(f"you have sent {self.rate_limit} messages in a minute")
         author = replace(caller, name=await self.agents.resolve(caller, new.sender)) if new.sender else caller
+        if self.check_send:
+            await self.check_send(author, new)
         if new.reply_to:
             new = new.model_copy(update={"reply_to": await self._find_question(author, new.reply_to)})
         sender = new.sender or caller.name
@@ -133,6 +138,26 @@ class Messages:
 
         found = await self.db.signals.wait(look, [f"agent:{caller.name}"], wait_s, _keep)
         return Inbox(caller.name, found[:limit], has_more=len(found) > limit)
+
+    async def open_inbox(self, agent: str) -> None:
+        """Let a name receive mail before any token has used it."""
+        await self.agents.store.use(agent)
+
+    async def number_waiting(self, agent: str) -> None:
+        """Give queued messages their inbox positions without delivering them, for readers that page by position."""
+        if await self.store.unnumbered(agent):
+            await self.db.transaction(lambda tx: MessageStore(tx).number(agent))
+
+    async def mark_delivered(self, agent: str, ids: Sequence[str]) -> bool:
+        """Deliver queued messages that the agent has already seen, and return whether there was one."""
+        found = await self.db.transaction(lambda tx: MessageStore(tx).fetch(agent, ids)) if ids else []
+        self.db.signals.publish([change for each in found for change in changes(each.id, "delivered", [agent])])
+        return bool(found)
+
+    async def load(self, ids: Sequence[str]) -> list[Receipt]:
+        """Return messages in this order. The caller has checked who may see them."""
+        found = {message.id: message for message in await self.store.load(ids)}
+        return await self.store.receipts([found[id] for id in ids if id in found])
 
     async def ack(self, caller: Caller, id: str, agent: str | None = None) -> Receipt:
         """Note that a message was read: by the caller, unless another recipient is named."""

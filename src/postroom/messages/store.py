@@ -52,7 +52,7 @@ class MessageStore:
             is_known = first is None
             if first is None:
                 first = await self.existing(message)
-                if first.digest != row["digest"]:
+                if first.digest and first.digest != row["digest"]:  # an imported key may have outlived its content
                     field = "idempotency_key" if first.id != message.id else "id"
                     raise Conflict(f"there is another message {first.id}", field=field)
                 if message.endpoint_id:
@@ -138,7 +138,21 @@ class MessageStore:
         first = await self.give_places(agent, len(ids))
         places = [{"id": id, "place": place} for place, id in enumerate(ids, first)]
         fetched = _first(await self.db.run("messages.fetch", agent=agent, rows=places))
-        return [Message(*row) for row in await self.db.run("messages.fetched", ids=fetched)]
+        return await self.load(fetched)
+
+    async def load(self, ids: Collection[str]) -> list[Message]:
+        """Return messages in delivery order."""
+        return [Message(*row) for row in await self.db.run("messages.fetched", ids=ids)]
+
+    async def unnumbered(self, agent: str) -> list[str]:
+        """Return the oldest 1,000 queued messages without an inbox position, if the agent fetches its mail."""
+        return _first(await self.db.run("messages.unnumbered", agent=agent))
+
+    async def number(self, agent: str) -> None:
+        """Give inbox positions to the messages of `unnumbered`."""
+        ids = await self.unnumbered(agent)
+        places = [{"id": id, "place": place} for place, id in enumerate(ids, await self.give_places(agent, len(ids)))]
+        await self.db.run("messages.number", agent=agent, rows=places)
 
     async def give_back(self, agent: str, ids: Collection[str]) -> None:
         """Let fetched messages wait again. This costs no attempt."""

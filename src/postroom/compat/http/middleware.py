@@ -45,6 +45,8 @@ class Release01:
             scope = {**scope, "path": scope["path"].removeprefix(PREFIX), SELECTED: True}
         elif client.startswith(b"postroom/"):
             return await self.app(scope, receive, send)
+        if scope["path"] == "/v1/openapi.json":
+            scope = {**scope, "path": "/openapi.json"}
         if not (found := find_route(scope["method"], scope["path"])):
             return await self.app(scope, receive, send)
         route, path = found
@@ -109,7 +111,7 @@ class _Exchange:
             self.head, body, headers = None, message.get("body", b""), MutableHeaders(scope=head)
             is_json = headers.get("content-type") == "application/json" and not message.get("more_body")
             if is_json and head["status"] == 400 and self.size <= MAX_BODY:
-                if from_json(body)["error"].get("field", "").rpartition(".")[2] in self.shared.fields.split():
+                if set(from_json(body)["error"].get("field", "").split(".")) & set(self.shared.fields.split()):
                     self.refusal = Response(body, 400, headers)
                     return
             elif is_json and head["status"] < 300 and self.shared.extend and len(body) <= MAX_EXTENDED:

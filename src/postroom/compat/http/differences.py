@@ -1,0 +1,57 @@
+"""What 0.1's HTTP API offered and today's cannot."""
+
+from postroom.compat.differences import Difference
+
+QUEUE_SETTINGS = Difference(
+    old="The queue settings `backoff_s`, `backoff_cap_s`, `keep_done_s` and `keep_dead_s`",
+    now="Only the defaults are accepted. For another backoff, fail the todo with `delay_s`.",
+)
+QUEUE_PATTERNS = Difference(old="Patterns in a new token's `queues`", now="Name each queue, or omit the field for all.")
+HELD_EVENTS = Difference(
+    old="`POST /v1/events/ID/release` and `…/discard`",
+    now="Events are never held. Approve or cancel the untrusted todo, or replay the event.",
+)
+SPILL = Difference(
+    old="An endpoint with `spill`",
+    now="Omit it. A pane gets the first 16,000 characters, and the command that shows the rest.",
+)
+
+DIFFERENCES = (
+    Difference(
+        old="Responses to requests that are also valid today",
+        now="Today's response wins, with 0.1's todo and message fields added up to 256 KiB. Batches and the lists of "
+        "queues, tokens and events are bare arrays, and a plain `GET /v1/inbox` marks mail as read. "
+        "For 0.1's responses throughout, use the base URL `http://127.0.0.1:7373/v0.1`.",
+    ),
+    Difference(
+        old="No token on the Unix socket",
+        now="Send the token in the data folder's `admin-token`. Only `/swarm/…` needs none.",
+    ),
+    Difference(
+        old="Owners named `TOKEN/WORKER`; `speaks_as`",
+        now="The owner is the agent `WORKER`, or `TOKEN.WORKER` if another token has that name. A token may use any "
+        "free name, which is then its own. `speaks_as` reserves names but does not restrict the token.",
+    ),
+    Difference(
+        old="Names with `/` or `@` in messages; several endpoints with one name",
+        now="Use letters, digits and `._-`. A name has one endpoint, and the newest attachment wins.",
+    ),
+    Difference(
+        old="`/swarm/inbox` and `unread`",
+        now="A message is unread until it is fetched or written to its agent. `/swarm/inbox` lists it from then on.",
+    ),
+    QUEUE_SETTINGS,
+    QUEUE_PATTERNS,
+    HELD_EVENTS,
+    SPILL,
+    Difference(
+        old="Ended endpoints, revoked tokens, reasons for cancelling mail, and internal counters and times",
+        now="These are not stored. Lists omit them, and fields such as `seen_at` of a delivery are null. "
+        "`/metrics` replaces the counters of `/v1/status`.",
+    ),
+    Difference(
+        old="The events of `/stream`",
+        now="Over ten todos at once are one `queue.changed`. Retries of mail are `message.admitted`, failed delivery "
+        "attempts are not reported, and every webhook or replay is `event.received`. `/v1/trace/ID` has the details.",
+    ),
+)
