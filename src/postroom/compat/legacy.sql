@@ -94,7 +94,7 @@ where seq < :cursor and sender = coalesce(:sender, sender) and kind = coalesce(:
     where message_id = id
       and (cast(:endpoint_id as text) is null or coalesce(deliveries.endpoint_id, agents.endpoint_id) = :endpoint_id)
       and (cast(:state as text) is null or :state in (reason, case
-        when state = 'pending' and adapter is null and due_at < 253370764800000
+        when state = 'pending' and adapter is null and coalesce(address, '') not like '%channel%' and due_at < 253370764800000
           then case when deliveries.ack_within_ms is null then 'injected' else 'awaiting_ack' end
         when state = 'delivered' then 'injected' when state = 'sending' then 'pending' else state
       end))

@@ -141,7 +141,7 @@ async def _finish(call: Call, items: Sequence[Item]) -> list[PostroomError | boo
 
 async def _finish_one(call: Call, given: Ending, verb: Verb) -> Json:
     id = (await read(call, call.path["id"])).id
-    [answer] = await _finish(call, [Item(id=id, verb=verb, **vars(given))])
+    [answer] = await _finish(call, [Item(**vars(given) | {"id": id, "verb": verb})])
     if isinstance(answer, PostroomError):
         raise answer
     return {"todo": show(await read(call, id)), "replayed": answer}

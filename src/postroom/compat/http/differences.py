@@ -2,10 +2,6 @@
 
 from postroom.compat.differences import Difference
 
-QUEUE_SETTINGS = Difference(
-    old="The queue settings `backoff_s`, `backoff_cap_s`, `keep_done_s` and `keep_dead_s`",
-    now="Only the defaults are accepted. For another backoff, fail the todo with `delay_s`.",
-)
 QUEUE_PATTERNS = Difference(old="Patterns in a new token's `queues`", now="Name each queue, or omit the field for all.")
 HELD_EVENTS = Difference(
     old="`POST /v1/events/ID/release` and `…/discard`",
@@ -40,14 +36,13 @@ DIFFERENCES = (
         old="`/swarm/inbox` and `unread`",
         now="A message is unread until it is fetched or written to its agent. `/swarm/inbox` lists it from then on.",
     ),
-    QUEUE_SETTINGS,
     QUEUE_PATTERNS,
     HELD_EVENTS,
     SPILL,
     Difference(
         old="Ended endpoints, revoked tokens, reasons for cancelling mail, and internal counters and times",
         now="These are not stored. Lists omit them, and fields such as `seen_at` of a delivery are null. "
-        "`/metrics` replaces the counters of `/v1/status`.",
+        "`/metrics` replaces the counters of `/v1/status`. A todo created by MCP has the `source` `api`.",
     ),
     Difference(
         old="The events of `/stream`",

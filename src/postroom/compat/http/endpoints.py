@@ -115,7 +115,7 @@ async def _endpoint(call: Call, id: str) -> AgentView:
 
 async def _own_endpoint(call: Call) -> AgentView:
     agent = await _endpoint(call, call.path["id"])
-    call.state.agents.saw(await mailbox(call, agent.name), working=False)
+    call.state.agents.saw(await mailbox(call, agent.name, "id"), working=False)
     return agent
 
 
@@ -187,7 +187,10 @@ async def detach(call: Call) -> Json:
     await call.state.agents.detach(call.caller, agent.name)
     for channel in agent.channels:  # in 0.1 they ended with the endpoint
         await call.query("unsubscribe", channel=channel, agent=agent.name)
-    return {"endpoint": _show(agent) | {"live": False, "ended_at": views.now()}}
+    return {
+        "endpoint": _show(replace(agent, channels=[], repositories=[], queues=[]))
+        | {"live": False, "ended_at": views.now()}
+    }
 
 
 @route("POST", "/v1/endpoints/{id}/heartbeat")
@@ -199,7 +202,7 @@ async def heartbeat(call: Call) -> Json:
 async def await_parcel(call: Call, given: AwaitParcel) -> Json:
     name = (await _own_endpoint(call)).name
     for message in (await call.state.messages.peek(replace(call.caller, name=name), 1, given.wait_s)).messages:
-        meta = {"msg_id": message.id, "from": message.sender, "priority": PRIORITIES[message.priority]}
+        meta = {"message_id": message.id, "sender": message.sender, "priority": PRIORITIES[message.priority]}
         meta |= {key: value for key, value in views.pick(vars(message), "kind channel reply_to").items() if value}
         id = views.delivery_id(message.id, name)
         return {"parcel": {"delivery_id": id, "content": plain(message, MAX_BODY), "meta": meta}}
@@ -250,7 +253,7 @@ async def _change_subscription(call: Call, statement: str) -> Json:
     given = validate(Subscription, dict(call.path))
     if given.subscriber.startswith("ep_") and not await find_agents(call, given.subscriber):
         raise NotFound(f"there is no endpoint {given.subscriber}, or it has ended", field="subscriber")
-    name = await mailbox(call, given.subscriber)
+    name = await mailbox(call, given.subscriber, "subscriber")
     if statement == "subscribe":
         await call.state.messages.open_inbox(name)
     await call.query(statement, channel=given.name, agent=name)

@@ -65,7 +65,7 @@ def _extend(new: Json) -> Json:
     "GET", "/v1/inbox", Shared(fields="limit", query=r"for=|since=(s\.\d+|latest|after\.[^&]*)(&|$)", extend=_extend)
 )
 async def read(call: Call, given: Read) -> Json:
-    name, page = await mailbox(call, given.mailbox), {}
+    name, page = await mailbox(call, given.mailbox, "for"), {}
 
     async def look() -> list[Json]:
         page.update(await _page(call, name, given.since, given.limit))
@@ -77,7 +77,7 @@ async def read(call: Call, given: Read) -> Json:
 
 @route("POST", "/v1/inbox/read")
 async def mark_read(call: Call, given: MarkRead) -> Json:
-    name = await mailbox(call, given.mailbox)
+    name = await mailbox(call, given.mailbox, "for")
     await call.state.messages.number_waiting(name)
     if (until := await _position(call, name, given.since)) is None:
         raise Invalid(f"this is neither a next_since nor a message in the inbox of {name}", field="since")

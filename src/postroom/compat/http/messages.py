@@ -108,7 +108,7 @@ async def send(call: Call, given: Send) -> Json:
     values |= {"endpoint_id" if is_endpoint else "recipient": given.to, "ack_within_s": ACK_WITHIN_S[given.ack_mode]}
     new = validate(NewMessage, values | {"body": given.payload})
     if given.sender:
-        await mailbox(call, given.sender)  # the name becomes the token's, which can then read the replies
+        await mailbox(call, given.sender, "from")  # the name becomes the token's, which can then read the replies
     async with once(call, given, ids=[given.msg_id or new_id("msg")]) as record:
         try:
             sent = await call.state.messages.send(call.caller, new.model_copy(update={"id": record.ids[0]}))
@@ -166,7 +166,7 @@ async def reply(call: Call, given: Poll) -> Json:
 @route("POST", "/v1/messages/{id}/ack", Shared(fields="endpoint", extend=_extend))
 async def ack(call: Call, given: Recipient) -> Json:
     messages, id = call.state.messages, call.path["id"]
-    name = await mailbox(call, given.endpoint)
+    name = await mailbox(call, given.endpoint, "endpoint")
     caller = await _party(call, id)
     recipients = [each.agent for each in (await messages.get(caller, id)).deliveries]
     if not given.endpoint and name not in recipients:

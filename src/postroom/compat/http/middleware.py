@@ -140,12 +140,8 @@ async def _respond(route: Route, path: dict[str, str], request: LimitedRequest, 
         if is_guess and str(error) == "there is no such field":
             return None
         raise
-
-    async def handle() -> Any:
-        return await run()
-
     may_wait = "wait_s" in fields_of(route.handler).model_fields
-    answer = await (http.while_connected(request.receive, handle()) if may_wait else handle())
+    answer = await (http.while_connected(request.receive, run()) if may_wait else run())
     if isinstance(answer, Response):
         return answer
     return Response(to_json(answer), call.status, media_type="application/json")

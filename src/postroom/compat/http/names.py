@@ -56,11 +56,14 @@ async def find_agents(call: Call, *names: str) -> dict[str, Agent]:
     return {row[0]: Agent(*row) for row in await call.query("agents", names=names)}
 
 
-async def mailbox(call: Call, party: str | None) -> str:
+async def mailbox(call: Call, party: str | None, field: str) -> str:
     """Return the agent with this name, session or endpoint id; raise Forbidden if it is another token's."""
     if party is None:
         return call.caller.name
     if party.startswith("ep_"):
         party = next(iter(await find_agents(call, party)), party)
-    name: str = await call.state.agents.resolve(call.caller, party)
+    try:
+        name: str = await call.state.agents.resolve(call.caller, party)
+    except Forbidden as error:
+        raise Forbidden(str(error), field=field) from None
     return name if call.caller.role == "admin" else (await act_as(call, name)).name

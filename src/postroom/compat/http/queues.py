@@ -7,15 +7,21 @@ from typing import Annotated
 
 from pydantic import Field
 
-from postroom.compat.http import differences, views
 from postroom.compat.http.claims import Ttl
 from postroom.compat.http.route import Call, Fields, Json, Shared, route, validate
 from postroom.errors import NotFound
 from postroom.fields import QueueName
-from postroom.queues.model import MaxAttempts, Queue, QueueChanges
+from postroom.queues.model import KEEP_DEAD_S, KEEP_DONE_S, MaxAttempts, Queue, QueueChanges
 
-FIXED = {"backoff_s": 30, "backoff_cap_s": 900, "keep_done_s": 14 * 86_400, "keep_dead_s": 90 * 86_400}
-DEFAULTS = {"paused": False, "lease_s": 0, "max_attempts": 5, "max_in_flight": 0}
+DEFAULTS = {
+    "lease_s": 0,
+    "max_attempts": 5,
+    "max_in_flight": 0,
+    "backoff_s": 30,
+    "backoff_cap_s": 900,
+    "keep_done_s": KEEP_DONE_S,
+    "keep_dead_s": KEEP_DEAD_S,
+}
 DEPTHS = {"running": "claimed", "failed": "parked", "dead": "dead"}
 EMPTY: Json = {"pending": 0, "claimed": 0, "parked": 0, "dead": 0, "oldest_pending_age_s": None}
 
@@ -37,10 +43,9 @@ class Settings(Fields):
 
 def _settings(name: str, queue: Queue | None) -> Json:
     """Null stands for a default."""
-    shown = views.pick(vars(queue) if queue else {}, " ".join(Settings.model_fields))
-    if shown["max_attempts"] == DEFAULTS["max_attempts"]:
-        shown["max_attempts"] = None
-    return {"name": name} | shown | {"paused": bool(shown["paused"]), "max_in_flight": queue and queue.max_running}
+    values = vars(queue) | {"max_in_flight": queue.max_running} if queue else DEFAULTS
+    shown = {key: None if values[key] == default else values[key] for key, default in DEFAULTS.items()}
+    return {"name": name, "paused": bool(queue and queue.paused)} | shown
 
 
 async def _depths(call: Call) -> defaultdict[str, Json]:
@@ -69,14 +74,8 @@ async def get(call: Call) -> Json:
 @route("PUT", "/v1/queues/{name:path}")
 async def put(call: Call, given: Settings) -> Json:
     name = validate(Name, dict(call.path)).name
-    for key, fixed in FIXED.items():
-        if getattr(given, key) not in (None, fixed):
-            raise differences.QUEUE_SETTINGS.error(key)
-    values = vars(given) | {key: DEFAULTS.get(key) for key in call.nulls}
-    changes = QueueChanges(
-        paused=values["paused"],
-        lease_s=values["lease_s"] and math.ceil(values["lease_s"]),
-        max_attempts=values["max_attempts"],
-        max_running=values["max_in_flight"],
-    )
+    values = vars(given) | {key: DEFAULTS.get(key, False) for key in call.nulls}
+    values["max_running"] = values.pop("max_in_flight")
+    values |= {key: math.ceil(values[key]) for key in ("lease_s", "keep_done_s", "keep_dead_s") if values[key]}
+    changes = validate(QueueChanges, values)
     return {"queue": _settings(name, await call.state.queues.update(call.caller, name, changes))}

@@ -4,7 +4,7 @@ import importlib
 import pkgutil
 import re
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 from typing import Annotated, Any, TypeVar, get_type_hints
@@ -16,7 +16,7 @@ import postroom.compat.http
 from postroom.auth.model import Caller
 from postroom.db import Row
 from postroom.edges.shape import shape_of
-from postroom.errors import Invalid
+from postroom.errors import Invalid, NotFound
 from postroom.text import explain
 
 Json = dict[str, Any]
@@ -31,7 +31,7 @@ _shape_of = cache(shape_of)
 class Fields(BaseModel):
     """A request's body, or the query of a GET."""
 
-    model_config = ConfigDict(extra="forbid", defer_build=True)
+    model_config = ConfigDict(extra="forbid", allow_inf_nan=False, defer_build=True)
 
 
 @dataclass(kw_only=True)
@@ -136,10 +136,18 @@ def validate(model: type[FieldsT], values: Any, prefix: str = "") -> FieldsT:
     raise Invalid(message, field=re.sub(r"\.(\d+)\b", r"[\1]", prefix + name) or None)
 
 
-def bind(handler: Handler, call: Call, values: Any) -> Callable[[], Awaitable[Any]]:
+def bind(handler: Handler, call: Call, values: Any) -> Callable[[], Coroutine[Any, Any, Any]]:
     """Validate a request's fields, and return the handler with its arguments."""
     if not isinstance(values, dict):
         raise Invalid("the body must be a JSON object", field="body")
     call.nulls = frozenset(key for key, value in values.items() if value is None)
     given = validate(fields_of(handler), values)
-    return lambda: handler(call) if type(given) is Fields else handler(call, given)
+
+    async def run() -> Any:
+        try:
+            return await (handler(call) if type(given) is Fields else handler(call, given))
+        except NotFound as error:
+            error.field = error.field or next(iter(call.path), None)
+            raise
+
+    return run

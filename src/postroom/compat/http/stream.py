@@ -83,7 +83,7 @@ async def _translate(call: Call, change: Change) -> list[Json]:
             message, whats = receipt.message, [MAIL[change.state]]
             if change.state == "failed" and any(each.reason == "cancelled" for each in receipt.deliveries):
                 whats = ["message.cancelled"]
-            if agent and not agent.adapter:  # mail for a plain inbox arrived when it was sent
+            if agent and views.carrier(agent) == "inbox":  # mail for a plain inbox arrived when it was sent
                 whats = {"pending": [*whats, MAIL["delivered"]], "delivered": []}.get(change.state, whats)
             more = {"mailbox": name, "who": message.sender, "words": message.kind}
             about = list(filter(None, (message.reply_to, message.correlation_id)))

@@ -1,6 +1,7 @@
 """Convert today's JSON to that of release 0.1."""
 
 import hashlib
+import re
 import uuid
 from collections.abc import Mapping
 from functools import cache
@@ -52,13 +53,14 @@ def todo(new: Json, *, whole: bool = True) -> Json:
     error = next((each["note"] for each in history if each["outcome"] != "released"), None)
     old = pick(new, TODO) | {
         "source": new["source"] or "api",
-        "error": None if new["state"] == "done" else error,
+        "error": error if new["state"] != "done" and new["attempt"] > (new["state"] == "claimed") else None,
         "payload_bytes": 0 if new.get("payload") is None else len(to_json(new["payload"])),
     }
-    if new["state"] == "pending":
-        old["owner"] = None
+    if new["state"] in ("pending", "failed"):
+        old |= {"owner": None, "claimed_at": None}
     if new["state"] == "failed":
-        old |= {"available_at": None, "error": new["note"] or None, "completed_at": new["reason"] and new["updated_at"]}
+        old |= {"available_at": None, "completed_at": new["reason"] and new["updated_at"]}
+        old["error"] = re.sub(r"^cancelled by \S+: ", "", new["note"] or "") or None
     if whole:
         old |= pick(new, "payload result lease_id" if new.get("lease_id") else "payload result") | {"history": history}
     return old
@@ -82,9 +84,11 @@ def delivery_id(message_id: str, agent: str) -> str:
 def delivery(new: Json, created_at: str, agent: Agent | None) -> Json:
     old = pick(new, "attempts max_attempts reason delivered_at acknowledged_at expires_at updated_at")
     old["state"] = STATES.get(new["state"], new["state"])
-    if agent and not agent.adapter and new["state"] == "pending" and not new["due_at"].startswith("9999"):
-        # In 0.1, mail for a plain inbox arrived as soon as it was sent.
-        old |= {"state": "awaiting_ack" if new["ack_within_ms"] else "injected", "delivered_at": created_at}
+    if agent and carrier(agent) == "inbox" and not (new["due_at"] or "").startswith("9999"):
+        # In 0.1, mail for a plain inbox arrived as soon as it was sent. Held mail is due in the year 9999.
+        old |= {"attempts": 0, "delivered_at": created_at}
+        if new["state"] == "pending":
+            old["state"] = "awaiting_ack" if new["ack_within_ms"] else "injected"
     return old | {
         "id": delivery_id(new["message_id"], new["agent"]),
         "target": f"{carrier(agent)}:{new['agent']}",
@@ -92,7 +96,7 @@ def delivery(new: Json, created_at: str, agent: Agent | None) -> Json:
         "endpoint_id": new["endpoint_id"] or (agent and agent.endpoint_id),
         "mailbox": new["agent"],
         "ack_mode": ack_mode(new["ack_within_ms"]),
-        "round": 1,
+        "round": 0,
         "next_attempt_at": new["due_at"] if old["state"] == "pending" else None,
         "ack_deadline": new["due_at"] if new["state"] == "awaiting_ack" else None,
         "last_failure_reason": new["last_error"],
