@@ -1,5 +1,6 @@
 """What makes one provider of webhooks different from the others, and how to find something in its bodies."""
 
+import unicodedata
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -91,4 +92,9 @@ def prose(data: Any, paths: str) -> str:
 def first_line(value: str | int) -> str:
     """Return the first line without characters that a terminal acts on or a database refuses."""
     line = str(value).lstrip()[:MAX_LINE].partition("\n")[0].rstrip()
-    return line if line.isprintable() else "".join(char if char.isprintable() else "\ufffd" for char in line)
+    return line if line.isprintable() else "".join(char if _is_text(char) else "\ufffd" for char in line)
+
+
+def _is_text(char: str) -> bool:
+    """`isprintable` also rejects no-break and wide spaces, and the joiner within an emoji."""
+    return char.isprintable() or char == "\u200d" or unicodedata.category(char) == "Zs"
