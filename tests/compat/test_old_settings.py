@@ -203,7 +203,7 @@ async def test_receivers_get_the_old_bodies(received, http):
         assert (event["type"], event["data"]["count"]) == ("todo.available", 1)
         todo = (await http.post(f"/v1/todos/{event['data']['todo_id']}/claim", json={})).json()
         (
-            await http.post(f"/v1/todos/{todo['id']}/fail", json={"lease_id": todo["lease_id"], "error": "no"})
+            await http.post(f"/v1/todos/{todo['id']}/fail", json={"lease_id": todo["lease_id"], "note": "no"})
         ).raise_for_status()
         event = await received.get()
         assert (event["type"], event["data"]["reason"], event["data"]["error"]) == ("todo.dead", "exhausted", "no")
@@ -243,6 +243,7 @@ async def test_commands_of_both_releases_edit_the_file(http, cli, file):
     await cli("source add stripe --provider stripe --queue billing")
     await cli("rules add stripe --kind 'invoice.*' --queue invoices")
     assert "invoices" in await cli("fire stripe")
+    assert "SHOP-0042" in await cli("source test stripe")  # the old sample
     await cli("source remove ci")
     assert file.read_text().startswith(FILE)
     file.write_text(FILE.replace("max_bytes = 4096", "max_bytes = 1"))
@@ -289,3 +290,10 @@ def test_mistakes_are_named(file, line, error):
     file.write_text(FILE.replace("max_bytes = 4096", line))
     with pytest.raises(ValueError, match=error):
         load_sources(file)
+
+
+@sqlite
+async def test_titles_keep_wide_spaces_and_joined_emoji(http):
+    title = "Erreur\xa0: 注文\u3000👨\u200d🎨"
+    trial = await http.post("/v1/sources/local/rules/test", json={"body": {"title": title}})
+    assert trial.json()["trial"]["todos"][0]["title"] == title

@@ -53,7 +53,7 @@ def test_documented_settings_verify_the_same_requests_and_create_the_same_todos(
             body = samples(source, id=RECORD["id"], now=RECORD["now"])[kind].body
             request = WebhookRequest.read([(key.encode(), value.encode()) for key, value in lines], body)
             event = source.receive(request, RECORD["now"])
-            assert event.key == old["key"]
+            assert event.key == re.sub("^sha256:(.+)@", r"\1 ", old["key"])  # as the import rewrites it
             for (rule, todo), expected in zip(event.decision.todos, old["todos"], strict=True):
                 payload = {key: todo.payload.get(key) for key in expected["payload"]}
                 found = vars(todo) | {"rule": rule, "payload": payload}

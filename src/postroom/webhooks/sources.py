@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from html.parser import HTMLParser
 from pathlib import Path
-from typing import Annotated, Any, ClassVar, NamedTuple, Self
+from typing import Annotated, Any, NamedTuple, Self
 
 import tomlkit
 from markdown_it import MarkdownIt
@@ -138,9 +138,6 @@ class Source(ApiSettings, BaseModel):
     max_bytes: Annotated[int, Field(ge=1024, le=32 * 1024 * 1024)] = 25 * 1024 * 1024
     """Maximum size of a request body; a larger one gets 413. The default covers GitHub's maximum."""
 
-    digest_key: ClassVar[str] = "{} {}"
-    """The key of a delivery without an id, from its body's digest and its time."""
-
     @model_validator(mode="after")
     def check(self) -> Self:
         """Raise ValueError if a secret cannot sign, or a rule can never match."""
@@ -217,7 +214,7 @@ class Source(ApiSettings, BaseModel):
         if provider.time_path:
             check_time(text(body, provider.time_path), now, self.tolerance_s)
         stamp = signed.time or time.strftime("%Y-%m-%d", time.gmtime(now))  # the same body tomorrow is another event
-        key = facts.id or first_line(id) or self.digest_key.format(hashlib.sha256(request.body).hexdigest(), stamp)
+        key = facts.id or first_line(id) or f"{hashlib.sha256(request.body).hexdigest()} {stamp}"
         may_be_copied = not (facts.id or signed.time)
         decision = self.decide(facts, key, is_sample=request.is_sample)
         return Genuine(key, facts, decision, fingerprint(secret), may_be_copied, provider.answer(body))

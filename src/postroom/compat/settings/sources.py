@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from typing import Annotated, Any, ClassVar, Literal, Self
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import AfterValidator, ConfigDict, Field, PrivateAttr, ValidationInfo, model_validator
 
@@ -90,7 +90,6 @@ class OldSource(Source):
     written_provider: Annotated[str, Field(validation_alias="provider")] = ""
     """`forgejo` is `gitea` today, but idempotency keys contain the name as it was written."""
     _labels: list[str] = PrivateAttr([])
-    digest_key: ClassVar[str] = "sha256:{}@{}"
 
     @model_validator(mode="after")
     def check(self, info: ValidationInfo) -> Self:

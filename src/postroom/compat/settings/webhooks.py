@@ -10,6 +10,7 @@ from pathlib import Path
 
 from postroom.auth.model import Caller
 from postroom.compat.settings.rules import OldRule, to_table
+from postroom.compat.settings.samples import signed_sample
 from postroom.compat.settings.sources import OldSource, rotate_file
 from postroom.db import Database
 from postroom.errors import Conflict, Invalid
@@ -107,6 +108,14 @@ class OldWebhooks(Webhooks):
             )
             _, facts = await asyncio.to_thread(source.read, request)
             return facts, await asyncio.to_thread(source.decide, facts, key)
+
+    async def send_sample(self, caller: Caller, name: str) -> Received | str:
+        """Try old rules with the old sample."""
+        caller.check_admin()
+        source = self.source(name)
+        if source.secrets and any(isinstance(rule, OldRule) for rule in source.rules):
+            return await self.receive(name, signed_sample(source, None, id=secrets.token_hex(16)))
+        return await super().send_sample(caller, name)
 
     def reload(self, caller: Caller) -> None:
         """Read the sources and their secret files now. After an error, the previous sources stay in use."""
