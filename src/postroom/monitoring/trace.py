@@ -95,7 +95,8 @@ class Tracer:
                 steps.append(Step(todo.updated_at, "cancelled", todo.id, None, todo.note or ""))
             case Todo(reason=str(reason)):
                 why = "no attempt is left" if reason == "exhausted" else "it is not to be tried again"
-                steps.append(Step(todo.updated_at, "dead", todo.id, None, why))
+                at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
+                steps.append(Step(at, "dead", todo.id, None, why))
             case Todo(state="claimed", lease_expires_at=int(at)):
                 steps.append(Step(at, "due", todo.id, todo.owner, "the lease ends unless it is renewed"))
             case Todo(follows=None, available_at=int(at)):
