@@ -16,7 +16,7 @@ MOST = 5
 """Of more messages, the long ones would be cut too short."""
 
 
-def _messages(context: Context) -> Messages:
+async def _messages(context: Context) -> Messages:
     messages: Messages = request_of(context).app.state.messages
     return messages
 

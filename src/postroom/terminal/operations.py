@@ -104,12 +104,13 @@ class Operations:
         check = validate_call(config=ConfigDict(strict=True))
         self.methods = {each.__name__: (check(each), inspect.signature(each).parameters.keys()) for each in methods}
 
-    async def answer(self, line: bytes) -> Answer:
-        """Do what a line asks for, and return the answer or refusal."""
+    async def answer(self, line: bytes, operate: Method | None = None) -> Answer:
+        """Do what a line asks for, and return the answer or refusal. `operate` replaces the method of that name."""
         request: dict[str, Any] = {}
         try:
             request = _read(line)
-            answer = {"ok": True, **await self._call(request)}
+            self._check(request)
+            answer = {"ok": True, **await (operate or self.operate)(request)}
         except PostroomError as error:
             answer = refuse(error)
         except Exception:
@@ -119,12 +120,14 @@ class Operations:
             self.capture.write(request, answer)
         return answer
 
-    async def _call(self, request: dict[str, Any]) -> Answer:
-        """Call the method with the fields that it knows. A later minor version may have more."""
+    def _check(self, request: dict[str, Any]) -> None:
         if str(request.get("protocol", PROTOCOL)).split(".")[0] != PROTOCOL.split(".")[0]:
             raise UnsupportedProtocol(f"this daemon speaks protocol {PROTOCOL}", field="protocol")
         if str(request.get("op")) not in self.methods:
             raise Invalid(f"op must be one of {', '.join(self.methods)}", field="op")
+
+    async def operate(self, request: dict[str, Any]) -> Answer:
+        """Call the method with the fields that it knows. A later minor version may have more."""
         method, fields = self.methods[request["op"]]
         try:
             return await method(**{key: request[key] for key in fields if request.get(key) is not None})

@@ -7,15 +7,16 @@ import json
 import os
 import socket
 import struct
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 from postroom.agents.service import Agents
 from postroom.errors import Forbidden, Invalid, PostroomError, TooLarge, Unavailable
 from postroom.messages.service import Messages
 from postroom.settings import Settings
-from postroom.terminal.operations import Capture, Operations, refuse
+from postroom.terminal.operations import Answer, Capture, Operations, refuse
 
 MAX_LINE = 128 * 1024
 LIMIT_S = 5.0
@@ -23,30 +24,35 @@ LIMIT_S = 5.0
 
 
 @asynccontextmanager
-async def serve(settings: Settings, agents: Agents, messages: Messages) -> AsyncIterator[None]:
+async def serve(settings: Settings, agents: Agents, messages: Messages) -> AsyncIterator[Operations]:
     """Answer at the socket for as long as the context lasts."""
     capture = Capture(settings.capture)
     operations = Operations(agents, messages, capture, settings.gita.required)
-
-    async def talk(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        with suppress(TimeoutError, ConnectionError):
-            try:
-                answer = await operations.answer(await _read_line(reader, writer))
-            except PostroomError as error:
-                answer = refuse(error)
-            async with asyncio.timeout(LIMIT_S):
-                writer.write(json.dumps(answer).encode() + b"\n")
-                writer.write_eof()
-                while await reader.read(MAX_LINE):
-                    pass  # a program that wrote too much reads only when it has written all of it
-                writer.close()
-                await writer.wait_closed()
-        writer.transport.abort()
-
-    server = await asyncio.start_unix_server(talk, sock=listen(settings.terminal_socket), limit=MAX_LINE)
-    yield
+    server = await asyncio.start_unix_server(
+        partial(talk, operations.answer), sock=listen(settings.terminal_socket), limit=MAX_LINE
+    )
+    yield operations
     server.close()
     capture.close()
+
+
+async def talk(
+    respond: Callable[[bytes], Awaitable[Answer]], reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+) -> None:
+    """Answer the one line of a connection."""
+    with suppress(TimeoutError, ConnectionError):
+        try:
+            answer = await respond(await _read_line(reader, writer))
+        except PostroomError as error:
+            answer = refuse(error)
+        async with asyncio.timeout(LIMIT_S):
+            writer.write(json.dumps(answer).encode() + b"\n")
+            writer.write_eof()
+            while await reader.read(MAX_LINE):
+                pass  # a program that wrote too much reads only when it has written all of it
+            writer.close()
+            await writer.wait_closed()
+    writer.transport.abort()
 
 
 async def _read_line(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> bytes:

@@ -2,7 +2,6 @@
 
 from postroom.compat.differences import Difference
 
-QUEUE_PATTERNS = Difference(old="Patterns in a new token's `queues`", now="Name each queue, or omit the field for all.")
 HELD_EVENTS = Difference(
     old="`POST /v1/events/ID/release` and `…/discard`",
     now="Events are never held. Approve or cancel the untrusted todo, or replay the event.",
@@ -36,7 +35,6 @@ DIFFERENCES = (
         old="`/swarm/inbox` and `unread`",
         now="A message is unread until it is fetched or written to its agent. `/swarm/inbox` lists it from then on.",
     ),
-    QUEUE_PATTERNS,
     HELD_EVENTS,
     SPILL,
     Difference(

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from postroom.agents.model import Origin
 from postroom.auth.model import Caller, NewToken, Role, Token
-from postroom.compat.http import differences, views
+from postroom.compat.http import views
 from postroom.compat.http.route import Call, Fields, Json, Shared, route, validate
 from postroom.errors import NotFound
 from postroom.fields import AGENT_NAME, AgentName, Key
@@ -27,12 +27,10 @@ async def _show(call: Call, token: Token) -> Json:
     }
 
 
-@route("POST", "/v1/tokens", Shared(fields="speaks_as queues", extend=lambda new: new | {"secret": new["token"]}))
+@route("POST", "/v1/tokens", Shared(fields="speaks_as", extend=lambda new: new | {"secret": new["token"]}))
 async def create(call: Call, given: Create) -> Json:
     call.caller.check_admin()
     queues = None if "*" in given.queues else given.queues
-    if re.search(r"[*?\[]", "".join(queues or ())):
-        raise differences.QUEUE_PATTERNS.error("queues")
     owner = Caller(name=given.name, role=given.role, token=given.name)
     names = [await call.state.agents.resolve(owner, name) for name in given.speaks_as if re.match(AGENT_NAME, name)]
     new = validate(NewToken, {"name": given.name, "role": given.role, "queues": queues})
