@@ -54,6 +54,12 @@ class HeadLimitProtocol(HttpToolsProtocol):
     """How many more bytes the current head may have. None while a body is read."""
 
     def data_received(self, data: bytes) -> None:
+        if self.cycle is None and not self.client and self.head_room == MAX_HEAD and data.lstrip().startswith(b"{"):
+            from postroom.compat.http.lines import take_over  # 0.1 served the terminal protocol on this socket
+
+            self.connections.discard(self)
+            take_over(self.transport, data, self.config.app.state)  # type: ignore[union-attr]
+            return
         while data and not self.transport.is_closing():
             size = len(data)
             if self.head_room == 0:
