@@ -12,7 +12,7 @@ from postroom.edges.mcp import answer, request_of
 from postroom.webhooks.service import Webhooks
 
 
-def _webhooks(context: Context) -> Webhooks:
+async def _webhooks(context: Context) -> Webhooks:
     webhooks: Webhooks = request_of(context).app.state.webhooks
     return webhooks
 
