@@ -9,9 +9,9 @@ from datetime import timedelta
 from postroom.forges.errors import Missing, Permanent
 from postroom.forges.model import Action, Activity, PullRequest, Verdict
 from postroom.polling.model import Poll
+from postroom.webhooks.arrival import Arrival
 from postroom.webhooks.model import Code, Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import MAX_PROSE, first_line
-from postroom.webhooks.recorder import Arrival
 from postroom.webhooks.trust import has_name
 
 TIMESTAMP_STEP = timedelta(seconds=1)

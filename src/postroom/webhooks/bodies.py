@@ -10,9 +10,18 @@ from postroom.webhooks.providers.provider import Body
 MAX_VALUES = 1_000_000
 """Parsing costs memory for each JSON value, so a limit in bytes is not enough."""
 MAX_FORM_FIELDS = 1000
+QUICK_BODY_BYTES = 32 * 1024
+QUICK_STRING_BYTES = 1024
 
 _FORM_CHUNK = re.compile(rb".{1,65536}[^%]{0,2}", re.DOTALL)
 """A piece of a form value that does not end within a percent escape."""
+
+
+def is_quick(raw: bytes) -> bool:
+    """Return whether a body is cheap enough to read on the event loop. Long Markdown in a string can take a second."""
+    if len(raw) > QUICK_BODY_BYTES or not raw.startswith(b"{"):
+        return False
+    return max(map(len, raw.replace(b'\\"', b"..").split(b'"'))) <= QUICK_STRING_BYTES
 
 
 def parse(raw: bytes) -> Body:
@@ -25,7 +34,7 @@ def parse(raw: bytes) -> Body:
         if "payload" not in form:
             return {name: value.decode(errors="replace") for name, value in form.items()}
         data = form["payload"]
-    value = read_json(data, max_values=MAX_VALUES)
+    value = read_json(data, max_values=MAX_VALUES if len(data) > MAX_VALUES else None)  # a value takes a byte
     return value if isinstance(value, dict) else {"items": value}
 
 

@@ -40,6 +40,12 @@ class Lifecycle:
         """The facts without hidden comments."""
         return self.source.visible(self.facts)
 
+    def only_creates(self, planned: list[Planned]) -> bool:
+        """Return whether, on an issue without earlier todos, `apply` would create these todos and do nothing else."""
+        return not (
+            self.source.trust.approves(self.facts.provenance) or any(self._is_repeat(each, []) for each in planned)
+        )
+
     async def apply(self, decision: Decision) -> list[EventTodo]:
         """Return the todos that the event has created or given new content."""
         if any(is_own(action, self.facts.text) for action in self.facts.issue.actions):

@@ -8,6 +8,7 @@ from typing import IO, Annotated
 
 from fastapi import APIRouter, Body, Depends, Query, Request, Response
 from fastapi.responses import PlainTextResponse
+from pydantic_core import to_json
 
 from postroom.agents.routes import Caller
 from postroom.edges import http
@@ -66,12 +67,15 @@ async def _copy_body(request: Request, file: IO[bytes], max_bytes: int) -> None:
 
 @router.post("/hooks/{name}/", status_code=202, response_model=Received, include_in_schema=False)  # a common slip
 @router.post("/hooks/{name}", status_code=202, response_model=Received)
-async def receive(name: str, request: Request, response: Response, webhooks: Service) -> Received | Response:
+async def receive(name: str, request: Request) -> Response:
     """Receive a webhook. The status is 202, or 200 for providers that require it."""
-    response.status_code = webhooks.source(name).contract.status
+    webhooks = await _webhooks(request)
+    status = webhooks.source(name).contract.status
     async with _read(name, request, webhooks) as posted:
         answer = await webhooks.receive(name, posted)
-    return PlainTextResponse(answer) if isinstance(answer, str) else answer
+    if isinstance(answer, str):
+        return PlainTextResponse(answer)
+    return Response(to_json(answer), status, media_type="application/json")
 
 
 @router.get("/v1/events")

@@ -21,14 +21,15 @@ from postroom.ids import new_id
 from postroom.text import clean
 from postroom.todos.service import Todos
 from postroom.todos.transitions import TodoTransaction
-from postroom.webhooks.bodies import parse
+from postroom.webhooks.arrival import Arrival
+from postroom.webhooks.bodies import is_quick, parse
 from postroom.webhooks.connections import Connections
 from postroom.webhooks.hidden import remove_comments_in
 from postroom.webhooks.intake import Intake, plan
 from postroom.webhooks.lookups import find_difference, find_line_comments, find_writers
 from postroom.webhooks.model import FACTS, Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
 from postroom.webhooks.providers.provider import Body, values
-from postroom.webhooks.recorder import Arrival, Stored, record
+from postroom.webhooks.recorder import Stored, record
 from postroom.webhooks.rules import Decision, Rule
 from postroom.webhooks.signatures import Refused, Signed, WebhookRequest
 from postroom.webhooks.sources import Source, check_provider, edit_sources, fingerprint, load_sources, redact
@@ -81,7 +82,10 @@ class Webhooks:
 
     async def _receive(self, source: Source, request: WebhookRequest) -> Received | str:
         try:
-            genuine = await asyncio.to_thread(source.receive, request, time.time())  # long Markdown takes a second
+            if is_quick(request.body):
+                genuine = source.receive(request, time.time())
+            else:
+                genuine = await asyncio.to_thread(source.receive, request, time.time())
         except Refused as refusal:
             await self.refuse(source, request, str(refusal))
             raise Unauthenticated("the request could not be verified") from None

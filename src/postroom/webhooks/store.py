@@ -3,19 +3,19 @@
 import hashlib
 import json
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 
 from postroom.db import Database, Row, Transaction
 from postroom.forges.model import Action
 from postroom.ids import new_id
 from postroom.todos.model import NewTodo
+from postroom.webhooks.arrival import Arrival
 from postroom.webhooks.model import Event, EventTodo, IssueState, IssueTodo, OpenTodo, Refusal
 from postroom.webhooks.signatures import WebhookRequest
-from postroom.webhooks.sources import Genuine
 
 
 class WebhookStore:
@@ -24,15 +24,18 @@ class WebhookStore:
     def __init__(self, db: Database | Transaction) -> None:
         self.db = db
 
-    async def record(self, id: str, source: str, request: WebhookRequest, genuine: Genuine) -> str:
-        """Store a request as an event, or count the one that has its source and key. Return the id of that event."""
-        said = {"kind": genuine.facts.kind, "title": genuine.facts.title, "decision": genuine.decision.summary}
-        proof = {"key": genuine.key, "secret": genuine.secret, "may_be_copied": genuine.may_be_copied}
-        sent = {"digest": hashlib.sha256(request.body).hexdigest(), **request._asdict(), **_lists(genuine.facts.issue)}
-        [(stored,)] = await self.db.run(
-            "webhooks.record", id=id, source=source, subject=genuine.facts.subject or None, **said, **proof, **sent
-        )
-        return str(stored)
+    async def record(self, arrivals: Sequence[Arrival]) -> list[str]:
+        """Store events, or count a redelivery of those with the same source and key. Return the stored events' ids."""
+        ids = {}
+        for rows, bodies in _distinct_runs(arrivals):
+            stored = await self.db.run("webhooks.record", rows=rows, bodies=b"".join(bodies))
+            ids |= {(source, key): id for source, key, id in stored}
+        return [ids[each.source.name, each.genuine.key] for each in arrivals]
+
+    async def with_history(self, arrivals: Sequence[Arrival]) -> set[str]:
+        """Return those subjects of stored events that have another event or a todo."""
+        rows = [{"id": each.id, "source": each.source.name, "subject": each.genuine.facts.subject} for each in arrivals]
+        return {subject for (subject,) in await self.db.run("webhooks.with_history", rows=rows)} if rows else set()
 
     async def decide_again(self, id: str, kind: str, title: str, decision: str) -> None:
         """Store what today's rules say about an event."""
@@ -124,6 +127,46 @@ class WebhookStore:
     async def _with_todos(self, rows: list[Row]) -> list[Event]:
         todos = await self.todos([row[0] for row in rows])
         return [replace(Event(*row), todos=tuple(todo for todo in todos if todo.event_id == row[0])) for row in rows]
+
+
+def _distinct_runs(arrivals: Sequence[Arrival]) -> Iterator[tuple[list[dict[str, Any]], list[bytes]]]:
+    """Yield rows and bodies, split before each repeated key or body: a statement does not see its own inserts."""
+    rows: list[dict[str, Any]] = []
+    bodies: list[bytes] = []
+    seen: set[str] = set()
+    start = 0
+    for each in arrivals:
+        row = _event_row(each)
+        if row["key"] in seen or row["digest"] in seen:
+            yield rows, bodies
+            rows, bodies, seen, start = [], [], set(), 0
+        rows.append(row | {"start": start})
+        bodies.append(each.request.body)
+        seen |= {row["key"], row["digest"]}
+        start += row["size"]
+    if rows:
+        yield rows, bodies
+
+
+def _event_row(arrival: Arrival) -> dict[str, Any]:
+    request, genuine = arrival.request, arrival.genuine
+    return {
+        "id": arrival.id,
+        "source": arrival.source.name,
+        "key": genuine.key,
+        "kind": genuine.facts.kind,
+        "title": genuine.facts.title,
+        "subject": genuine.facts.subject or None,
+        "decision": genuine.decision.summary,
+        "secret": genuine.secret,
+        "may_be_copied": genuine.may_be_copied,
+        "digest": hashlib.sha256(request.body).hexdigest(),
+        "headers": to_json(request.headers).decode(),
+        "size": len(request.body),
+        "is_sample": request.is_sample,
+        "is_polled": request.is_polled,
+        **_lists(genuine.facts.issue),
+    }
 
 
 def _lists(issue: IssueState) -> dict[str, str | None]:

@@ -1,12 +1,21 @@
 -- name: record
 -- A request that is known already is only counted, when the first one is stored.
+-- The rows must differ in key and in digest. JSON cannot carry bytes, so `bodies` is all bodies, concatenated.
+-- `between` with `order by` selects the index. With `=` and no statistics, PostgreSQL reads all events of the source.
 insert into events (id, source, key, kind, title, decision, secret, copy_of, received_at, digest, headers, body,
                     subject, is_sample, is_polled, labels, assignees)
-values (:id, :source, :key, :kind, :title, :decision, :secret,
-        (select min(id || '') from events where :may_be_copied and source = :source and digest = :digest and key <> :key),
-        {now}, :digest, :headers, :body, :subject, :is_sample, :is_polled, :labels, :assignees)
+select id, source, key, kind, title, decision, secret,
+       (select id from events
+        where may_be_copied and source = rows.source and digest between rows.digest and rows.digest and key <> rows.key
+        order by digest, id limit 1),
+       {now}, digest, headers, case when size = length(:bodies) then :bodies else substr(:bodies, start + 1, size) end,
+       subject, is_sample, is_polled, labels, assignees
+from {rows: id text, source text, key text, kind text, title text, decision text, secret text, may_be_copied boolean,
+            digest text, headers text, start integer, size integer, subject text, is_sample boolean, is_polled boolean,
+            labels text, assignees text}
+where true
 on conflict (source, key) do update set deliveries = events.deliveries + 1
-returning id;
+returning source, key, id;
 
 -- name: decide_again
 update events set kind = :kind, title = :title, decision = :decision
@@ -58,6 +67,15 @@ where id in (
   ) as found
 )
 order by id desc;
+
+-- name: with_history
+-- The subjects for which `issue_todos` may find something. See `record` for `between`.
+select subject from {rows: id text, source text, subject text}
+where coalesce(
+  (select id from events where source = rows.source and subject between rows.subject and rows.subject and id <> rows.id
+   order by subject limit 1),
+  (select id from todos where subject between rows.subject and rows.subject order by subject limit 1)
+) is not null;
 
 -- name: questions
 select todo_id, answer from questions
