@@ -40,9 +40,10 @@ class Recorder:
         self.leases: dict[str, str] = {}
         self.webhooks: dict[str, Any] = {}
 
-    def call(self, request: str, caller: str = "admin", /, **body: Any) -> Any:
+    def call(self, request: str, caller: str = "admin", /, *, request_key: str = "", **body: Any) -> Any:
         method, path = request.split()
         headers = {"authorization": f"Bearer {self.tokens[caller]}"}
+        headers |= {"idempotency-key": request_key} if request_key else {}
         response = self.http.request(method, f"/v1{path}", json=body or None, headers=headers)
         assert response.is_success, f"{request}: {response.text}"
         return response.json()
@@ -80,7 +81,7 @@ class Recorder:
         create("exhausted", max_attempts=1)
         create("lapsed", max_attempts=1)
         create("paused", "deploys")
-        create("team", "team/web")
+        create("team", "team/web", request_key="used")
         attempt("lapsed", ttl_s=1)
         attempt("claimed")
         attempt("interrupted")

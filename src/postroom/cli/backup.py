@@ -1,6 +1,7 @@
 """`postroom backup`, `restore` and `move`: copy all data."""
 
 import shlex
+from collections.abc import Iterable
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
     from postroom.settings import Settings
 
 
+SECRETS = "secrets"
+"""The folder with the files that a source's `secrets_file` names."""
 REPLACE = click.option("--replace", is_flag=True, help="Overwrite existing data in the target.")
 
 
@@ -40,7 +43,9 @@ def backup(file: Path) -> None:
         with open_side(settings.database_url, shared=True) as source, open_side(_to_url(file), shared=True) as target:
             counts = copy(source, target)
             target.connection.execute("create table files (name text, content text)")
-            files = [(name, read_text(place)) for name, place in _list_files(settings).items() if place.exists()]
+            secrets = [f"{SECRETS}/{each.name}" for each in (settings.data / SECRETS).glob("*")]
+            places = _list_files(settings, secrets)
+            files = [(name, read_text(place)) for name, place in places.items() if place.is_file()]
             write(target, "files", ["name", "content"], files)
     except BaseException:
         file.unlink()
@@ -74,7 +79,7 @@ def restore(file: Path, replace: bool) -> None:
         counts = copy(source, target, replace)
     if damaged and settings.config.exists():
         set_aside(settings.config)
-    for name, place in _list_files(settings).items():
+    for name, place in _list_files(settings, files).items():
         if name in files:
             write(place, files[name])
     set_database(settings.config, settings.database)
@@ -113,9 +118,10 @@ def _to_url(file: Path) -> str:
     return f"sqlite:///{file.absolute()}"
 
 
-def _list_files(settings: "Settings") -> dict[str, Path]:
-    """Return what a backup has besides the database."""
-    return {"postroom.toml": settings.config, **{name: settings.data / name for name in ("programs.toml", ADMIN_TOKEN)}}
+def _list_files(settings: "Settings", candidates: Iterable[str]) -> dict[str, Path]:
+    """Return what a backup has besides the database, including the candidates that are in the secrets folder."""
+    names = ["programs.toml", ADMIN_TOKEN, *(name for name in candidates if Path(name).parent == Path(SECRETS))]
+    return {"postroom.toml": settings.config, **{name: settings.data / name for name in names}}
 
 
 def _report(counts: dict[str, int], place: str) -> None:

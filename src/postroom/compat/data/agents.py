@@ -3,7 +3,6 @@
 import json
 import os
 import platform
-import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
@@ -16,7 +15,6 @@ from postroom.agents.model import Address, local_reach
 from postroom.auth.service import ADMIN
 from postroom.compat.data.reader import Reader, Record
 from postroom.compat.data.tokens import VALID
-from postroom.fields import AGENT_NAME
 from postroom.ids import new_id
 
 ACK_WITHIN_MS = 30_000
@@ -75,12 +73,15 @@ class Directory:
         self._add_workers()
 
     def agent_of(self, owner: str | None) -> str | None:
-        """Translate `token/worker` to the worker's name, unless that belongs to another token."""
+        """Translate `token/worker` as `compat.http.names.agent_of` does for a request."""
         token, _, worker = (owner or "").partition("/")
         if not worker:
             return owner
-        holder = self.agents[worker].token if worker in self.agents else self._token_of(worker, creator=token)
-        return worker if re.fullmatch(AGENT_NAME, worker) and (holder == token or self._is_admin(token)) else token
+        if worker in self.agents:
+            holder = self.agents[worker].token
+        else:
+            holder = worker if worker in (*self.tokens, ADMIN, "postroom") else token
+        return worker if worker[0].isalnum() and holder == token else f"{token}.{worker}"[:64]
 
     def subscriptions(self) -> Iterator[Record]:
         """A queue subscription now means notices, which `rings = false` had turned off."""
@@ -137,15 +138,12 @@ class Directory:
         """Admins may act as any agent, so an agent's token with a right to the name comes first."""
         if name in self.tokens or name == ADMIN:
             return name
-        if not self._is_admin(creator):
+        if creator in self.tokens and self.tokens[creator]["role"] == "agent":
             return creator
         for token, row in self.tokens.items():
             if any(fnmatchcase(name, pattern) for pattern in json.loads(row["speaks_as"])):
                 return str(token)
         return creator if creator in self.tokens else ADMIN
-
-    def _is_admin(self, token: str) -> bool:
-        return token not in self.tokens or self.tokens[token]["role"] == "admin"
 
 
 def ack_within_ms(row: Record) -> int | None:

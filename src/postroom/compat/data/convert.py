@@ -12,8 +12,8 @@ from postroom.compat.data.reader import BATCH, Reader, Record
 from postroom.db.copy import Side, create_tables, write
 from postroom.errors import Unavailable
 
-VERSION = 14
-"""The schema that is written. Later migrations apply as usual, starting with the one that marks untrusted todos."""
+VERSION = 19
+"""The schema that is written. Later migrations apply as usual, so they need no change here."""
 
 logger = logging.getLogger(__name__)
 
@@ -48,14 +48,16 @@ def convert(old: Reader, target: Side) -> dict[str, int]:
 
 
 def _steps(old: Reader) -> list[Step]:
-    directory, queues = Directory(old), list(todos.queues(old))
+    directory = Directory(old)
     return [
-        Step("tokens", tokens.tokens(old, [queue["name"] for queue in queues]), tokens.VALID),
-        Step("queues", iter(queues), todos.QUEUE_NAMES),
+        Step("tokens", tokens.tokens(old), tokens.VALID),
+        Step("request_keys", tokens.request_keys(old), "old.requests"),
+        Step("queues", todos.queues(old), todos.QUEUE_NAMES),
         Step("todos", todos.todos(old, directory), "old.todos"),
         Step("attempts", todos.attempts(old, directory), todos.ATTEMPTS),
         Step("events", events.events(old), "old.events", batch=events.BATCH),
         Step("event_todos", old.rows("select event_id, todo_id, rule from old.event_todos"), "old.event_todos"),
+        Step("rule_sets", old.rows("select * from old.rule_sets"), "old.rule_sets"),
         Step("agents", map(vars, directory.agents.values())),
         Step("agent_ids", ({"id": id, "agent": agent} for id, agent in directory.ids.items())),
         Step("subscriptions", directory.subscriptions()),

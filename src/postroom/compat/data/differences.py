@@ -2,24 +2,14 @@
 
 from postroom.compat.differences import Difference
 
-QUEUE_SETTINGS = Difference(
-    old="A queue's stored backoff and retention",
-    now="The defaults apply: backoff from 30 s to 15 min; done todos are kept for 14 days, dead letters for 90.",
-)
-QUEUE_PATTERNS = Difference(
-    old="A stored token's queue patterns, such as `team/*`",
-    now="The token gets the matching queues that exist at the import. Create a new token for later ones.",
-)
 DIFFERENCES = (
-    QUEUE_SETTINGS,
-    QUEUE_PATTERNS,
     Difference(
         old="A stored token's `speaks_as`",
         now="An imported name belongs to one token that could use it, or to admin. Any token may take a new name.",
     ),
     Difference(
-        old="Owners and assignees stored as `token/worker`",
-        now="The agent is `worker`, or `token` if another token has that name.",
+        old="Repeating a request from before the upgrade with its `Idempotency-Key`",
+        now="It gets 409, and has no second effect. The `idempotency_key` of todos and messages still works.",
     ),
     Difference(
         old="Endpoints of MCP channels, and panes on other machines", now="Attach them again. Their mail waits."
@@ -37,8 +27,7 @@ DIFFERENCES = (
         now="Those of the last ten minutes are sent again. Older unsent ones are dropped.",
     ),
     Difference(
-        old="Revoked tokens, ended endpoints, earlier rule versions, stored rule traces, trace steps of edits and "
-        "retries, and responses cached for `Idempotency-Key`",
-        now="They are only in the old data. Idempotency keys of todos and messages are imported.",
+        old="Revoked tokens, ended endpoints, `spill`, stored rule traces, and trace steps of edits and retries",
+        now="They are only in the old data.",
     ),
 )

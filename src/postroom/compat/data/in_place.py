@@ -1,8 +1,11 @@
 """Replaces the tables of 0.1 with today's in one transaction, and keeps the old ones in an archive."""
 
+import fcntl
 import logging
 import os
-from contextlib import closing
+import time
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 import apsw
@@ -26,14 +29,11 @@ logger = logging.getLogger(__name__)
 def convert_in_place(url: str) -> None:
     """Convert the database if 0.1 wrote it. Raise Conflict while 0.1 is running."""
     if url.startswith("sqlite:///"):
-        _convert_file(Path(url.removeprefix("sqlite:///")).resolve())
+        path = Path(url.removeprefix("sqlite:///")).resolve()
+        with _import_lock(path.parent):
+            _convert_file(path)
     else:
         _convert_schema(url)
-
-
-def archive_of(path: Path) -> Path:
-    """Return where the old data of a SQLite file is kept."""
-    return path.with_stem(f"{path.stem}-0.1")
 
 
 def refuse_running(side: Side) -> None:
@@ -44,6 +44,21 @@ def refuse_running(side: Side) -> None:
             raise Conflict("Postroom 0.1 is still using the database", hint="stop its daemons and embedded programs")
 
 
+@contextmanager
+def _import_lock(folder: Path) -> Iterator[None]:
+    """Let embedded clients that start together wait for the first one. The database's own lock would refuse them."""
+    descriptor, deadline = os.open(folder, os.O_RDONLY), time.monotonic() + MIGRATION_TIMEOUT_S
+    try:
+        while time.monotonic() < deadline:
+            with suppress(BlockingIOError):
+                fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                break
+            time.sleep(0.05)
+        yield
+    finally:
+        os.close(descriptor)
+
+
 def _convert_file(path: Path) -> None:
     with open_side(f"sqlite:///{path}", shared=True) as side:  # leaves no lock file beside a foreign database
         if not is_old(side):
@@ -52,7 +67,7 @@ def _convert_file(path: Path) -> None:
         if not is_old(side):
             return
         logger.warning("importing the data of Postroom 0.1")
-        _copy_durably(path, archive := archive_of(path))
+        _copy_durably(path, archive := path.with_stem(f"{path.stem}-0.1"))
         side.connection.execute("drop view swarm_messages")
         for table in OLD_TABLES:
             side.connection.execute(f"drop table {table}")

@@ -16,12 +16,12 @@ BATCH = 200
 END_OF_TIME = 253_370_764_800_000
 """The year 9999, which today's tables use for a wait without a deadline."""
 OLD_TABLES = (
-    *("todos", "attempts", "queues", "tokens", "events", "event_todos", "rule_sets"),
+    *("todos", "attempts", "queues", "tokens", "requests", "events", "event_todos", "rule_sets"),
     *("messages", "deliveries", "admissions", "mailboxes", "endpoints", "attachments"),
     # Not imported:
     *("handovers", "dead_letters", "assignments"),  # unsent notices, which are now derived from the todos
     *("rings", "targets"),  # the dispatcher's working state
-    *("requests", "steps", "schema_migrations"),
+    *("steps", "schema_migrations"),
 )
 
 _cursors = count()

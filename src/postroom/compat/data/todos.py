@@ -1,14 +1,13 @@
 """Converts queues, todos and attempts."""
 
 import math
-import time
 from collections.abc import Iterator
 
 from postroom.compat.data.agents import Directory
-from postroom.compat.data.differences import QUEUE_SETTINGS
 from postroom.compat.data.reader import END_OF_TIME, Reader, Record, pick
-from postroom.todos.service import KEEP_DEAD_MS, KEEP_DONE_MS
 
+FORGES = ("github", "gitlab", "gitea", "forgejo")
+"""0.1 did not check the authors of their events."""
 QUEUE_NAMES = "(select name from old.queues union select queue from old.todos) as names"
 ATTEMPTS = "old.attempts where claimed_at is not null"
 """The other rows record the cancellation of an unclaimed todo, which has the same note."""
@@ -17,22 +16,21 @@ ATTEMPTS = "old.attempts where claimed_at is not null"
 def queues(old: Reader) -> Iterator[Record]:
     """0.1 stored only the queues that had settings."""
     for row in old.rows(f"select * from {QUEUE_NAMES} left join old.queues using (name)"):
-        if any(row[f"{name}_ms"] is not None for name in ("backoff", "backoff_cap", "keep_done", "keep_dead")):
-            old.warnings.append(f"queue {row['name']}: {QUEUE_SETTINGS}")
         yield {
             "name": row["name"],
             "paused": bool(row["paused"]),
             "max_running": row["max_in_flight"],
             "lease_s": row["lease_ms"] and math.ceil(row["lease_ms"] / 1000),
             "max_attempts": row["max_attempts"] or 5,
+            "backoff_s": _seconds(row["backoff_ms"], default=30),
+            "backoff_cap_s": _seconds(row["backoff_cap_ms"], default=900),
+            "keep_done_s": math.ceil(_seconds(row["keep_done_ms"], default=14 * 86_400)),
+            "keep_dead_s": math.ceil(_seconds(row["keep_dead_ms"], default=90 * 86_400)),
         }
-    now = int(1000 * time.time())
-    if overdue := old.value(f"""
-        select count(*) from old.todos join old.queues on name = queue
-        where (state = 'done' and completed_at between {now} - keep_done_ms and {now - KEEP_DONE_MS})
-          or (reason is not null and updated_at between {now} - keep_dead_ms and {now - KEEP_DEAD_MS})
-    """):
-        old.warnings.append(f"retention will delete {overdue:,} finished todos that 0.1 kept; the old data has them")
+
+
+def _seconds(milliseconds: int | None, *, default: float) -> float:
+    return default if milliseconds is None else milliseconds / 1000
 
 
 def todos(old: Reader, directory: Directory) -> Iterator[Record]:
@@ -41,7 +39,8 @@ def todos(old: Reader, directory: Directory) -> Iterator[Record]:
     last_attempt = f"from {ATTEMPTS} and todo_id = todos.id order by ended_at desc limit 1"
     for row in old.rows(f"""
         select *, coalesce(owner, (select owner {last_attempt})) as last_owner,
-               coalesce(claimed_at, (select claimed_at {last_attempt})) as last_claimed_at
+               coalesce(claimed_at, (select claimed_at {last_attempt})) as last_claimed_at,
+               (select provider from old.events where events.id = event_id) as provider
         from old.todos
     """):
         available_at = row["available_at"] or row["next_retry_at"]
@@ -54,6 +53,7 @@ def todos(old: Reader, directory: Directory) -> Iterator[Record]:
             "created_by": directory.agent_of(row["created_by"]),
             "available_at": available_at and min(available_at, END_OF_TIME - 1),
             "note": row["error"],
+            "trusted": row["state"] == "done" or row["provider"] not in FORGES,
             "claimed_at": row["last_claimed_at"],
             "completed_at": row["completed_at"] if row["state"] == "done" else None,
         }
