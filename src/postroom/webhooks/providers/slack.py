@@ -1,7 +1,5 @@
 """Slack: https://docs.slack.dev/apis/events-api/"""
 
-from xml.sax.saxutils import unescape  # decodes exactly the three entities that Slack escapes
-
 from postroom.forges.model import Action
 from postroom.webhooks.model import Facts, IssueState, Provenance
 from postroom.webhooks.providers.provider import OWN_REPLY, Body, Headers, Provider, prose, text
@@ -11,6 +9,11 @@ from postroom.webhooks.signatures import Signed, hex_sha256
 def sign(secret: str, signed: Signed) -> dict[str, str]:
     """Sign the time and the body."""
     return {"x-slack-signature": "v0=" + hex_sha256(secret, f"v0:{signed.time}:".encode() + signed.body)}
+
+
+def unescape(value: str) -> str:
+    """Decode exactly the three entities that Slack escapes."""
+    return value.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 
 
 def read(headers: Headers, body: Body) -> Facts:
