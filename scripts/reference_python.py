@@ -42,6 +42,7 @@ def _class(node: ast.ClassDef) -> Iterator[str]:
     if name == node.name:
         yield from _function(name, methods.get("__init__"), node)
     if attributes := list(_attributes(node)):
+        yield "Attributes:"
         yield "\n".join(attributes)
     for method in sorted(methods.values(), key=lambda each: each.lineno):
         if not method.name.startswith("_") and not method.decorator_list:

@@ -16,7 +16,10 @@ async def test_a_todo_from_creation_to_result(client, name):
     assert (todo.created, todo.state, todo.created_by, todo.kind, todo.priority) == (True, "pending", name, "build", 3)
     again = await client.create(name, "Build again", idempotency_key="k")
     assert (again, again.created) == (todo, False)
-    assert (await client.update(todo, title="Ship")).title == "Ship"
+    await client.update(todo, assignee="bob")
+    renamed = await client.update(todo, title="Ship")
+    assert (renamed.title, renamed.assignee, renamed.payload) == ("Ship", "bob", todo.payload)
+    assert (await client.update(todo, assignee=None)).assignee is None
     with pytest.raises(TimeoutError, match="still pending"):
         await client.wait(todo, timeout_s=timedelta(milliseconds=10))
 

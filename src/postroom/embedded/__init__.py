@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from postroom.client import Client
+from postroom.compat.settings.database import split_pooler
 from postroom.embedded.backend import Embedded
 from postroom.errors import Misconfigured
 from postroom.files import expand_path
@@ -23,4 +24,5 @@ def connect(url: str | Path, *, name: str = "python", pooler: bool = False) -> C
         url = f"sqlite:///{expand_path(file).absolute()}"
     elif not url.startswith(("postgresql://", "postgres://")):
         raise Misconfigured("url must start with sqlite:/// or postgresql://", field="url")
-    return Client._over(Embedded(url, name=name, pooler=pooler))
+    url, names_pooler = split_pooler(url)
+    return Client._over(Embedded(url, name=name, pooler=pooler or names_pooler))

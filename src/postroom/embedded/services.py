@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import re
+import threading
 import time
 from collections.abc import AsyncGenerator
 from contextlib import suppress
@@ -72,7 +73,8 @@ class Services:
             except Unavailable as error:  # calls report the outage
                 logger.info("upkeep failed: %s", error)
             except Exception:
-                logger.exception("upkeep failed")
+                if threading.main_thread().is_alive():  # else the exiting interpreter has stopped the executors
+                    logger.exception("upkeep failed")
 
 
 async def open_services(url: str, pooler: bool) -> AsyncGenerator[Services, None]:

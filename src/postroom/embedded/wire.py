@@ -3,7 +3,6 @@
 import inspect
 from collections.abc import Awaitable, Callable
 from functools import cache, cached_property
-from types import GenericAlias
 from typing import Any
 
 from pydantic import BaseModel, TypeAdapter, ValidationError, create_model
@@ -56,4 +55,4 @@ def render(value: Any) -> Any:
 
 @cache
 def _list_adapter(kind: type) -> TypeAdapter[Any]:
-    return TypeAdapter(GenericAlias(list, kind))
+    return TypeAdapter(list[kind])  # type: ignore[valid-type]

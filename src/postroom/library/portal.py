@@ -80,3 +80,10 @@ class Portals:
             _inherited.extend(portal for owner, portal in list(self.by_pid.items()) if owner != pid)
             self.by_pid.setdefault(pid, Portal(self.client.clone()))
         return self.by_pid[pid]
+
+    def abandon(self) -> None:
+        """Close a client that was garbage collected, possibly in one of its own threads.
+
+        The main thread waits, or it could end the interpreter in the middle of the close.
+        """
+        self.get().close(wait=threading.current_thread() is threading.main_thread())

@@ -31,8 +31,8 @@ class SyncClient:
     def __init__(self, client: Client | None = None) -> None:
         if not isinstance(client, Client | None):
             raise Invalid("client must be a Client(url) or a connect(database_url)", field="client")
-        self._portals = portals = Portals(client or Client())
-        weakref.finalize(self, lambda: portals.get().close(wait=False)).atexit = False
+        self._portals = Portals(client or Client())
+        weakref.finalize(self, self._portals.abandon).atexit = False
 
     def __enter__(self) -> Self:
         self._portals.get().run(Client.__aenter__)

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from datetime import datetime
+from types import EllipsisType
 from typing import Any, Literal, Never
 
 from postroom.errors import Invalid
@@ -141,17 +142,19 @@ class TodoVerbs(Verbs):
         id: str | Todo,
         *,
         title: str | None = None,
-        payload: Any = None,
+        payload: Any = ...,
         priority: int | None = None,
-        assignee: str | None = None,
+        assignee: str | EllipsisType | None = ...,
     ) -> Todo:
         """Change the given fields of a pending todo.
 
         Args:
-            assignee: An empty string lets any agent claim the todo.
+            payload: None removes the payload.
+            assignee: None lets any agent claim the todo.
         """
-        changes = {"title": title, "payload": payload, "priority": priority, "assignee": assignee}
-        return await self._on_todo("PATCH /v1/todos/{id}", id, **changes)
+        changes = {"title": title, "payload": payload, "priority": priority, "assignee": assignee or ""}
+        given = {name: value for name, value in changes.items() if value is not ...}
+        return await self._on_todo("PATCH /v1/todos/{id}", id, **given)
 
     async def cancel(self, id: str | Todo, *, reason: str | None = None) -> Todo:
         """Cancel an unfinished todo. Its owner finds out at the next heartbeat."""

@@ -65,10 +65,18 @@ class Transport:
             await self.httpx.aclose()
 
     async def request(
-        self, method: str, path: str, body: bytes | None, *, agent: str | None, idempotent: bool, wait_s: float = 0
+        self,
+        method: str,
+        path: str,
+        body: bytes | None,
+        *,
+        agent: str | None,
+        idempotent: bool,
+        wait_s: float = 0,
+        headers: dict[str, str] | None = None,
     ) -> Any:
         """Return the JSON response. After a broken connection, only an idempotent request is sent again."""
-        headers = {"postroom-agent": quote(agent)} if agent else {}
+        headers = (headers or {}) | ({"postroom-agent": quote(agent)} if agent else {})
         delays = iter(RETRY_DELAYS_S)
         while True:
             try:
