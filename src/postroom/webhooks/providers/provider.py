@@ -3,6 +3,7 @@
 import unicodedata
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any
 
 from postroom.text import clean
@@ -65,11 +66,21 @@ def code_origin(head: str, base: str) -> Code:
 def values(data: Any, path: str) -> list[Any]:
     """Return what is at a path such as `issue|discussion.labels.name`. A list means each of its items."""
     found = data if isinstance(data, list) else [data]
-    for names in path.split("."):
-        known = [value for value in found if isinstance(value, dict)]
-        found = [value[name] for name in names.split("|") for value in known if name in value]
-        found = [item for value in found for item in (value if isinstance(value, list) else [value])]
+    for names in _steps(path):
+        parents, found = found, []
+        for name in names:
+            for parent in parents:
+                if isinstance(parent, dict) and name in parent:
+                    value = parent[name]
+                    found += value if isinstance(value, list) else (value,)
+        if not found:
+            break
     return found
+
+
+@lru_cache(1024)
+def _steps(path: str) -> list[list[str]]:
+    return [names.split("|") for names in path.split(".")]
 
 
 def texts(data: Any, paths: str) -> list[str]:
@@ -80,7 +91,11 @@ def texts(data: Any, paths: str) -> list[str]:
 
 def text(data: Any, paths: str) -> str:
     """Return the first line of the first text or number at some paths, or an empty text."""
-    return next((found[0] for path in paths.split() if (found := texts(data, path))), "")
+    for path in paths.split():
+        for value in values(data, path)[:MAX_LINES]:
+            if type(value) in (str, int) and (line := first_line(value)):
+                return line
+    return ""
 
 
 def prose(data: Any, paths: str) -> str:
