@@ -57,6 +57,11 @@ NAME = f"postroom {os.getpid()} on {os.uname().nodename}"
 """How the server lists the connections of this daemon."""
 CONNECTIONS = 8
 MIGRATION_TIMEOUT_S = 3600
+PREFER_LZ4 = """
+    select set_config(name, 'lz4', false) from pg_settings
+    where name = 'default_toast_compression' and source = 'default' and 'lz4' = any (enumvals)
+"""
+"""The default, pglz, takes longer to compress a webhook's body than the rest of its insert takes."""
 PROBE = "select from schema_version limit 1 for update"
 """A row lock is written to the WAL, so this succeeds only if the server accepts writes."""
 OUTAGES = (
@@ -161,6 +166,7 @@ class PostgreSQL:
     async def _configure(self, connection: Connection) -> None:
         if not self.pooler:
             await connection.execute(set_sql(SESSION, local=False))
+            await connection.execute(PREFER_LZ4)
             connection.prepare_threshold = 0
 
     async def _check(self, connection: Connection) -> None:

@@ -37,6 +37,7 @@ where subject is not null and not exists (
 
 -- name: advance
 -- The oldest todo of each idle subject becomes its active one. A delayed todo does not hold up the others.
+-- PostgreSQL would plan `not exists` as a join that reads the active todos of all subjects.
 update todos set blocked = null, available_at = null
 where id in (
   select (
@@ -46,11 +47,11 @@ where id in (
     limit 1
   )
   from {rows: name text}
-  where not exists (
+  where (
     select 1 from todos as active
     where active.subject = rows.name and active.state <> 'done' and active.reason is null
       and coalesce(active.blocked, 'answer') = 'answer'
-  )
+  ) is null
 ) and coalesce(blocked, '') = 'subject'
 returning *;
 
