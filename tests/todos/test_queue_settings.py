@@ -37,9 +37,16 @@ async def test_each_queue_has_its_own_retention(post, anna, monkeypatch):
     assert {todo["title"] for todo in left} == {"own complete", "default fail"}
 
 
-async def test_a_token_may_name_queues_by_a_glob(anna):
+async def test_a_token_may_name_queues_by_a_glob(post, anna):
     token = await anna.request("POST", "/v1/tokens", {"name": "team", "queues": ["team/*"]})
     async with Client(Daemon(anna.daemon.url, token["token"], None)) as team:
         assert (await team.create("team/new", "t"))["queue"] == "team/new"
         with pytest.raises(NotFound):
             await team.create("teams", "t")
+        await team.request("POST", "/v1/agents", {"place": "inbox", "channels": ["dead-letters"]})
+        await anna.create("teams", "t")
+        for queue in ("teams", "team/new"):
+            await end(anna, queue, "fail", retry=False)
+        await post.let_pass(1)
+        [notice] = (await team.request("GET", "/v1/inbox"))["messages"]
+        assert "in the queue team/new" in notice["body"]

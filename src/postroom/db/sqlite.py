@@ -240,7 +240,7 @@ def lock(path: Path, *, allow_embedded: bool = False) -> Any:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
         file.seek(0)
-        process = file.read()
+        process = file.read().strip()
         raise Conflict(f"{path} is in use by process {process}", hint=f"kill {process}") from None
     file.truncate(0)
     file.write(str(os.getpid()))

@@ -1,8 +1,10 @@
 """Notices: messages that say that work waits in a queue, was given to somebody, or has ended."""
 
 import asyncio
+import json
 import logging
 
+from postroom.auth.model import matches_queue
 from postroom.db import Change, Database, Transaction
 from postroom.messages.model import NewMessage
 from postroom.messages.store import MessageStore
@@ -39,7 +41,9 @@ class Notices:
         for queue, earlier, waiting, agent in await self.db.run("notices.due"):
             if agent:
                 await self._notify(agent, queue, waiting, earlier)
-        for news, recipient, key, id, queue, title, state, owner, note in await self.db.run("notices.news"):
+        for news, recipient, allowed, key, id, queue, title, state, owner, note in await self.db.run("notices.news"):
+            if allowed and not matches_queue(json.loads(allowed), queue):
+                continue
             ending = f"is done by {owner}" if state == "done" else f"has failed for good: {note}"
             body = f"The todo {id} in the queue {queue} {'is for you' if news == 'given' else ending}\n{title}"
             kind = "task.assign" if news == "given" else "status.update"

@@ -57,8 +57,8 @@ returning queue;
 
 -- name: news
 -- News of the last ten minutes that has no message yet: work was given to an agent, has ended that an agent gave away, or is
--- a dead letter, for those subscribers whose token allows its queue. The key of its message shows that it was sent.
-select news, recipient, key, id, queue, title, state, owner, note
+-- a dead letter, for each subscriber, with the queues of its token. The key of its message shows that it was sent.
+select news, recipient, allowed, key, id, queue, title, state, owner, note
 from (
   select *, news || ':' || id || ':' || recipient || ':' || case news when 'given' then '' else cast(claimed_at as text) end as key
   from (
@@ -79,7 +79,6 @@ from (
       when 'ended' then (state = 'done' or reason in ('exhausted', 'refused')) and assignee is not null
         and owner <> created_by and exists (select 1 from agents where name = created_by)
       else reason in ('exhausted', 'refused')
-        and (allowed is null or replace(allowed, '"' || queue || '"', '') <> allowed)
     end
   ) as notified
 ) as keyed

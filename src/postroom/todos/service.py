@@ -11,7 +11,7 @@ from postroom.auth.model import Caller
 from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
-from postroom.queues.model import KEEP_DEAD_S, KEEP_DONE_S, OUTBOX
+from postroom.queues.model import OUTBOX
 from postroom.queues.service import Queues
 from postroom.todos import metrics
 from postroom.todos.claims import Claims
@@ -28,8 +28,6 @@ Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
 
 WHOLE_ID_LENGTH = len(new_id("td"))
-KEEP_DONE_MS = 1000 * KEEP_DONE_S
-KEEP_DEAD_MS = 1000 * KEEP_DEAD_S
 RETRY_BATCH = 50
 """How many todos one transaction retries. A transaction for thousands would hold up all others."""
 LONGEST_GAP_MS = 15_000.0
