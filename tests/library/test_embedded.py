@@ -2,7 +2,9 @@
 
 import asyncio
 import threading
+from contextlib import closing
 
+import apsw
 import pytest
 
 from postroom import Conflict, Invalid, Misconfigured, NewTodo, SyncClient, Unavailable, connect
@@ -126,3 +128,13 @@ async def test_unusable_targets_are_refused(tmp_path):
             await connect(url).list_queues()
     with pytest.raises(Invalid, match="no daemon"):
         await connect(tmp_path / "q.db").request("GET", "/v1/status")
+
+
+async def test_opening_waits_for_another_process_that_is_creating_the_file(tmp_path):
+    with closing(apsw.Connection(str(tmp_path / "q.db"))) as other:
+        other.execute("begin immediate")
+        finishing = threading.Timer(0.2, other.execute, ["rollback"])
+        finishing.start()
+        async with connect(tmp_path / "q.db") as client:
+            assert await client.list_queues() == []
+        finishing.join()

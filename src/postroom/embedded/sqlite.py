@@ -3,8 +3,9 @@
 import asyncio
 import os
 import threading
+import time
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -28,6 +29,7 @@ class SharedSQLite(SQLite):
         with _forking:
             if not path.exists():
                 path.touch(0o600)
+            _enable_wal(path)
             super().__init__(path)
             self.writing = threading.Lock()
             self.writer_loop = asyncio.new_event_loop()
@@ -79,6 +81,17 @@ class SharedSQLite(SQLite):
                     if version != seen:
                         seen = version
                         self.signals.publish(list(map(Change, self.signals.waiting)))
+
+
+def _enable_wal(path: Path) -> None:
+    """SQLite ignores the busy timeout when several processes switch a new file to WAL at once."""
+    deadline = time.monotonic() + LIMIT_S
+    with closing(apsw.Connection(str(path))) as connection:
+        while time.monotonic() < deadline:
+            with suppress(apsw.BusyError):
+                connection.pragma("journal_mode", "wal")
+                return
+            time.sleep(0.01)
 
 
 class _InlineTransaction(SQLiteTransaction):
