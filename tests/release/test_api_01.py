@@ -72,9 +72,10 @@ async def test_responses_are_as_recorded(post):
 def test_every_route_tool_and_input_is_accepted():
     missing = []
     for method, path, *inputs in map(str.split, (FOLDER / "api-inputs.txt").read_text().splitlines()):
-        if not path.startswith((*CORE, "/v1/sources", "/v1/reload")):
+        if not path.startswith(CORE):
             schema = fields_of(
                 TOOLS[path] if method == "TOOL" else find_route(method, path)[0].handler
             ).model_json_schema()
+            inputs = [name for name in inputs if not re.match(r"rules?\.", name)]  # checked by the settings parser
             missing += [(method, path, name) for name in set(inputs) - set(field_names(schema, schema))]
     assert not missing

@@ -62,6 +62,10 @@ set title = coalesce(:title, title), priority = coalesce(:priority, priority), u
 where id = :id and state = 'pending' and (cast(:at as bigint) is null or blocked is null)
 returning id;
 
+-- name: token
+select id from tokens
+where name = :name;
+
 -- name: names
 select name from agents
 where token = :token

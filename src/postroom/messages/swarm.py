@@ -6,7 +6,7 @@ from collections.abc import Callable, Coroutine
 from dataclasses import replace
 from typing import Annotated, Any, Self
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse
 from pydantic import BaseModel, Field, model_validator
@@ -94,9 +94,11 @@ async def send(new: SwarmMessage, messages: Service, caller: Caller) -> Response
 
 
 @router.get("/inbox")
-async def read_inbox(session: Id, messages: Service, caller: Caller, since: str = "") -> Response:
+async def read_inbox(
+    session: Id, messages: Service, caller: Caller, since: str = "", limit: Annotated[int, Query(ge=1)] = MOST
+) -> Response:
     """List up to 1,000 messages delivered to a session after `since`. `has_more` is present if more follow."""
-    inbox = await messages.read_inbox(caller, session, since, MOST)
+    inbox = await messages.read_inbox(caller, session, since, min(limit, MOST))
     receipts = await messages.store.receipts(inbox.messages)
     delivered_at = {
         delivery.message_id: delivery.delivered_at

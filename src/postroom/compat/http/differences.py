@@ -35,6 +35,11 @@ DIFFERENCES = (
         old="`/swarm/inbox` and `unread`",
         now="A message is unread until it is fetched or written to its agent. `/swarm/inbox` lists it from then on.",
     ),
+    Difference(
+        old="Details of refusals",
+        now="Today's checks and wording apply. An oversized field is `invalid` (400), and `reply_to` or an "
+        "acknowledgement of another agent's message is `not_found` (404).",
+    ),
     HELD_EVENTS,
     SPILL,
     Difference(

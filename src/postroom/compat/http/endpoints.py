@@ -156,7 +156,10 @@ async def attach(call: Call, given: Attach) -> Json:
     )
     directory = given.address.directory or (read_directory(given.pid) if given.pid and call.is_local else None)
     origin = Origin(program=given.address.agent, directory=directory)
-    agent = await call.state.agents.attach(call.caller, address, wanted, origin)
+    caller = call.caller
+    if caller.role == "admin" and given.name and await call.query("token", name=given.name):
+        caller = replace(caller, token=given.name)  # or that token would lose access to its own inbox
+    agent = await call.state.agents.attach(caller, address, wanted, origin)
     call.status = 201
     return {"endpoint": _show(await _endpoint(call, agent.endpoint_id))}
 

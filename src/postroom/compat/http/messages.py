@@ -109,9 +109,10 @@ async def send(call: Call, given: Send) -> Json:
     new = validate(NewMessage, values | {"body": given.payload})
     if given.sender:
         await mailbox(call, given.sender, "from")  # the name becomes the token's, which can then read the replies
+    caller = await _party(call, given.reply_to) if given.reply_to and not given.sender else call.caller
     async with once(call, given, ids=[given.msg_id or new_id("msg")]) as record:
         try:
-            sent = await call.state.messages.send(call.caller, new.model_copy(update={"id": record.ids[0]}))
+            sent = await call.state.messages.send(caller, new.model_copy(update={"id": record.ids[0]}))
         except Conflict as error:
             error.field = "msg_id" if error.field == "id" else error.field
             raise
