@@ -58,7 +58,7 @@ class HeadLimitProtocol(HttpToolsProtocol):
             from postroom.compat.http.lines import take_over  # 0.1 served the terminal protocol on this socket
 
             self.connections.discard(self)
-            take_over(self.transport, data, self.config.app.state)  # type: ignore[union-attr]
+            take_over(self.transport, data, self.config.app.state)
             return
         while data and not self.transport.is_closing():
             size = len(data)
