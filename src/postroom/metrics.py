@@ -1,9 +1,26 @@
 """The counters and histograms of this process. Parts update them, and `monitoring/metrics.py` exports them."""
 
+from bisect import bisect_right
+from collections.abc import Iterable
 from functools import cache
 from typing import TypeVar
 
-from prometheus_client import CollectorRegistry, Counter, Histogram
+import prometheus_client
+from prometheus_client import CollectorRegistry, Counter
+
+
+class Histogram(prometheus_client.Histogram):
+    """A histogram that also takes batches. One `observe` for each todo costs a tenth of a drain's CPU time."""
+
+    def observe_all(self, amounts: Iterable[float]) -> None:
+        """Observe each amount."""
+        ordered, counted = sorted(amounts), 0
+        self._sum.inc(sum(ordered))
+        for bucket, bound in zip(self._buckets, self._upper_bounds, strict=True):
+            if count := bisect_right(ordered, bound) - counted:
+                bucket.inc(count)
+                counted += count
+
 
 MetricT = TypeVar("MetricT", Counter, Histogram)
 

@@ -3,8 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
-from prometheus_client import Histogram
-
 from postroom import metrics
 from postroom.todos.model import Todo
 
@@ -34,11 +32,9 @@ def ended(attempts: Iterable[tuple[str, str]]) -> None:
         metrics.series(metrics.ATTEMPTS, *labels).inc(count)
 
 
-def _observe(histogram: Histogram, durations_ms: Iterable[tuple[str, int]]) -> None:
+def _observe(histogram: metrics.Histogram, durations_ms: Iterable[tuple[str, int]]) -> None:
     by_queue = defaultdict(list)
     for queue, duration in durations_ms:
-        by_queue[queue].append(duration)
+        by_queue[queue].append(duration / 1000 if duration > 0 else 0)  # the clock may have been set back
     for queue, durations in by_queue.items():
-        series = metrics.series(histogram, queue)
-        for duration in durations:
-            series.observe(max(duration, 0) / 1000)  # the clock may have been set back
+        metrics.series(histogram, queue).observe_all(durations)
