@@ -17,7 +17,7 @@ returning message_id;
 
 -- name: due
 -- Queues that give out work, and the subscriber whose turn it is: one that waits for work before others, first the one that
--- was attached last, then one after the other.
+-- was attached last, then one after the other. PostgreSQL would plan a second `exists` as a join with all pending todos.
 select queues.name, notices.message_id, (
   select count(*) from (
     select 1 from todos
@@ -36,11 +36,12 @@ select queues.name, notices.message_id, (
 from queues
 left join notices on notices.queue = queues.name
 where not paused and (next_at is null or next_at <= {now})
-  and exists (select 1 from subscriptions where kind = 'queue' and topic = queues.name)
-  and exists (
-    select 1 from todos
+  and case when exists (select 1 from subscriptions where kind = 'queue' and topic = queues.name) then (
+    select true from todos
     where todos.queue = queues.name and state = 'pending' and available_at is null and assignee is null
-  )
+    order by priority desc, id
+    limit 1
+  ) end
   and (max_running is null or max_running > (
     select count(*) from todos where todos.queue = queues.name and state = 'claimed'
   ));
