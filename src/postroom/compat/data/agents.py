@@ -107,7 +107,7 @@ class Directory:
             return
         agent.attach(address, row["id"])
         agent.max_attempts, agent.ack_within_ms = row["max_attempts"], ack_within_ms(row)
-        self.ids = dict.fromkeys(address.ids, name) | self.ids
+        self.ids.update(dict.fromkeys(address.ids, agent.name))
 
     def _add_correspondents(self) -> None:
         for row in self.old.rows(f"""
