@@ -165,7 +165,6 @@ async def test_truncated_results_can_be_read_whole(curl):
     assert len((await rpc(curl, "resources/templates/list", {}))["resourceTemplates"]) == 2
 
 
-@sqlite_only
 async def test_the_http_socket_speaks_the_terminal_protocol(post, tmp_path):
     post.app.state.terminal.gita_required = False
     config = uvicorn.Config(post.app, log_config=None)
@@ -182,6 +181,7 @@ async def test_the_http_socket_speaks_the_terminal_protocol(post, tmp_path):
         assert (await ask("ping")).keys() >= {"protocol", "version"}
         id = (await ask("register", carrier="inbox", address={}, name="a", repositories=["shop"]))["endpoint_id"]
         assert [each["carrier"] for each in (await ask("endpoints", target_repo="shop"))["endpoints"]] == ["inbox"]
+        await post.let_pass(120)
         sent = await ask("send", client_id="c", idempotency_key="k", target_repo="shop", body="Hello")
         assert (sent["state"], sent["endpoint_id"]) == ("injected", id)
         assert (await ask("ack", message_id=sent["message_id"]))["message"]["state"] == "acknowledged"

@@ -122,6 +122,12 @@ where agent = :agent and due_at < 253370764800000 and state = 'pending' and inbo
 order by inbox_seq desc
 limit 1000;
 
+-- name: revive_inboxes
+-- In 0.1, an attached inbox stayed live without heartbeats.
+update agents set seen_at = {now}
+where adapter is null and endpoint_id is not null and address like '%inbox%' and address not like '%channel%'
+  and name in (select agent from subscriptions where kind = 'repository' and topic = :target_repo);
+
 -- name: subscribers
 select topic, name, endpoint_id from subscriptions
 join agents on name = agent

@@ -19,6 +19,10 @@ DIFFERENCES = (
         "For 0.1's responses throughout, use the base URL `http://127.0.0.1:7373/v0.1`.",
     ),
     Difference(
+        old="An installed 0.1 `postroom` command with today's daemon",
+        now="Upgrade the command too, since the daemon cannot recognize it. An installed 0.1 `Client` keeps working.",
+    ),
+    Difference(
         old="No token on the Unix socket",
         now="Send the token in the data folder's `admin-token`. Only `/swarm/…` needs none.",
     ),
@@ -43,7 +47,7 @@ DIFFERENCES = (
     HELD_EVENTS,
     SPILL,
     Difference(
-        old="Ended endpoints, revoked tokens, reasons for cancelling mail, and internal counters and times",
+        old="Ended endpoints, revoked tokens, reasons for cancelling mail, an endpoint's `note`, internal counters",
         now="These are not stored. Lists omit them, and fields such as `seen_at` of a delivery are null. "
         "`/metrics` replaces the counters of `/v1/status`. A todo created by MCP has the `source` `api`.",
     ),

@@ -67,6 +67,8 @@ async def _operate(state: Any, request: Json) -> Json:
     if op == "ping":
         return {**await state.terminal.operate(request), "version": version("postroom")}
     if op == "send":
+        wanted = validate(endpoints.Filter, views.pick(request, "target_repo"))
+        await call.query("revive_inboxes", target_repo=wanted.target_repo)
         sent: Json = await state.terminal.operate(request)
         shown = await messages.get(replace(call, path={"id": sent["message_id"]}), messages.Get())
         return sent | {"state": _message(shown["message"], None)["state"]}
