@@ -198,7 +198,7 @@ class CheckedName(Name):
 def _find_near_name(typed: str, known: list[str]) -> str | None:
     from difflib import get_close_matches
 
-    if ":" in typed:  # an address such as channel:NAME
+    if re.search(r"[:*?\[]", typed):  # an address such as channel:NAME, or a glob
         return None
     names = {name.lower(): name for name in known}
     cutoff = 0.75 if len(typed) > 3 else 0.66  # one wrong letter in four, or in three

@@ -185,16 +185,22 @@ def doctor() -> int:
     Checks the daemon, database, settings files, webhook sources and agent programs.
     The exit code is 1 if a check fails, and 3 if the daemon is unreachable.
     """
+    findings, code = diagnose()
+    rows = [finding._asdict() | {"fix": "" if finding.ok else finding.fix} for finding in findings]
+    output.answer(rows, "\n".join(map(_describe, findings)))
+    return code
+
+
+def diagnose() -> tuple[list[Finding], int]:
+    """Run all checks, and return their findings and the exit code."""
     findings = examine(daemon)
     is_up = findings[0].ok
     checks = [status, sources, runners, mcp] * is_up + [disk, privacy] * data_folder().exists()
     findings += examine(*checks, agents, tmux)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
-    rows = [finding._asdict() | {"fix": "" if finding.ok else finding.fix} for finding in findings]
     wrong = sum(not finding.ok for finding in findings)
-    output.answer(rows, "\n".join(map(_describe, findings)))
-    return (1 if is_up else 3) if wrong else 0
+    return findings, (1 if is_up else 3) if wrong else 0
 
 
 def _describe(finding: Finding) -> str:

@@ -39,12 +39,12 @@ def replay(file: Any) -> None:
     adapter.call("ping")
     # Read everything first: replayed messages may be appended to this same file.
     lines = normalize_newlines(decode(file.read())).split("\n")
-    outcomes = [{"line": number, **_replay(adapter, line)} for number, line in enumerate(lines, 1) if line.strip()]
+    outcomes = [{"line": number, **replay_line(adapter, line)} for number, line in enumerate(lines, 1) if line.strip()]
     output.table(outcomes, COLUMNS, "The file is empty.")
     sys.exit(any(outcome["outcome"] == "refused" for outcome in outcomes))
 
 
-def _replay(adapter: CoordinationEngineAdapter, line: str) -> dict[str, str]:
+def replay_line(adapter: CoordinationEngineAdapter, line: str) -> dict[str, str]:
     """Send the message of one line, and say what came of it."""
     try:
         entry = json.loads(line)

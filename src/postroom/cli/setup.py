@@ -205,7 +205,7 @@ def _change_plugin(command: str, files: dict[Path, bytes]) -> None:
     folder = plugin.find_folder(command)
     data_folder().mkdir(0o700, parents=True, exist_ok=True)  # the daemon may not have run yet
     for file, data in files.items():
-        _write(file, data)
+        write_file(file, data)
     for words in (add if files else remove).split("; "):
         _run([command, *(word.format(folder) for word in words.split())])
     if not files:
@@ -220,40 +220,40 @@ def _plan_settings(program: AgentProgram, remove: bool) -> dict[str, Callable[[]
         raise program.refuse(f'has a "{NAME}" that is something else')
     if (known or [])[:2] != wanted:  # the user may have added --channel
         what = f"add {shlex.join(wanted)} to" if wanted else f"remove {NAME} from"
-        steps[f"{what} {program.file}"] = partial(_change, program, remove)
+        steps[f"{what} {program.file}"] = partial(change_entry, program, None if remove else program.entry)
     others = [other for other in PROGRAMS.values() if other is not program and describe(other) == "connected"]
     for file, source in program.own_files.items():
         is_wanted = not remove or any(file in other.own_files for other in others)
         data = Path(__file__).with_name(source).read_bytes() if is_wanted else None
         if data != (file.read_bytes() if file.exists() else None):
-            steps[f"{'write' if data else 'delete'} {file}"] = partial(_write, file, data)
+            steps[f"{'write' if data else 'delete'} {file}"] = partial(write_file, file, data)
     return steps
 
 
-def _change(program: AgentProgram, remove: bool) -> None:
+def change_entry(program: AgentProgram, entry: dict[str, Any] | None) -> None:
     """Add or remove the server. The old file is kept, and comes back at the end unless something else has changed."""
     file, known = program.file, program.find_server()
     old = file.with_name(f"{file.name}.before-{NAME}")
     if known is None and file.exists():
         old.unlink(missing_ok=True)  # one that is read-only, as the settings were then
         shutil.copy2(file, old)
-    _write(file, _edit(program, remove).encode())
-    if remove:
+    write_file(file, _edit(program, entry).encode())
+    if entry is None:
         if program.read(old) == program.read(file) and _list_comments(old) == _list_comments(file):
-            _write(file, old.read_bytes() if old.exists() else None)
+            write_file(file, old.read_bytes() if old.exists() else None)
         old.unlink(missing_ok=True)
 
 
-def _edit(program: AgentProgram, remove: bool) -> str:
+def _edit(program: AgentProgram, entry: dict[str, Any] | None) -> str:
     """Return the text of the settings with or without the server. Comments and layout are kept."""
     file, path = program.file, (program.key, NAME)
     if file.suffix == ".toml":
         settings = program.read(file)
         settings[program.key].pop(NAME, None)
-        settings[program.key] |= {} if remove else {NAME: program.entry}
+        settings[program.key] |= {NAME: entry} if entry else {}
         return tomlkit.dumps(settings)
     text = decode(file.read_bytes()) if file.exists() else ""
-    return jsonc.remove(text, path) if remove else jsonc.put(text, path, program.entry)
+    return jsonc.put(text, path, entry) if entry else jsonc.remove(text, path)
 
 
 def _list_comments(file: Path) -> list[str]:
@@ -270,7 +270,7 @@ def _run(command: list[str]) -> None:
         raise Conflict(f"{command[0]} refused: {(done.stderr or done.stdout).strip()}", hint=shlex.join(command))
 
 
-def _write(file: Path, data: bytes | None) -> None:
+def write_file(file: Path, data: bytes | None) -> None:
     """Write a file in one step, or delete it with its folder if nothing else is there."""
     file = file.resolve()  # links stay
     if data is not None:

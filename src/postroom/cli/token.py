@@ -31,7 +31,7 @@ def list_tokens() -> None:
 @token.command()
 @click.argument("name")
 @click.option("--admin", "role", flag_value="admin", default="agent", help="Grant the admin role.")
-@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Restrict to this queue; repeatable.")
+@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Restrict to this queue or glob; repeatable.")
 def create(queues: tuple[str, ...], **new: Any) -> None:
     """Create a token and print its secret once."""
     made = call("POST", "/v1/tokens", {**new, "queues": queues or None})

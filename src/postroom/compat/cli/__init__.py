@@ -7,6 +7,7 @@ from typing import Any
 import click
 
 from postroom.cli.command import UnknownCommand
+from postroom.compat.cli import completion
 from postroom.compat.cli.command import Group
 
 MODULES = {
@@ -48,6 +49,8 @@ class Main(Group):
 
 
 @click.group(cls=Main, add_help_option=False, no_args_is_help=False)
+@click.option("--show-completion", is_flag=True, expose_value=False, callback=completion.handle)
+@click.option("--install-completion", is_flag=True, expose_value=False, callback=completion.handle)
 def postroom() -> None:
     """The commands of release 0.1."""
 

@@ -26,7 +26,7 @@ queue = Group("queue")
 @queue.command("list")
 def list_queues() -> None:
     """List queues."""
-    emit(request("GET", "/v1/queues"), render_queues)
+    emit(request("GET", "/v1/queues"), _render_list)
 
 
 @queue.command("set")
@@ -59,8 +59,7 @@ def resume(name: str) -> None:
     _update(name, {"paused": False})
 
 
-def render_queues(response: Json) -> str:
-    """Return the table of a response's queues."""
+def _render_list(response: Json) -> str:
     columns = "queue=name, state, pending, claimed, parked, dead, oldest=oldest_pending_age_s, lease=lease_s"
     rows = [each | {"state": _state(each)} for each in response["queues"]]
     return records(f"{columns}, in flight=max_in_flight", rows)
