@@ -92,5 +92,7 @@ def attach(session: str | None, inbox: bool, **wanted: Any) -> None:
 @click.argument("name", type=AGENT)
 def detach(name: str) -> None:
     """Detach an agent. Its messages stay queued."""
+    if name.startswith("ep_"):  # an endpoint's id
+        name = next((each["name"] for each in call("GET", "/v1/agents") if each["endpoint_id"] == name), name)
     call("DELETE", f"/v1/agents/{quote(name, safe='')}")
     output.answer({"detached": name}, f"Messages for {name} wait from now on.")

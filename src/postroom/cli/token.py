@@ -43,5 +43,7 @@ def create(queues: tuple[str, ...], **new: Any) -> None:
 @click.argument("name", type=Name("/v1/tokens"))
 def revoke(name: str) -> None:
     """Revoke a token and release the todos claimed with it."""
+    if name.startswith("tk_"):  # an id
+        name = next((each["name"] for each in call("GET", "/v1/tokens") if each["id"] == name), name)
     call("DELETE", f"/v1/tokens/{name}")
     output.answer({"revoked": name}, f"Revoked {name}.")

@@ -1,6 +1,6 @@
 """The command tree of release 0.1. It gets the command lines that today's tree cannot parse."""
 
-import importlib.util
+import importlib
 from collections.abc import Sequence
 from typing import Any
 
@@ -40,8 +40,6 @@ class Main(Group):
 
     def find(self, name: str) -> click.Command | None:
         module = next((module for module, names in MODULES.items() if name in names), None)
-        if module and not importlib.util.find_spec(f"{__name__}.{module}"):
-            return None
         return getattr(importlib.import_module(f"{__name__}.{module}"), name) if module else None
 
     def list_commands(self, context: click.Context) -> list[str]:
@@ -73,6 +71,8 @@ def dispatch(current: click.Command, words: Sequence[str], rejection: UsageError
     raise max(rejection, old_rejection, key=_progress)
 
 
-def _progress(error: UsageError) -> int:
+def _progress(error: UsageError) -> tuple[int, int]:
     """Rank an error by how far parsing got."""
-    return 0 if isinstance(error, UnknownCommand) else 1 if isinstance(error, click.NoSuchOption) else 2
+    if isinstance(error, UnknownCommand):
+        return 0, len((error.hint or "").split())  # the hint names the group
+    return 1, not isinstance(error, click.NoSuchOption)

@@ -12,8 +12,8 @@ DIFFERENCES = (
     Difference(
         old="Command lines that are also valid today",
         now="Today's meaning wins: `--json` has no wrapper such as `todo`, text has short ids, `todo next` and "
-        "`inbox --wait` exit with 4 if nothing arrives, `inbox` marks mail as read, and `setup NAME` needs no `--write` "
-        "to change files. Set `POSTROOM_API=0.1` to run every command as 0.1 did.",
+        "`inbox --wait` exit with 4 if nothing arrives, `inbox` marks mail as read, and `setup NAME` needs no "
+        "`--write` to change files. Set `POSTROOM_API=0.1` to run every command as 0.1 did.",
     ),
     Difference(
         old="The text of errors, `status`, `doctor`, `setup` and `queue`; the names of `doctor`'s checks",
@@ -22,7 +22,8 @@ DIFFERENCES = (
     Difference(
         old="The tokens of a new `setup … --write`",
         now="An `--http` entry always reads its token from `POSTROOM_CLAUDE_TOKEN`, `POSTROOM_CODEX_TOKEN` or "
-        "`POSTROOM_OPENCODE_TOKEN`. The opencode plugin and `attach --session` use `POSTROOM_TOKEN`, or else the admin token.",
+        "`POSTROOM_OPENCODE_TOKEN`. The opencode plugin and `attach --session` use `POSTROOM_TOKEN`, "
+        "or else the admin token.",
     ),
     DEMOS,
     COMPLETION,

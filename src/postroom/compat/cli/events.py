@@ -103,7 +103,7 @@ def discard(id: str, note: str | None, request_id: str | None) -> None:
 def trace(id: str) -> None:
     """Show the history of a todo, message or event."""
     response = request("GET", f"/v1/trace/{segment(id)}")
-    emit(response, lambda _: records("at, what, id, detail", response.get("trace", response)["steps"]))
+    emit(response, lambda _: records("at, what, id, detail", response["steps"]))
 
 
 def _with_full_kind(event: Json) -> Json:

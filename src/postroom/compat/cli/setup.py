@@ -132,7 +132,7 @@ def _stdio_entry(program: AgentProgram, token: ClientToken, channel: bool) -> Js
 def _http_entry(program: AgentProgram, variable: str) -> Json:
     url = find_daemon().url
     if url.startswith("unix:"):
-        url = request("GET", "/v1/sources")["addresses"][0]
+        url = request("GET", "/v1/sources")["addresses"][-1]  # the first one serves only webhooks
     entries: dict[str, Any] = {
         "claude": {"type": "http", "headers": {"Authorization": f"Bearer ${{{variable}}}"}},
         "codex": {"bearer_token_env_var": variable},
