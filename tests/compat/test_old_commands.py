@@ -116,6 +116,14 @@ def test_tail_ends_after_its_count(shell):
         assert json.loads(tail.stdout.read())["what"] == "todo.created"
 
 
+def test_tail_follows_a_todo_by_its_short_id(shell):
+    id = shell.run("postroom todo add followed Build").stdout.split()[0]
+    with shell.start(f"postroom tail {id} --count 1") as tail:
+        while tail.poll() is None:
+            shell.run(f"postroom todo claim {id}; postroom todo release {id}")
+        assert b"followed" in tail.stdout.read()
+
+
 def test_the_bridge_starts_from_the_entry_that_setup_wrote(shell):
     (shell.home / "own.token").write_text(shell.json("token create own")["token"] + "\n")
     line = f"postroom mcp --channel --url unix://{shell.home}/data/postroom.sock --token-file own.token"

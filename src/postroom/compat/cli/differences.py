@@ -12,8 +12,8 @@ DIFFERENCES = (
     Difference(
         old="Command lines that are also valid today",
         now="Today's meaning wins: `--json` has no wrapper such as `todo`, text has short ids, `todo next` and "
-        "`inbox --wait` exit with 4 if nothing arrives, `inbox` marks mail as read, and `setup NAME` needs no "
-        "`--write` to change files. Set `POSTROOM_API=0.1` to run every command as 0.1 did.",
+        "`inbox --wait` exit with 4 if nothing arrives, `inbox` marks mail as read, `replay` refuses bare requests, "
+        "and `setup NAME` changes files without `--write`. Set `POSTROOM_API=0.1` to run every command as 0.1 did.",
     ),
     Difference(
         old="The text of errors, `status`, `doctor`, `setup` and `queue`; the names of `doctor`'s checks",

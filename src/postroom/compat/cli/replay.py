@@ -28,7 +28,7 @@ def replay(file: Path, dry_run: bool, socket: Path | None) -> int:
     adapter = CoordinationEngineAdapter(socket.with_name(TERMINAL_SOCKET) if socket.name == SOCKET else socket)
     if not dry_run:
         adapter.call("ping")
-    rows = [{"line": number} | _resend(entry, None if dry_run else adapter) for number, entry in _read_sends(file)]
+    rows = [_resend(entry, None if dry_run else adapter) | {"line": number} for number, entry in _read_sends(file)]
     counts = {fate: sum(row["fate"] == fate for row in rows) for fate in FATES}
     emit({**counts, "messages": rows}, lambda _: "\n".join(map(_render, rows)))
     return int(counts["refused"] > 0)

@@ -26,6 +26,8 @@ from postroom.compat.cli.output import cell, emit
 def tail(duration_s: float | None, count: int | None, **query: Any) -> None:
     """Stream changes until the count or the duration is reached."""
     call("GET", "/health")
+    if (query["id"] or "").startswith("td_"):  # today's commands print short ids
+        query["id"] = call("GET", f"/v1/todos/{query['id']}")["id"]
     signal.signal(signal.SIGALRM, signal.default_int_handler)
     with suppress(KeyboardInterrupt):
         if duration_s is not None:
