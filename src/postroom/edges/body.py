@@ -41,7 +41,7 @@ class LimitedRequest(Request):
     async def read_json_body(self, limit: limits.Limit) -> bytes:
         """Return the unparsed body once there is room to parse it; raise TooLarge if it is over the limit."""
         body = await read_body(self, limit.bytes)
-        if len(body) <= min(limit.values, limits.LARGE_VALUES):  # too short to hold too many values
+        if len(body) < min(limit.values, limits.LARGE_VALUES):  # too short to hold too many values
             return body
         try:
             values = await process(body, lambda: count_values(body, limit.values))
