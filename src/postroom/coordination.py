@@ -7,6 +7,7 @@ import json
 import socket
 import time
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, TypeVar
@@ -134,7 +135,7 @@ class CoordinationEngineAdapter:
             if answer["ok"]:
                 return answer
             refusal = read_error(answer["error"])
-        except (ValueError, TypeError, KeyError) as error:
+        except (ValueError, TypeError, KeyError, RecursionError) as error:
             raise UnsupportedProtocol(f"{self.path} does not speak protocol {PROTOCOL}") from error
         raise refusal
 
@@ -145,7 +146,8 @@ class CoordinationEngineAdapter:
         with socket.socket(socket.AF_UNIX) as connection:
             connection.settimeout(self.timeout_s)
             connection.connect(self.path)
-            connection.sendall(request)
+            with suppress(BrokenPipeError):  # an oversized request is refused before it is read whole
+                connection.sendall(request)
             while not answer.endswith(b"\n"):
                 connection.settimeout(max(deadline - time.monotonic(), 0.001))
                 part = connection.recv(65536)
@@ -165,19 +167,22 @@ class CoordinationEngineAdapter:
         return service
 
     def _find_endpoint(self, target_repo: str) -> str:
-        ids = [endpoint["endpoint_id"] for endpoint in self.endpoints(target_repo)]
+        ids = [_field(endpoint, "endpoint_id", str) for endpoint in self.endpoints(target_repo)]
         if not ids:
             raise Unavailable(f"no agent works in {target_repo} now", field="target_repo")
         if len(ids) > 1:
-            raise AmbiguousEndpoint(f"several agents work in {target_repo}: {', '.join(ids)}", field="endpoint_id")
-        return str(ids[0])
+            message = f"several agents work in {target_repo}: {', '.join(ids)}"
+            raise read_error(
+                {"code": AmbiguousEndpoint.code, "message": message, "field": "endpoint_id", "endpoints": ids}
+            )
+        return ids[0]
 
 
 def _given(**fields: object) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if value is not None}
 
 
-def _field(answer: Mapping[str, Any], name: str, kind: type[T]) -> T:
-    if not isinstance(value := answer.get(name), kind):
+def _field(answer: object, name: str, kind: type[T]) -> T:
+    if not isinstance(answer, Mapping) or not isinstance(value := answer.get(name), kind):
         raise UnsupportedProtocol(f"the daemon's answer has no {name}", field=name)
     return value

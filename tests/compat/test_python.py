@@ -85,6 +85,10 @@ async def test_the_documented_coordination_engines_run(data):
     engine = postroom.CoordinationEngineAdapter(data / "terminal.sock")
     wake = engine.wake(postroom.WakeRequest("alpha", "Please look.", lease_id="lease-1", trigger_id="build-7"))
     assert engine.call("message", message_id=wake["message_id"])["message"]["state"] == "pending"
+    second = engine.call("register", name="cy", repositories=["alpha"])["endpoint_id"]
+    with pytest.raises(postroom.Ambiguous) as refusal:
+        engine.wake(postroom.WakeRequest("alpha", "Who?", lease_id="lease-2", trigger_id="build-8"))
+    assert set(refusal.value.details["endpoints"]) == {wake.endpoint_id, second}
 
 
 def test_moved_names_are_the_objects_at_their_new_homes():

@@ -4,8 +4,11 @@ from pathlib import Path
 from typing import Any
 
 from postroom.compat.python.extend import extend
-from postroom.coordination import CoordinationEngineAdapter, WakeReceipt, WakeRequest
+from postroom.coordination import CAPABILITIES, ENGINE, CoordinationEngineAdapter, WakeReceipt, WakeRequest
 from postroom.daemon import SOCKET, TERMINAL_SOCKET
+
+CLIENT_ID = ENGINE
+REQUIRED = frozenset(CAPABILITIES)
 
 
 @extend(CoordinationEngineAdapter)

@@ -19,8 +19,8 @@ DIFFERENCES = (
         "`stream` and a worker's heartbeats bypass `transport`.",
     ),
     Difference(
-        old="`WakeRequest(repo, lease_id, trigger_id, body)` without keywords",
-        now="As in 0.2, `body` is second. Name the arguments.",
+        old="`WakeRequest(repo, lease_id, trigger_id, body)` without keywords; an adapter on a custom `--socket`",
+        now="As in 0.2, `body` is second. Name the arguments. Give the adapter `terminal.sock` in the data folder.",
     ),
     Difference(
         old="`create_many` returned an error for each bad todo; `claim` refused a todo that the caller held",
@@ -39,6 +39,10 @@ DIFFERENCES = (
     Difference(
         old="`owner`, `claimed_at` and `claim_key` were None after a failure",
         now="They describe the last claim. Check `state`.",
+    ),
+    Difference(
+        old="The texts of errors; `Invalid` for a wake that is not JSON",
+        now="Match on `code` and `field`. Such a wake raises `TypeError`, as in 0.2.",
     ),
     SOURCE,
     Difference(

@@ -33,6 +33,7 @@ REMOVED_MODULES = {
 
 MOVED_NAMES = {
     # 0.1
+    "coordination": {"compat.python.coordination": "CLIENT_ID REQUIRED"},
     "daemon": {"embedded": "connect"},
     "worker": {
         "compat.python.worker": "Handler Refuse",
@@ -46,6 +47,7 @@ MOVED_NAMES = {
     "cli.agent": {"cli.runner": "RUNNERS RUNS list_runners log runner runs"},
     "cli.todo": {"cli.queue": "QUEUES list_queues queue set_queue"},
     "cli.token": {"cli.completion": "completion"},
+    "db.engine": {"db.schema": "MIGRATIONS VERSIONS load_migrations migrate"},
     "db.postgres": {"db.notify": "NOTIFY_PAUSE_S"},
     "edges.http": {"edges.body": "read_body"},
     "pages.todos": {"pages.timeline": "LONG_MS Moment Part WORDS", "pages.runs": "show_log"},
