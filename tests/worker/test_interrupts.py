@@ -7,7 +7,7 @@ from contextlib import suppress
 import pytest
 
 from postroom import connect
-from postroom.worker import Stats, Worker, slots
+from postroom.worker import Stats, Worker, claims, slots
 
 pytestmark = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 DEADLINE_S = 30
@@ -158,3 +158,28 @@ async def test_a_wrong_option_is_named(embedded):
     for name, value in wrong.items():
         with pytest.raises(ValueError, match=f"{name} must be"):
             Worker(embedded, "q", **{"handler": print, name: value})
+
+
+@pytest.mark.parametrize("stop_after", [60, None])
+async def test_overlapping_claims_lose_and_repeat_nothing(embedded, monkeypatch, stop_after):
+    monkeypatch.setattr(claims, "BATCH", 5)
+    monkeypatch.setattr(claims, "PREFETCH_S", 1000)
+    seen, claimers, claim_next = [], set(), embedded.claim_next
+
+    async def record_claimer(*arguments, **options):
+        claimers.add(asyncio.current_task())
+        return await claim_next(*arguments, **options)
+
+    async def handler(todo):
+        seen.append(todo.id)
+        if len(seen) == stop_after:
+            worker.stop()
+
+    monkeypatch.setattr(embedded, "claim_next", record_claimer)
+    todos = await embedded.create_many([{"queue": "q", "title": "x"}] * 102)
+    worker = Worker(embedded, "q", handler, concurrency=2)
+    assert (await worker.run(until_empty=True)).completed == (stop_after or 102)
+    assert len(claimers) > 1
+    while len(seen) < len(todos):
+        seen += [todo.id for todo in await claim_next("q", limit=102, wait_s=DEADLINE_S)] or pytest.fail("lost")
+    assert sorted(seen) == sorted(todo.id for todo in todos)

@@ -29,25 +29,46 @@ class Claims:
         self.max_prefetch = 2 * BATCH if prefetch is None else prefetch
         self.unanswered: set[str] = set()
         """The keys of the claims in flight."""
+        self.may_overlap = prefetch is None and slots.concurrency > 1
+        """Two claims at once keep the database busy during decoding, but may swap the order of their todos."""
+        self.ahead = 0
+        """How many todos to prefetch."""
 
     async def run(self, until_empty: bool) -> None:
         """Claim until cancelled; with `until_empty`, until a claim finds nothing although no todo is held."""
-        slots, leases, ahead = self.slots, self.leases, 0
+        try:
+            async with asyncio.TaskGroup() as tasks:
+                await self._keep_claiming(tasks, until_empty)
+        except ExceptionGroup as errors:
+            raise errors.exceptions[0] from None
+
+    async def _keep_claiming(self, tasks: asyncio.TaskGroup, until_empty: bool) -> None:
+        slots, leases = self.slots, self.leases
+        second: asyncio.Task[None] | None = None
         while not slots.is_stopping:
             started, handled, held = time.monotonic(), slots.handled, len(leases.held)
             # A long poll never prefetches: earlier todos say little about those that arrive after a pause.
-            limit = min(max(slots.free, ahead), slots.free + self.max_prefetch, BATCH)
-            count = await self._claim(limit, wait_s=0 if until_empty or ahead else WAIT_S)
+            limit = min(max(slots.free, self.ahead), slots.free + self.max_prefetch, BATCH)
+            count = await self._claim(limit, wait_s=0 if until_empty or self.ahead else WAIT_S)
             if not count:
                 slots.fast_streak = 0
-                if until_empty and not held:
+                if second:  # the claim may have skipped rows that the other one had locked
+                    await second
+                    second, held = None, 0
+                elif until_empty and not held:
                     return
             slots.low_water = min(count, self.max_prefetch) // 2
             await self._wait_for_room()
-            while until_empty and not count and len(leases.held) >= held:  # a running todo may create or unblock more
+            while until_empty and not count and 0 < held <= len(leases.held):  # those may create or unblock more
                 await leases.wait()
             throughput = (slots.handled - handled) / (time.monotonic() - started)
-            ahead = 1 + int(throughput * PREFETCH_S) if slots.is_fast else 0
+            self.ahead = 1 + int(throughput * PREFETCH_S) if slots.is_fast else 0
+            if self.may_overlap and count == BATCH and self.ahead >= 2 * BATCH and (not second or second.done()):
+                second = tasks.create_task(self._claim_alongside())
+
+    async def _claim_alongside(self) -> None:
+        while self.slots.is_fast and self.ahead >= 2 * BATCH and await self._claim(BATCH) == BATCH:
+            await self._wait_for_room()
 
     async def recover(self) -> None:
         """Repeat the cancelled claims by their keys. A response may have been on its way, with todos to release."""
