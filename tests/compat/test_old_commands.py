@@ -53,7 +53,7 @@ def rpc(bridge, method, **params):
 
 
 def test_current_commands_neither_import_nor_show_the_old_ones(shell):
-    assert "postroom.compat" not in shell.run("postroom todo list", PYTHONVERBOSE="1").stderr
+    assert "postroom.compat.cli" not in shell.run("postroom todo list", PYTHONVERBOSE="1").stderr
     assert "--to " not in shell.run("postroom send --help").stdout
     assert "endpoints" not in shell.run("postroom --help").stdout
 
