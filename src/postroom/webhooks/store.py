@@ -26,7 +26,7 @@ class WebhookStore:
 
     async def record(self, arrivals: Sequence[Arrival]) -> list[str]:
         """Store events, or count a redelivery of those with the same source and key. Return the stored events' ids."""
-        ids = {}
+        ids: dict[tuple[str, str], str] = {}
         for rows, bodies in _distinct_runs(arrivals):
             stored = await self.db.run("webhooks.record", rows=rows, bodies=b"".join(bodies))
             ids |= {(source, key): id for source, key, id in stored}
