@@ -60,6 +60,17 @@ class Blocking:
         changed = bool(await self.transitions.apply(resume))
         return await self.todos.after_change(caller, id, changed, "be answered", is_repeated)
 
+    async def unblock(self, caller: Caller, id: str) -> Todo:
+        """Stop waiting for the predecessors that have failed or are not merged. Unfinished ones still block."""
+        id = await self.todos.check_creator(caller, id)
+
+        async def waive(tx: TodoTransaction) -> bool:
+            waived = await tx.run("dependencies.waive", id=id)
+            await self.transitions.settle(tx, [id])
+            return bool(waived)
+
+        return await self.todos.after_change(caller, id, await self.todos.transaction(waive), "be unblocked")
+
     async def follow_up(self, caller: Caller, id: str, text: str, idempotency_key: str | None = None) -> Todo:
         """Create a todo that continues another one: same queue, subject and trust."""
         todo = await self.todos.get(caller, id)

@@ -1,6 +1,9 @@
 """Changes to existing todos inside another part's transaction."""
 
+from collections.abc import Collection
+
 from postroom.db import Row
+from postroom.todos.model import MergeState
 from postroom.todos.service import Todos
 from postroom.todos.store import TodoStore
 from postroom.todos.transitions import TodoTransaction
@@ -28,6 +31,12 @@ class TodoChanges:
         was_blocked = await self.tx.run("blocking.awaits_approval", id=id)
         changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id)
         return await self._report(changed, is_transition=bool(was_blocked))
+
+    async def set_merge_state(self, ids: Collection[str], state: MergeState | None) -> bool:
+        """Record what became of these todos' pull request. Set `open` no later than in the completing transaction."""
+        changed = await self.tx.run("dependencies.set_merge_state", ids=ids, merge_state=state)
+        await self.transitions.settle(self.tx, [id for (id,) in changed])
+        return bool(changed)
 
     async def _report(self, changed: list[Row], *, is_transition: bool = True) -> bool:
         if is_transition:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from postroom.db import Batch, Row, Transaction, UniqueViolation
 from postroom.todos import metrics
+from postroom.todos.dependencies import Dependencies
 from postroom.todos.model import Claim, Lease, Outcome, Todo
 from postroom.todos.store import TodoStore
 from postroom.todos.transitions import TodoTransaction, Transition, Transitions
@@ -51,8 +52,8 @@ class Claims:
         if not claimed and not wanted.trusted_only:
             for id, queue in await self.store.next_unapproved(queues, owner):
                 if todo := await self.take_one(id, queue, owner, wanted):
-                    return await self.with_history([todo])
-        return await self.with_history(claimed)
+                    return await self.with_history([todo], wanted)
+        return await self.with_history(claimed, wanted)
 
     async def take_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
         """Claim this todo, if its state, queue and subject allow it."""
@@ -129,8 +130,11 @@ class Claims:
         await self.transitions.advance(row[-1] for row in completed)
         return {row[0] for row in changed}
 
-    async def with_history(self, todos: list[Todo]) -> list[Todo]:
-        """Add earlier attempts and questions."""
+    async def with_history(self, todos: list[Todo], wanted: Claim) -> list[Todo]:
+        """Add predecessors, earlier attempts and questions."""
+        await Dependencies(self.store.db).add_predecessors(todos)
+        if wanted.trusted_only:
+            todos = [todo.without_untrusted_text() if todo.after else todo for todo in todos]
         tried = [todo.id for todo in todos if todo.note is not None]
         if not tried:
             return todos
@@ -145,9 +149,11 @@ class Claims:
         ]
 
     async def _complete(self, outcomes: Sequence[Outcome]) -> list[Row]:
-        """An outcome does not name its queue, so one statement takes the unobserved, and a transaction the rest."""
+        """One statement takes the todos that have neither observers nor dependents, and a transaction the rest."""
         observed = self.transitions.observed_queues("done")
-        completed = [] if observed is None else await self.store.complete(outcomes, skip_queues=observed)
-        if observed != set() and len(completed) < len(outcomes):
+        completed = (
+            [] if observed is None else await self.store.complete(outcomes, skip_queues=observed, skip_linked=True)
+        )
+        if len(completed) < len(outcomes):
             completed += await self.transitions.apply(lambda tx: TodoStore(tx).complete(outcomes))
         return completed

@@ -2,6 +2,7 @@
 
 from postroom.db import Database, Row
 from postroom.db.lookup import Lookup
+from postroom.todos.dependencies import Dependencies
 from postroom.todos.model import Held, Todo
 from postroom.todos.store import TodoStore
 
@@ -41,4 +42,5 @@ class TodoReader:
         if has_attempts:
             todo.attempts = tuple(await self.store.attempts([todo.id]))
             todo.questions = tuple(await self.store.questions([todo.id]))
+        await Dependencies(self.db).add_predecessors([todo])
         return todo

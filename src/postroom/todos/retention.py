@@ -2,7 +2,7 @@
 
 import time
 
-from postroom.db import Database
+from postroom.db import Database, Transaction
 from postroom.queues.model import KEEP_DEAD_S, KEEP_DONE_S
 from postroom.queues.service import Queues
 
@@ -27,5 +27,10 @@ class Retention:
         retentions = {(queue.keep_done_s, queue.keep_dead_s) for queue in self.queues.known.values()}
         if len(expired) < BATCH and retentions - {(KEEP_DONE_S, KEEP_DEAD_S)}:
             self.paused_until = started + (time.monotonic() - started) / DUTY_CYCLE
+
+        async def delete(tx: Transaction) -> None:
+            await tx.run("dependencies.lock", ids=list(expired))
+            await tx.run("retention.delete", ids=list(expired), updated_at=max(expired.values()))
+
         if expired:
-            await self.db.run("retention.delete", ids=list(expired), updated_at=max(expired.values()))
+            await self.db.transaction(delete)

@@ -10,11 +10,12 @@ from postroom.todos.service import Todos
 async def create(todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
     if not caller.run:
         return await todos.create(caller, new)
-    new = [todo if caller.may_vouch(todo.queue) else todo.model_copy(update={"trusted": False}) for todo in new]
-    return [
-        each if each.created else replace(each, todo=_withhold(caller, each.todo))
-        for each in await todos.create(caller, new)
-    ]
+    created = await todos.create(caller, limit_trust(caller, new))
+    return [replace(each, todo=_withhold(caller, each.todo, is_author=each.created)) for each in created]
+
+
+def limit_trust(caller: Caller, new: list[NewTodo]) -> list[NewTodo]:
+    return [todo if caller.may_vouch(todo.queue) else todo.model_copy(update={"trusted": False}) for todo in new]
 
 
 async def get(todos: Todos, caller: Caller, id: str, wait_s: float = 0) -> Todo:
@@ -26,7 +27,8 @@ async def find(todos: Todos, caller: Caller, wanted: TodoFilter) -> Page:
     return replace(page, todos=[_withhold(caller, todo) for todo in page.todos])
 
 
-def _withhold(caller: Caller, todo: Todo) -> Todo:
-    if todo.trusted or not caller.trusted_only:
+def _withhold(caller: Caller, todo: Todo, *, is_author: bool = False) -> Todo:
+    if not caller.trusted_only:
         return todo
-    return replace(todo, title="(withheld until approved)", payload=None, idempotency_key=None)
+    safe = todo.without_untrusted_text()
+    return replace(todo, after=safe.after) if is_author else safe

@@ -15,6 +15,7 @@ from postroom.queues.model import OUTBOX
 from postroom.queues.service import Queues
 from postroom.todos import metrics
 from postroom.todos.claims import Claims
+from postroom.todos.dependencies import Dependencies, check_graph
 from postroom.todos.model import Changes, Claim, Created, Draft, Held, Lease, NewTodo, Outcome, Page, Todo, TodoFilter
 from postroom.todos.reader import TodoReader
 from postroom.todos.retention import Retention
@@ -64,28 +65,52 @@ class Todos:
         store, rows = TodoStore(tx), [draft.row() for draft in drafts]
         results = await (store.upsert(rows) if replace else store.create(rows))
         created = [each.todo for each in results if each.is_inserted]
-        tx.created += created
         tx.replaced += [each.todo for each in results if replace and not each.created]
         await self.transitions.report(tx, [Transition("created", todo) for todo in created])
+        if any(draft.todo.after for draft in drafts):
+            await self._link(tx, [draft.todo for draft in drafts], results)
+        tx.created += [each.todo for each in results if each.is_inserted]
         return results
+
+    async def _link(self, tx: TodoTransaction, new: Sequence[NewTodo], results: Sequence[Created]) -> None:
+        """Store dependencies, and update the results whose predecessors have finished already."""
+        await self.transitions.settle(tx, await Dependencies(tx).link(new, results), is_new=True)
+        settled = {todo.id: todo for todo in await TodoStore(tx).load([row[0] for row in tx.settled])}
+        for each in results:
+            each.todo = settled.get(each.todo.id, each.todo)
 
     async def create(
         self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
     ) -> list[Created]:
         """Create todos in one transaction, and return them in order."""
         names = {todo.queue for todo in new}
-        for name in names:
-            _check_queue(caller, name)
-        if any(todo.subject and todo.subject.startswith(f"{OUTBOX}:") for todo in new):
-            raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
+        await self.check_new(caller, new)
         await self.add_queues(names)
         drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
-        if len(drafts) == 1 and not self.transitions.is_observed("created", names):
+        if len(drafts) == 1 and not new[0].after and not self.transitions.is_observed("created", names):
             created = [await self.create_one(drafts[0].row())]
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
         else:
             created = await self.transaction(lambda tx: self.create_in(tx, drafts))
+        await Dependencies(self.db).add_predecessors((each.todo for each in created), with_results=False)
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
+
+    async def check_new(self, caller: Caller, new: Sequence[NewTodo], tx: Transaction | None = None) -> None:
+        """Raise if the caller may not create these todos, or if their dependencies are wrong. Nothing is stored."""
+        for name in {todo.queue for todo in new}:
+            _check_queue(caller, name)
+        if any(todo.subject and todo.subject.startswith(f"{OUTBOX}:") for todo in new):
+            raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
+        if not (dependents := [todo for todo in new if todo.after]):
+            return
+        if any(todo.follows for todo in dependents):
+            raise Invalid("a todo cannot have both follows and after", field="after")
+        check_graph({todo.id or f"#{place}": todo.after for place, todo in enumerate(dependents)})
+        outside = {id for todo in dependents for id in todo.after} - {todo.id for todo in new}
+        queues = await Dependencies(tx or self.db).queues_of(outside)
+        for id in sorted(outside):
+            if queues.get(id, OUTBOX) == OUTBOX or not caller.may_use(queues[id]):
+                raise NotFound(f"there is no todo {id} in a queue that you may use", field="after")
 
     async def claim_next(self, caller: Caller, wanted: Claim) -> list[Todo]:
         """Claim the next todos, and wait for the first one. If the caller leaves meanwhile, give them back.
@@ -96,7 +121,7 @@ class Todos:
             _check_queue(caller, name)
         key, owner = wanted.claim_key, caller.name
         if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
-            return await self.claims.with_history(held)
+            return await self.claims.with_history(held, wanted)
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
@@ -126,7 +151,7 @@ class Todos:
             raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
         metrics.claimed([claimed])
         self.transitions.publish_todos([claimed])
-        return replace(claimed, attempts=todo.attempts, questions=todo.questions)
+        return replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
 
     async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""

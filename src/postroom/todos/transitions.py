@@ -10,6 +10,7 @@ from postroom.errors import Unavailable
 from postroom.queues.model import OUTBOX
 from postroom.queues.service import Queues
 from postroom.todos import metrics
+from postroom.todos.dependencies import Dependencies
 from postroom.todos.model import Todo
 from postroom.todos.store import TodoStore
 
@@ -34,6 +35,8 @@ class TodoTransaction:
     inner: Transaction
     created: list[Todo] = field(default_factory=list)
     replaced: list[Todo] = field(default_factory=list)
+    settled: list[Row] = field(default_factory=list)
+    """The dependents that it has unblocked or cancelled."""
 
     async def run(self, name: str, /, **values: Any) -> list[Row]:
         """Run a named statement."""
@@ -66,6 +69,8 @@ class Transitions:
         self.db = db
         self.queues = queues
         self.observers: list[Observer] = []
+        self.on_linked: list[Callable[[TodoTransaction, Sequence[str]], Awaitable[None]]] = []
+        """Called in the transaction with the linked todos that changed, and their dependents. Not for claims."""
 
     def is_observed(self, kind: Kind, queues: Collection[str]) -> bool:
         """Return whether this transition has an observer in any of these queues."""
@@ -85,6 +90,8 @@ class Transitions:
 
         tx, result = await self.db.transaction(attempt)
         await self.announce(tx.created, tx.replaced)
+        self.publish([row[:4] for row in tx.settled])
+        await self.advance(row[4] for row in tx.settled)
         return result
 
     async def apply(self, change: Callable[[Transaction], Awaitable[list[Row]]]) -> list[Row]:
@@ -98,7 +105,23 @@ class Transitions:
         return await self.transaction(work)
 
     async def report_rows(self, tx: TodoTransaction, changed: Sequence[Row]) -> None:
-        """Call the observers of changed todos, given as rows that begin with id and queue."""
+        """Call the observers of changed todos and settle their dependents. Each row begins with id and queue."""
+        await self._observe_rows(tx, changed)
+        await self.settle(tx, [id for id, queue, *_ in changed if queue != OUTBOX])
+
+    async def settle(self, tx: TodoTransaction, ids: Collection[str], *, is_new: bool = False) -> None:
+        """Unblock or cancel what waits for these todos, and in turn what waits for the cancelled ones."""
+        affected: set[str] = set()
+        while ids:
+            settled = await Dependencies(tx).settle(ids, is_new=is_new)
+            affected.update(settled.affected)
+            tx.settled += settled.unblocked + settled.cancelled
+            await self._observe_rows(tx, settled.cancelled)
+            ids = [row[0] for row in settled.cancelled]
+        for handle in self.on_linked if affected else ():
+            await handle(tx, sorted(affected))
+
+    async def _observe_rows(self, tx: TodoTransaction, changed: Sequence[Row]) -> None:
         if ids := [id for id, queue, *_ in changed if any(o.kinds and o.covers(queue) for o in self.observers)]:
             await self.report(tx, [Transition(_kind_of(todo), todo) for todo in await TodoStore(tx).load(ids)])
 

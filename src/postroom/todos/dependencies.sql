@@ -1,0 +1,94 @@
+-- Todos that wait for others. See todos.sql for the marks in braces and for 253370764800000.
+
+-- name: queues
+select id, queue from todos
+where id {in ids};
+
+-- name: mark
+-- This also locks the todos, so a concurrent completion either comes first or sees the new dependencies.
+update todos set linked = true
+where id in (select id from todos where id {in ids} order by id {for update})
+returning id;
+
+-- name: add
+insert into dependencies (todo_id, after_id, on_failure, wait_for)
+select todo_id, after_id, on_failure, wait_for from {rows: todo_id text, after_id text, on_failure text, wait_for text};
+
+-- name: affected
+-- The linked ones among these todos, and their dependents.
+select id from todos
+where id {in ids} and linked
+union
+select todo_id from dependencies
+where after_id {in ids};
+
+-- name: lock
+-- Of two predecessors that finish at once, the second waits here, and its next statement sees both.
+select id, case when blocked = 'dependency' and follows is null then 1 end from todos
+where id {in ids}
+order by id
+{for update};
+
+-- name: unblock
+-- A delay goes on. `coalesce` keeps the planner off the index of all blocked todos.
+update todos
+set blocked = case when subject is not null then 'subject' end, updated_at = {now},
+    available_at = case when subject is null then nullif(available_at, 253370764800000) else available_at end
+where id {in ids} and coalesce(blocked, '') = 'dependency' and (
+  select 1 from dependency_states
+  where todo_id = todos.id
+    and case standing when 'done' then false when 'failed' then on_failure <> 'run' else true end
+  limit 1
+) is null
+returning id, queue, state, owner, subject;
+
+-- name: doomed
+-- The todos whose policy cancels them after these failures, down the whole chain, each with the failure that began it.
+select id, min(cause) from (
+  with recursive doomed (id, cause) as (
+    select todo_id, min(after_id) from dependency_states
+    where todo_id {in ids} and on_failure = 'cancel' and standing = 'failed' and (:is_new or after_id {in changed})
+    group by todo_id
+    union
+    select todo_id, cause from doomed
+    join dependencies on after_id = doomed.id
+    where on_failure = 'cancel' and (select blocked from todos where todos.id = todo_id) = 'dependency'
+  )
+  select id, cause from doomed
+) as found
+group by id;
+
+-- name: cancel
+update todos
+set state = 'failed', blocked = null, available_at = null, reason = 'cancelled', updated_at = {now},
+    note = 'cancelled, since ' || rows.cause || ' did not succeed'
+from {rows: id text, cause text}
+where todos.id = rows.id and coalesce(blocked, '') = 'dependency'
+returning todos.id, queue, state, owner, subject;
+
+-- name: set_merge_state
+update todos set merge_state = :merge_state
+where id {in ids} and coalesce(merge_state, '') <> coalesce(:merge_state, '')
+returning id;
+
+-- name: waive
+update dependencies set on_failure = 'run', wait_for = 'done'
+where todo_id = :id and (select blocked from todos where id = :id) = 'dependency' and after_id in (
+  select after_id from dependency_states where todo_id = :id and standing in ('failed', 'unmerged')
+)
+returning todo_id;
+
+-- name: predecessors
+-- Results are included from the smallest up, as far as they fit into :budget.
+select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
+       case when size <= :budget then (select result from todos where todos.id = sized.id) end, size > :budget
+from (
+  select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
+         sum(coalesce(octet_length(result), 0)) over (
+           partition by todo_id order by coalesce(octet_length(result), 0), id
+         ) as size
+  from dependency_states
+  join todos on id = after_id
+  where todo_id {in ids}
+) as sized
+order by id;
