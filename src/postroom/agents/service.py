@@ -36,6 +36,8 @@ class Agents:
         """Returns the address of a pane. The adapter for tmux has this function."""
         self.gone: set[str] = set()
         """Agents that were seen to go. The queue gives back what they held, and removes them here."""
+        self.on_leave: list[Callable[[str], None]] = []
+        """Called with the name of each agent that has gone or was removed."""
         self.names: dict[tuple[str, Origin], str] = {}
         """The names of those who called lately. Each request of a client asks for its own."""
         self.naming = asyncio.Lock()
@@ -106,6 +108,10 @@ class Agents:
         elif caller.role != "admin" and await self.store.owner(name) not in (None, caller.token):
             raise Forbidden(f"{name} belongs to another token", field="agent")
         return name
+
+    async def names_of(self, ids: Sequence[str]) -> set[str]:
+        """Return the known agents with these ids, without registering one."""
+        return {agent.name for agent in (await self.store.by_ids(ids)).values()}
 
     async def find_place(self, ids: Sequence[str]) -> Address:
         """Return the address of the session or pane among these ids; without one, messages have to be fetched."""
@@ -178,6 +184,7 @@ class Agents:
         caller.check_admin()
         if not await self.db.transaction(lambda tx: AgentStore(tx).remove(name, ALIVE_MS)):
             raise Conflict(f"{name} has not gone")
+        self._report_leave(name)
         self.names.clear()
         self.db.signals.publish([Change(f"agent:{name}", "", "removed", name)])
 
@@ -190,6 +197,7 @@ class Agents:
     def leave(self, name: str) -> None:
         """Note that an agent was seen to go."""
         self.gone.add(name)
+        self._report_leave(name)
         self.db.signals.publish([Change(f"agent:{name}", "", "gone", name)])
 
     async def get(self, name: str) -> Agent:
@@ -229,6 +237,10 @@ class Agents:
             self.looked_at = time.monotonic()
             self.names.clear()
             await self._find_living()
+
+    def _report_leave(self, name: str) -> None:
+        for callback in self.on_leave:
+            callback(name)
 
     async def _programs(self, name: str) -> list[Process]:
         """Return the agent's processes that are running on this machine."""

@@ -111,6 +111,10 @@ def agents() -> Iterator[Finding]:
     if not wrong:
         none = "none, which runners do not need" if is_enough else "none, and none is installed"
         yield Finding("agents", True, f"connected: {', '.join(connected) or none}")
+    for name in connected:
+        if PROGRAMS[name].lacks_edit_hook():
+            what = f"{PROGRAMS[name].title} has no edit hook, so it is not warned of reserved files"
+            yield Finding("hooks", False, what, f"postroom setup {name}")
 
 
 def mcp() -> Iterator[Finding]:

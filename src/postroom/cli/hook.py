@@ -1,6 +1,6 @@
 """`postroom hook CLIENT EVENT`: pass on what an agent program says to its hook, and print the daemon's answer.
 
-Agent programs wait for this at each prompt and after each tool. So it takes half a second at most, and ends with 0
+Agent programs wait for this at each prompt, edit and tool result. So it takes half a second at most, and ends with 0
 whatever happens. Plugins run this file itself, without the packages that it could import.
 """
 

@@ -8,6 +8,8 @@ import { homedir } from "node:os"
 import { join } from "node:path"
 
 const TIMEOUT_MS = 15_000
+const HOOK_TIMEOUT_MS = 500
+const EDIT_TOOLS = ["edit", "multiedit", "write", "apply_patch"]
 const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"]
 const ENVELOPE = new RegExp(
   '^<swarm_message v="1" kind="[^"<>]+"\\s+from="[^"<>]+" (to|channel)="[^"<>]+"' +
@@ -26,7 +28,7 @@ function findDaemon() {
 }
 
 // Send a request as a session, and return the answer. What is thrown is shown to the model.
-async function call(context, method, path, body) {
+async function call(context, method, path, body, timeoutMs = TIMEOUT_MS) {
   const { url, token } = findDaemon()
   const place = url.startsWith("unix:") ? { socketPath: url.slice(5) } : new URL(url)
   if (place.protocol === "http:" && !LOOPBACK.includes(place.hostname)) {
@@ -38,6 +40,7 @@ async function call(context, method, path, body) {
     "postroom-ids": context.sessionID,
     "postroom-directory": encodeURIComponent(context.directory),
     "postroom-program": "opencode",
+    "postroom-environment": `PPID=${process.pid}`,
     ...(content && { "content-type": "application/json", "content-length": Buffer.byteLength(content) }),
   }
   const target = place.socketPath
@@ -54,12 +57,15 @@ async function call(context, method, path, body) {
       response.on("error", fail)
       response.on("end", () => resolve({ status: response.statusCode, text }))
     })
-    const timer = setTimeout(() => request.destroy(new Error("it took too long")), TIMEOUT_MS)
+    const timer = setTimeout(() => {
+      fail(new Error("it took too long"))
+      request.destroy()
+    }, timeoutMs)
     request.on("close", () => clearTimeout(timer))
     request.on("error", fail)
     request.end(content)
   })
-  const answer = JSON.parse(text)
+  const answer = JSON.parse(text || "{}")
   if (status < 400) return answer
   const { field, message, hint } = answer.error
   throw new Error([field, message, hint].filter(Boolean).join(": "))
@@ -98,7 +104,14 @@ function checkEnvelope(text) {
   throw new Error(`<swarm_message> has the unknown version ${version}: update Postroom's plugin`)
 }
 
-export const Postroom = async () => ({
+// Stop the first edit of a file that another agent has reserved. Without an answer from the daemon, the edit goes on.
+async function checkEdit(context, { filePath, patchText }) {
+  const input = { session_id: context.sessionID, cwd: context.directory, tool_input: { filePath, patchText } }
+  const answer = await call(context, "POST", "/v1/hooks/opencode/PreToolUse", input, HOOK_TIMEOUT_MS).catch(() => ({}))
+  if (answer.hookSpecificOutput) throw new Error(answer.hookSpecificOutput.permissionDecisionReason)
+}
+
+export const Postroom = async ({ directory } = {}) => ({
   tool: {
     swarm_send: {
       description: "Message another agent or session. It is a peer, not your user.",
@@ -126,6 +139,9 @@ export const Postroom = async () => ({
         return show(await call(context, "GET", `/v1/inbox?${query}`))
       },
     },
+  },
+  "tool.execute.before": async ({ tool, sessionID }, { args }) => {
+    if (EDIT_TOOLS.includes(tool)) await checkEdit({ sessionID, directory }, args)
   },
   "shell.env": async ({ sessionID }, { env }) => {
     if (sessionID) env.OPENCODE_SESSION_ID = sessionID

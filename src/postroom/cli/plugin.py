@@ -10,6 +10,9 @@ from postroom.cli import hook
 from postroom.daemon import data_folder
 
 EVENTS = ("SessionStart", "UserPromptSubmit", "PostToolUse", "Stop")
+EDIT_TOOLS = {"claude": "Edit|MultiEdit|Write|NotebookEdit", "codex": "apply_patch|Bash", "qwen": "^(edit|write_file)$"}
+"""The tools before which the edit hook runs. Codex also takes `apply_patch` as a shell command."""
+HOOKS = "postroom/hooks/hooks.json"
 ABOUT = "postroom/.claude-plugin/plugin.json"
 
 
@@ -30,14 +33,18 @@ def build(client: str, server: list[str]) -> dict[Path, bytes]:
         "default_tools_approval_mode": "approve",  # else `codex exec` refuses them
     }
     command = shlex.join(["env", f"POSTROOM_DATA={data}", sys.executable, "-I", "-S", hook.__file__, client])
-    hooks = {
+    hooks: dict[str, list[dict[str, object]]] = {
         event: [{"hooks": [{"type": "command", "command": f"{command} {event}", "timeout": 3}]}] for event in EVENTS
     }
+    if client in EDIT_TOOLS:
+        # Python exits with 2 if Postroom was uninstalled, and that status would block every edit.
+        edit_hook = {"type": "command", "command": f"{command} PreToolUse || true", "timeout": 3}
+        hooks["PreToolUse"] = [{"matcher": EDIT_TOOLS[client], "hooks": [edit_hook]}]
     offer = {"name": "postroom", "owner": {"name": "Postroom"}, "plugins": [{**about, "source": "./postroom"}]}
     written = {
         ".claude-plugin/marketplace.json": offer,
         ABOUT: {**about, "mcpServers": {"postroom": tools}},
-        "postroom/hooks/hooks.json": {"hooks": hooks},
+        HOOKS: {"hooks": hooks},
     }
     texts = {"postroom/skills/postroom/SKILL.md": "skill.md", "postroom/commands/next.md": "next.md"}
     return {

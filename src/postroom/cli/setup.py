@@ -33,6 +33,7 @@ COPILOT = os.environ.get("COPILOT_HOME") or "~/.copilot"
 QWEN = os.environ.get("QWEN_HOME") or "~/.qwen"
 CONFIG = os.environ.get("XDG_CONFIG_HOME") or "~/.config"
 OPENCODE = f"{CONFIG}/opencode"
+OPENCODE_PLUGIN = "plugin/postroom.js"
 CODE = "~/Library/Application Support/Code" if sys.platform == "darwin" else f"{CONFIG}/Code"
 ENABLED = re.compile(r'"postroom(@postroom"(\s*:\s*true|\]\s+enabled\s*=\s*true)|",\s+"artifactGeneration")')
 """What a program's file says when it has the plugin."""
@@ -67,7 +68,7 @@ class AgentProgram(NamedTuple):
     def own_files(self) -> dict[Path, str]:
         """Return the files that are only for Postroom, each with its source in this package."""
         folder = Path(self.folder).expanduser()
-        plugin = {folder / "plugin/postroom.js": "opencode.js"} if self.command == "opencode" else {}
+        plugin = {folder / OPENCODE_PLUGIN: "opencode.js"} if self.command == "opencode" else {}
         return {folder / "skills/postroom/SKILL.md": "skill.md", **plugin}
 
     def read(self, file: Path) -> dict[str, Any]:
@@ -101,6 +102,16 @@ class AgentProgram(NamedTuple):
             raise Conflict(f"{file}: {error}") from None
         about = plugin.find_folder(self.command) / plugin.ABOUT
         return [json.loads(about.read_bytes())["mcpServers"][NAME]["command"]] if about.exists() else []
+
+    def lacks_edit_hook(self) -> bool:
+        """Return whether the program supports the hook for file reservations, but was set up without it."""
+        if self.command == "opencode":
+            file = Path(self.folder, OPENCODE_PLUGIN).expanduser()
+        elif self.command in plugin.EDIT_TOOLS:
+            file = plugin.find_folder(self.command) / plugin.HOOKS
+        else:
+            return False
+        return not file.exists() or b"PreToolUse" not in file.read_bytes()
 
     def refuse(self, why: str) -> PostroomError:
         """Return the error for a file that only its user should change."""
@@ -141,7 +152,7 @@ COLUMNS = [
 def setup(name: str | None, remove: bool, dry_run: bool) -> None:
     """Connect Claude Code, Codex or another agent program.
 
-    Installs the MCP server, a skill and, where supported, hooks that deliver messages.
+    Installs the MCP server, a skill and, where supported, hooks for messages and file reservations.
     Without NAME, lists the supported programs and their status.
     """
     if name is None:

@@ -1,14 +1,14 @@
 """What a lifecycle hook reports, and what is stored about its session."""
 
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import AliasChoices, BaseModel, BeforeValidator, Field
 
 from postroom.fields import Id
 from postroom.text import clean
 
-Client = Literal["claude", "codex", "copilot", "qwen"]
-Event = Literal["SessionStart", "UserPromptSubmit", "PostToolUse", "Stop"]
+Client = Literal["claude", "codex", "copilot", "qwen", "opencode"]
+Event = Literal["SessionStart", "UserPromptSubmit", "PreToolUse", "PostToolUse", "Stop"]
 
 
 class Said(BaseModel):
@@ -18,6 +18,7 @@ class Said(BaseModel):
     cwd: Annotated[str, BeforeValidator(clean)] = ""
     prompt: str = ""
     permission_mode: str = ""
+    tool_input: Any = None
     agent_id: str = ""
     """The subagent that ran the tool. It would keep what it reads to itself."""
 

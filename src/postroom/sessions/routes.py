@@ -8,8 +8,11 @@ from fastapi import APIRouter, Request, Response
 
 import postroom.auth.routes
 from postroom.agents.model import Origin
+from postroom.auth.model import Caller
 from postroom.caller import SESSIONS, identify
 from postroom.edges.http import StrictRoute
+from postroom.errors import Invalid
+from postroom.sessions.edits import check_edit
 from postroom.sessions.model import Client, Event, Said
 from postroom.sessions.service import Hooks
 
@@ -24,6 +27,13 @@ async def hook(
     hooks: Hooks = request.app.state.hooks
     variables = request.headers.get("postroom-environment", "").split("\t")
     environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
+    if client == "opencode":
+        if event != "PreToolUse":
+            raise Invalid("opencode has only the PreToolUse hook", field="event")
+        # Its shell commands act as the session, but its MCP calls as the process.
+        ids, _, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, {})
+        own = {caller.name} if caller.run else await hooks.agents.names_of([said.session, *ids])
+        return await _before_edit(request, caller, said, own)
     if len(hooks.origins) > 1000:  # of sessions that have ended
         hooks.origins.clear()
     if event == "SessionStart" or said.session not in hooks.origins:
@@ -36,6 +46,8 @@ async def hook(
         await hooks.agents.register_run(caller.name)
     else:
         caller = replace(caller, name=await hooks.agents.identify(caller, origin))
+    if event == "PreToolUse":
+        return await _before_edit(request, caller, said, {caller.name})
     inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
     if origin.ids[0].startswith("pid:"):
         inboxes["codex"] = " ".join(origin.ids[:2])
@@ -49,3 +61,12 @@ async def hook(
     if client == "copilot":
         return {"additionalContext": text}
     return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
+
+
+async def _before_edit(request: Request, caller: Caller, said: Said, own: set[str]) -> dict[str, Any] | Response:
+    """Deny the edit or say nothing. The decision "allow" would skip the program's own permission prompt."""
+    warning = await check_edit(request.app.state.reservations, caller, said, own=own, has_left=request.is_disconnected)
+    if not warning:
+        return Response()
+    decision = {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": warning}
+    return {"hookSpecificOutput": decision}

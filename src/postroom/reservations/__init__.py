@@ -1,0 +1,1 @@
+"""Advisory reservations of files, so that agents keep out of each other's work."""
