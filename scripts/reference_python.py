@@ -15,6 +15,7 @@ SECTIONS = {
     "Claims and outcomes": ["library/claims.py"],
     "Queues": ["library/queues.py"],
     "Messages": ["library/messages.py"],
+    "File reservations": ["library/reservations.py"],
     "Workers": ["worker/lifecycle.py", "worker/model.py"],
     "Types": ["library/model.py"],
 }

@@ -52,7 +52,7 @@ def list_reservations(path: str | None, everywhere: bool, repository: str | None
         output.table(call("GET", "/v1/reservations"), columns, "No reservations.")
         return
     files = locate([path] if path else [], repository=repository)
-    found = call("GET", "/v1/reservations", repository=files.repository, path=files.paths)
+    found = call("GET", "/v1/reservations", repository=files.repository, overlaps=files.paths)
     scope = f"of {path} in {files.repository}" if path else f"in {files.repository}"
     output.table(found, COLUMNS, f"No reservations {output.clean(scope)}.")
 

@@ -18,6 +18,7 @@ from postroom.db.schema import check_file
 from postroom.errors import Invalid, Unavailable
 from postroom.fields import AGENT_NAME
 from postroom.messages.service import Messages
+from postroom.reservations.service import Reservations
 from postroom.todos.blocking import Blocking
 from postroom.todos.service import LONGEST_GAP_MS, Todos
 
@@ -36,6 +37,7 @@ class Services:
         self.messages = Messages(database, self.agents)
         self.todos = Todos(database, self.agents)
         self.blocking = Blocking(self.todos)
+        self.reservations = Reservations(database, self.agents, self.todos)
         self.clock_drift_s = _clock_drift_s()
         self.callers: dict[str, Caller] = {}
         self.calls: set[asyncio.Future[None]] = set()

@@ -71,7 +71,7 @@ class ReservationVerbs(Verbs):
         """Return the reservations that overlap a path or are in a repository; without either, all."""
         if path is not None:
             repository, [path] = _locate(path, repository)
-        return list(map(Reservation, await self._call("GET /v1/reservations", repository=repository, path=path)))
+        return list(map(Reservation, await self._call("GET /v1/reservations", repository=repository, overlaps=path)))
 
 
 def _locate(paths: Paths, repository: str | None) -> Located:

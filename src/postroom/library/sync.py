@@ -77,4 +77,7 @@ class SyncClient:
     list_messages = _blocking(Client.list_messages)
     retry_message = _blocking(Client.retry_message)
     cancel_message = _blocking(Client.cancel_message)
+    reserve_files = _blocking(Client.reserve_files)
+    release_files = _blocking(Client.release_files)
+    list_reservations = _blocking(Client.list_reservations)
     request = _blocking(Client.request)

@@ -66,7 +66,7 @@ class ReservationFilter(Input):
     """Which reservations to list."""
 
     repository: Repository | None = None
-    path: Annotated[Line, Field(description="Only reservations that overlap this path or glob.")] | None = None
+    overlaps: Annotated[Line, Field(description="Only reservations that overlap this path or glob.")] | None = None
 
 
 @dataclass(kw_only=True)

@@ -62,9 +62,9 @@ class Reservations:
     async def find(self, caller: Caller, wanted: ReservationFilter) -> list[Reservation]:
         """Return the reservations in force."""
         live = await self._live(caller, wanted.repository)
-        if wanted.path is None:
+        if wanted.overlaps is None:
             return live
-        ids = {overlap.reservation.id for overlap in _find_overlaps(normalize([wanted.path]), live)}
+        ids = {overlap.reservation.id for overlap in _find_overlaps(normalize([wanted.overlaps]), live)}
         return [each for each in live if each.id in ids]
 
     async def release(self, caller: Caller, wanted: ReservationRelease) -> list[Reservation]:
@@ -87,7 +87,7 @@ class Reservations:
             self.departed -= departed
 
     async def warn(self, caller: Caller, files: Located, *, session: str, own: Collection[str]) -> list[Overlap]:
-        """Return the reservations of these files that the session has not been told of, except those of `own` agents."""
+        """Return the reservations of these files that the session has not been told of, except its `own`."""
         repository, *paths = (unicodedata.normalize("NFC", text) for text in (files.repository, *files.paths))
         overlaps = _find_overlaps(
             paths, [each for each in await self._live(caller, repository) if each.agent not in own]
