@@ -173,6 +173,8 @@ def _as_responses(step: Step, id: str, model: str) -> list[Event]:
         space, _, name = step[0].rpartition("__")
         item = {"type": "function_call", "call_id": id, "name": name, "arguments": json.dumps(step[1])}
         item |= {"namespace": space} if space else {}
+        if name == "apply_patch":  # a freeform tool, which takes text instead of JSON
+            item = {"type": "custom_tool_call", "call_id": id, "name": name, **step[1]}
     usage = {"input_tokens": 1, "output_tokens": 1, "total_tokens": 2}
     return [
         {"type": "response.created", "response": {"id": id}},
