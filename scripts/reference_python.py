@@ -13,6 +13,7 @@ SECTIONS = {
     "Clients": ["client.py", "embedded/__init__.py", "library/sync.py"],
     "Todos": ["library/todos.py"],
     "Claims and outcomes": ["library/claims.py"],
+    "Plans": ["library/plans.py"],
     "Queues": ["library/queues.py"],
     "Messages": ["library/messages.py"],
     "File reservations": ["library/reservations.py"],

@@ -35,7 +35,7 @@ UNITS = {
 }
 SECONDS = {unit: seconds for seconds, units in UNITS.items() for unit in units.split()}
 NUMBER = r"\d+(?:\.\d+)?|\.\d+"
-KINDS = {"td": "todo", "msg": "message", "ev": "event", "run": "run"}
+KINDS = {"td": "todo", "msg": "message", "ev": "event", "run": "run", "pl": "plan"}
 MOST_TERMINALS = 50
 
 
@@ -222,7 +222,7 @@ class Id(click.ParamType[str]):
         if value != "@last":
             return value
         shown = _read_last().get(_terminal(), {})
-        traceable = [id for kind, id in shown.items() if kind != "run"]
+        traceable = [id for kind, id in shown.items() if kind not in ("run", "plan")]
         if id := shown.get(self.kind) or (traceable and self.kind == "any" and traceable[-1]):
             return str(id)
         kind = "todo" if self.kind == "any" else self.kind

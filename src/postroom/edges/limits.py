@@ -36,6 +36,7 @@ ROUTES = {
     "/v1/messages": PAYLOAD,
     "/swarm/send": PAYLOAD,
     "/v1/todos/batch": BULK,
+    "/v1/plans": BULK,
     "/v1/todos/heartbeats": Limit(bytes=4 * MIB, values=100_000),
     # Oversized results are replaced and long notes truncated, so that finished work is not lost.
     "/v1/todos/outcomes": BULK,

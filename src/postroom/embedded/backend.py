@@ -4,6 +4,7 @@ import asyncio
 from functools import partial
 from typing import Any, Self
 
+import postroom.embedded.plans
 import postroom.embedded.reservations  # noqa: F401 (registers its operations)
 from postroom.embedded.operations import OPERATIONS, Call
 from postroom.embedded.services import open_services

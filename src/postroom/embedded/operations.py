@@ -137,6 +137,11 @@ async def approve(call: Call, id: Id, event_id: Id | None = None) -> Todo:
     return await call.services.blocking.approve(call.caller, id, event_id)
 
 
+@route("POST /v1/todos/{id}/unblock")
+async def unblock(call: Call, id: Id) -> Todo:
+    return await call.services.blocking.unblock(call.caller, id)
+
+
 @route("POST /v1/todos/{id}/follow-up")
 async def follow_up(call: Call, id: Id, text: model.Text, idempotency_key: Key | None = None) -> Todo:
     return await call.services.blocking.follow_up(call.caller, id, text, idempotency_key)

@@ -18,6 +18,8 @@ from postroom.db.schema import check_file
 from postroom.errors import Invalid, Unavailable
 from postroom.fields import AGENT_NAME
 from postroom.messages.service import Messages
+from postroom.plans.service import Plans
+from postroom.plans.upkeep import PlanUpkeep
 from postroom.reservations.service import Reservations
 from postroom.todos.blocking import Blocking
 from postroom.todos.service import LONGEST_GAP_MS, Todos
@@ -37,6 +39,8 @@ class Services:
         self.messages = Messages(database, self.agents)
         self.todos = Todos(database, self.agents)
         self.blocking = Blocking(self.todos)
+        self.plans = Plans(self.todos)
+        self.plan_upkeep = PlanUpkeep(self.todos)
         self.reservations = Reservations(database, self.agents, self.todos)
         self.clock_drift_s = _clock_drift_s()
         self.callers: dict[str, Caller] = {}
@@ -64,6 +68,7 @@ class Services:
                 await self.database.run("todos.move_leases", by_ms=jump_ms)
             await self.todos.tick(embedded=True)
             await self.messages.tick()
+            await self.plan_upkeep.tick()
         self.clock_drift_s = drift_s
 
     async def keep_ticking(self) -> None:

@@ -16,7 +16,7 @@ from postroom.db.engine import bind
 from postroom.db.postgres import PostgreSQL
 from postroom.errors import Invalid
 from postroom.library.backend import Connection
-from postroom.queues.model import OUTBOX
+from postroom.todos.dependencies import Dependencies
 from postroom.todos.model import Created, Draft, NewTodo
 from postroom.todos.service import Todos
 from postroom.todos.transitions import TodoTransaction
@@ -53,8 +53,6 @@ async def create_in_transaction(
         raise Invalid("only PostgreSQL can join your transaction", field="connection")
     if not isinstance(connection, psycopg.Connection | psycopg.AsyncConnection):
         raise Invalid(f"expected a psycopg 3 connection, not {type(connection).__name__}", field="connection")
-    if any((todo.subject or "").startswith(f"{OUTBOX}:") for todo in new):
-        raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
     tx = CallersTransaction(todos.db, connection)
     is_outside = connection.autocommit and connection.info.transaction_status == TransactionStatus.IDLE
     begin, commit, rollback = OWN if is_outside else NESTED
@@ -72,10 +70,12 @@ async def create_in_transaction(
 
 
 async def _create(tx: CallersTransaction, todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    await todos.check_new(caller, new, tx)
     queues = sorted({todo.queue for todo in new})
     await tx.run("embedded.add_queues", rows=[{"name": name} for name in queues])
     created = await todos.create_in(TodoTransaction(tx), [Draft(todo=todo, created_by=caller.name) for todo in new])
     await tx.run("embedded.notify", payloads=[to_json(["", Change(f"queue:{name}")]).decode() for name in queues])
+    await Dependencies(tx).add_predecessors((each.todo for each in created), with_results=False)
     for each in created:
         if each.todo.owner != caller.name:
             each.todo.lease_id = None

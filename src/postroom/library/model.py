@@ -1,5 +1,6 @@
 """What the client takes and returns."""
 
+from collections.abc import Iterable
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -9,6 +10,8 @@ from postroom.errors import PostroomError
 from postroom.library.record import Record
 
 Seconds = float | timedelta
+OnFailure = Literal["hold", "cancel", "run"]
+WaitFor = Literal["merge", "done"]
 MessagePriority = Literal["urgent", "normal", "low"]
 
 
@@ -37,6 +40,9 @@ class NewTodo:
     delay_s: Seconds | None = None
     available_at: datetime | str | None = None
     follows: str | None = None
+    after: "Predecessors | None" = None
+    on_failure: OnFailure | None = None
+    wait_for: WaitFor | None = None
     subject: str | None = None
     trusted: bool | None = None
     id: str | None = None
@@ -65,6 +71,22 @@ class Question(Record):
     answered_time: datetime | None
 
 
+class Predecessor(Record):
+    """A todo that another one waits for, or has waited for."""
+
+    id: str
+    queue: str
+    title: str
+    standing: Literal["unfinished", "unmerged", "done", "failed"]
+    on_failure: OnFailure
+    wait_for: WaitFor
+    trusted: bool
+    note: str | None
+    result: Any
+    result_omitted: bool
+    """The results exceed 256 KiB, or the todo is from a list or a create. Use `get` to read this one."""
+
+
 class Todo(Record):
     """A unit of work, as it was when the call returned."""
 
@@ -88,6 +110,8 @@ class Todo(Record):
     subject: str | None
     follows: str | None
     followed_by: str | None
+    after: list[Predecessor]
+    """Its predecessors, with their results."""
     attempt: int
     """1 during the first attempt."""
     max_attempts: int
@@ -125,6 +149,9 @@ class Todo(Record):
     def is_finished(self) -> bool:
         """Whether the todo is done, dead or cancelled."""
         return self["state"] == "done" or self["reason"] is not None
+
+
+Predecessors = str | Todo | Iterable[str | Todo]
 
 
 class TodoPage(Record):

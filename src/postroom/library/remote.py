@@ -16,7 +16,12 @@ from postroom.library.transport import Transport
 
 CREATE = "POST /v1/todos"
 CREATE_MANY = "POST /v1/todos/batch"
-KEYS = {CREATE: ("id", "td"), "POST /v1/todos/claim": ("claim_key", "ck"), "POST /v1/messages": ("id", "msg")}
+KEYS = {
+    "POST /v1/plans": ("key", "pk"),
+    CREATE: ("id", "td"),
+    "POST /v1/todos/claim": ("claim_key", "ck"),
+    "POST /v1/messages": ("id", "msg"),
+}
 """The field that makes a route idempotent, and the prefix of its generated value."""
 OUTCOMES = {
     "POST /v1/todos/{id}/complete": "done",

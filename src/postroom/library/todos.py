@@ -10,7 +10,17 @@ from typing import Any, Literal, Never
 from postroom.errors import Invalid
 from postroom.library.backend import Connection, Verbs
 from postroom.library.encoding import to_fields, to_rows
-from postroom.library.model import NewTodo, Seconds, Todo, TodoFailed, TodoPage, TodoState
+from postroom.library.model import (
+    NewTodo,
+    OnFailure,
+    Predecessors,
+    Seconds,
+    Todo,
+    TodoFailed,
+    TodoPage,
+    TodoState,
+    WaitFor,
+)
 from postroom.library.transport import MAX_WAIT_S
 
 
@@ -32,6 +42,9 @@ class TodoVerbs(Verbs):
         delay_s: Seconds | None = None,
         available_at: datetime | str | None = None,
         follows: str | None = None,
+        after: Predecessors | None = None,
+        on_failure: OnFailure | None = None,
+        wait_for: WaitFor | None = None,
         subject: str | None = None,
         trusted: bool | None = None,
         id: str | None = None,
@@ -51,6 +64,9 @@ class TodoVerbs(Verbs):
             delay_s: How long until the todo can be claimed.
             available_at: When the todo can be claimed, with a time zone.
             follows: The id of a todo that has to end first.
+            after: The todos that must be done first, or their ids. See [plans](plans.md).
+            on_failure: What happens to this todo if one of those fails for good; `hold` by default.
+            wait_for: `done` does not wait for the merge of their pull requests.
             subject: Todos with the same subject run one at a time, in order.
             trusted: False makes runners wait for approval.
             id: Your own id, starting with `td_`. Repeating the call then returns the same todo, even a finished one.
@@ -68,12 +84,15 @@ class TodoVerbs(Verbs):
             "delay_s": delay_s,
             "available_at": available_at,
             "follows": follows,
+            "after": after,
+            "on_failure": on_failure,
+            "wait_for": wait_for,
             "subject": subject,
             "trusted": trusted,
             "id": id,
             **more,
         }
-        return _created(await self._send("POST /v1/todos", to_fields(arguments), connection))
+        return _created(await self._send("POST /v1/todos", to_fields(with_ids(arguments)), connection))
 
     async def create_many(
         self, todos: Iterable[NewTodo | Mapping[str, Any]], *, connection: "Connection | None" = None
@@ -84,7 +103,7 @@ class TodoVerbs(Verbs):
             todos: Each a `NewTodo`, or a dictionary of the arguments of `create`.
             connection: As for `create`.
         """
-        rows = to_rows("todos", (vars(todo) if isinstance(todo, NewTodo) else todo for todo in todos))
+        rows = to_rows("todos", (with_ids(vars(todo) if isinstance(todo, NewTodo) else todo) for todo in todos))
         return list(map(_created, await self._send("POST /v1/todos/batch", {"todos": rows}, connection)))
 
     async def get(self, id: str | Todo) -> Todo:
@@ -184,12 +203,25 @@ class TodoVerbs(Verbs):
         """
         return await self._on_todo("POST /v1/todos/{id}/approve", id, event_id=event_id)
 
+    async def unblock(self, id: str | Todo) -> Todo:
+        """Stop waiting for the predecessors that have failed or are not merged."""
+        return await self._on_todo("POST /v1/todos/{id}/unblock", id)
+
     async def follow_up(self, id: str | Todo, text: str, *, idempotency_key: str | None = None) -> Todo:
         """Create a todo that continues this one, in the same queue and under the same subject."""
         return await self._on_todo("POST /v1/todos/{id}/follow-up", id, text=text, idempotency_key=idempotency_key)
 
     async def _on_todo(self, route: str, id: str | Todo, /, **arguments: Any) -> Todo:
         return Todo(await self._call(route, id=id.get("id") if isinstance(id, dict) else id, **arguments))
+
+
+def with_ids(arguments: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Make `after` a list of ids. Anything of a wrong type is left for validation to name."""
+    after = arguments.get("after") if isinstance(arguments, dict) else None
+    if after is None or not isinstance(after, Iterable):
+        return arguments
+    items = [after] if isinstance(after, str | Todo) else after
+    return {**arguments, "after": [each.id if isinstance(each, Todo) else each for each in items]}
 
 
 def _created(response: dict[str, Any]) -> Todo:

@@ -18,7 +18,14 @@ class TodoChanges:
 
     async def cancel(self, id: str, *, note: str) -> bool:
         """Cancel an unfinished todo."""
-        return await self._report(await self.tx.run("todos.cancel", id=id, note=note))
+        return await self._report(await self.tx.run("todos.cancel", ids=[id], note=note, created_by=None))
+
+    async def cancel_all(self, ids: Collection[str], *, note: str, created_by: str | None) -> bool:
+        """Cancel the unfinished ones among these todos; with `created_by`, only that agent's."""
+        changed = await self.tx.run("todos.cancel", ids=ids, note=note, created_by=created_by)
+        self.tx.settled += changed
+        await self.transitions.report_rows(self.tx, changed)
+        return bool(changed)
 
     async def answer(self, id: str, answer: str, *, by: str) -> bool:
         """Answer the question that blocks a todo."""

@@ -84,8 +84,8 @@ select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
        case when size <= :budget then (select result from todos where todos.id = sized.id) end, size > :budget
 from (
   select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
-         sum(coalesce(octet_length(result), 0)) over (
-           partition by todo_id order by coalesce(octet_length(result), 0), id
+         sum(coalesce(octet_length(nullif(result, 'null')), 0)) over (
+           partition by todo_id order by coalesce(octet_length(nullif(result, 'null')), 0), id
          ) as size
   from dependency_states
   join todos on id = after_id

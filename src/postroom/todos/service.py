@@ -9,6 +9,7 @@ from typing import TypeVar
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import Batch, Database, Row, Transaction, UniqueViolation
+from postroom.db.engine import LIMIT_S
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.ids import new_id
 from postroom.queues.model import OUTBOX
@@ -56,9 +57,9 @@ class Todos:
         """Call an observer inside each transaction that makes one of its transitions."""
         self.transitions.observers.append(observer)
 
-    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]]) -> T:
+    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
         """Run another part's transaction, and announce the todos that it made with `create_in` after the commit."""
-        return await self.transitions.transaction(work)
+        return await self.transitions.transaction(work, limit_s)
 
     async def create_in(self, tx: TodoTransaction, drafts: Sequence[Draft], *, replace: bool = False) -> list[Created]:
         """Create todos in existing queues. With `replace`, a waiting todo with the same key gets the new content."""
@@ -200,7 +201,9 @@ class Todos:
         """End a todo for good. Its owner learns so at the next heartbeat."""
         id = await self.check_creator(caller, id, allow_effect=True)
         note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
-        changed = bool(await self.transitions.apply(lambda tx: tx.run("todos.cancel", id=id, note=note)))
+        changed = bool(
+            await self.transitions.apply(lambda tx: tx.run("todos.cancel", ids=[id], note=note, created_by=None))
+        )
         return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
 
     async def refuse(self, id: str, note: str) -> None:

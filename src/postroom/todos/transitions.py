@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal, TypeVar
 
 from postroom.db import MOST_CHANGES, Change, Database, Row, Transaction, UniqueViolation
+from postroom.db.engine import LIMIT_S
 from postroom.errors import Unavailable
 from postroom.queues.model import OUTBOX
 from postroom.queues.service import Queues
@@ -81,14 +82,14 @@ class Transitions:
         scopes = [each.queues for each in self.observers if kind in each.kinds]
         return None if None in scopes else {queue for scope in scopes for queue in scope or ()}
 
-    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]]) -> T:
+    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
         """Run a transaction, then announce the todos that it or its observers created."""
 
         async def attempt(inner: Transaction) -> tuple[TodoTransaction, T]:
             tx = TodoTransaction(inner)
             return tx, await work(tx)
 
-        tx, result = await self.db.transaction(attempt)
+        tx, result = await self.db.transaction(attempt, limit_s)
         await self.announce(tx.created, tx.replaced)
         self.publish([row[:4] for row in tx.settled])
         await self.advance(row[4] for row in tx.settled)

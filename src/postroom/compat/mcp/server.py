@@ -27,7 +27,7 @@ OLD_ARGUMENTS: dict[str, set[str]] = {
     "who": {"name", "offset"},
 }
 """0.1's tools, each with the arguments that mark a call as 0.1's."""
-NEW_ARGUMENTS = {"body", "part", "subject"}
+NEW_ARGUMENTS = {"body", "part", "subject", "after", "steps"}
 
 
 def _is_old(name: str, arguments: dict[str, Any]) -> bool:

@@ -1,0 +1,1 @@
+"""Plans: todos that are created together, as a graph of steps."""

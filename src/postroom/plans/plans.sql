@@ -1,0 +1,110 @@
+-- See todos.sql for the marks in braces.
+
+-- name: lock [postgresql]
+-- No unique index can express that two plans have the same steps, so one token's creates take turns.
+select pg_advisory_xact_lock(7375, hashtext(:token));
+
+-- name: lock [sqlite]
+select :token;
+
+-- name: by_key
+select id from plans
+where token = :token and key = :key;
+
+-- name: by_steps
+-- The plan of which the most steps, and at least half, are among these.
+select plan_id from plan_steps as same
+where digest {in digests} and (select token from plans where id = plan_id) = :token
+group by plan_id
+having 2 * count(*) >= (select count(*) from plan_steps where plan_id = same.plan_id)
+order by count(*) desc, plan_id desc
+limit 1;
+
+-- name: by_todo
+select plan_id from plan_steps
+where todo_id = :id;
+
+-- name: by_short_id
+select id from plans
+where substr(id, length(id) - length(cast(:ending as text)) + 1) = :ending;
+
+-- name: save
+insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified)
+values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified)
+on conflict (id) do update
+set queues = excluded.queues, notified = coalesce(plans.notified, excluded.notified), changed = true;
+
+-- name: add_steps
+insert into plan_steps (plan_id, ref, digest, todo_id)
+select :id, ref, digest, todo_id from {rows: ref text, digest text, todo_id text};
+
+-- name: get
+select id, title, trusted, queues, created_by, created_at from plans
+where id = :id;
+
+-- name: list
+select id, title, trusted, queues, created_by, created_at from plans
+where id < coalesce(:cursor, 'pm')
+order by id desc
+limit :limit;
+
+-- name: members
+select ref, digest, todo_id from plan_steps
+where plan_id = :id;
+
+-- name: counts
+select (select status from step_states where id = todo_id), count(*) from plan_steps
+where plan_id = :id
+group by 1;
+
+-- name: connected
+select id from (
+  with recursive reached (id) as (
+    select cast(:id as text)
+    union
+    select case when todo_id = id then after_id else todo_id end from reached
+    join dependencies on todo_id = id or after_id = id
+  )
+  select id from reached limit :limit
+) as found;
+
+-- name: dependents
+select todo_id from dependencies
+where after_id = :id
+order by todo_id
+limit :limit;
+
+-- name: steps
+select id, queue, title, trusted, blocked, owner, status from step_states
+where id {in ids}
+order by id;
+
+-- name: edges
+select todo_id, after_id, case when standing <> 'done' and (standing <> 'failed' or on_failure <> 'run') then standing end
+from dependency_states
+where todo_id {in ids}
+order by after_id;
+
+-- name: mark_changed
+update plans set changed = true
+where notified is not null and id in (select plan_id from plan_steps where todo_id {in ids});
+
+-- name: changed
+select id from plans
+where changed and notified is not null
+limit 100;
+
+-- name: take_change
+update plans set changed = false
+where id = :id and changed
+returning notified;
+
+-- name: set_notified
+update plans set notified = :state
+where id = :id;
+
+-- name: delete_empty
+delete from plans
+where (
+  select 1 from plan_steps where plan_id = plans.id and (select 1 from todos where todos.id = todo_id) = 1 limit 1
+) is null;
