@@ -14,6 +14,7 @@ SECTIONS = {
     "Todos": ["library/todos.py"],
     "Claims and outcomes": ["library/claims.py"],
     "Plans": ["library/plans.py"],
+    "Schedules": ["library/schedules.py"],
     "Queues": ["library/queues.py"],
     "Messages": ["library/messages.py"],
     "File reservations": ["library/reservations.py"],

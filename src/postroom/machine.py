@@ -41,3 +41,11 @@ def _read(data: Path) -> str:
     except EncodingError as error:
         raise Invalid(f"{data / FILE}: {error}") from None
     return re.sub(r"[^\w.-]", "-", stored or os.uname().nodename)
+
+
+def local_timezone() -> str:
+    """Return the IANA name of this machine's time zone, or UTC if it has none."""
+    name = os.environ.get("TZ", "").removeprefix(":") or "/etc/localtime"
+    if name.startswith("/"):
+        return os.path.realpath(name).partition("zoneinfo")[2].partition("/")[2] or "UTC"
+    return name

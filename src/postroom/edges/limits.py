@@ -33,6 +33,7 @@ MAX_HEAD = 64 * KIB
 ROUTES = {
     "/v1/todos": PAYLOAD,
     "/v1/todos/{id}": PAYLOAD,
+    "/v1/schedules/{name}": PAYLOAD,
     "/v1/messages": PAYLOAD,
     "/swarm/send": PAYLOAD,
     "/v1/todos/batch": BULK,

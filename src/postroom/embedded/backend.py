@@ -5,7 +5,8 @@ from functools import partial
 from typing import Any, Self
 
 import postroom.embedded.plans
-import postroom.embedded.reservations  # noqa: F401 (registers its operations)
+import postroom.embedded.reservations
+import postroom.embedded.schedules  # noqa: F401 (they register their operations)
 from postroom.embedded.operations import OPERATIONS, Call
 from postroom.embedded.services import open_services
 from postroom.library.backend import Connection, Fields, PerLoop

@@ -21,6 +21,7 @@ from postroom.messages.service import Messages
 from postroom.plans.service import Plans
 from postroom.plans.upkeep import PlanUpkeep
 from postroom.reservations.service import Reservations
+from postroom.schedules.service import Schedules
 from postroom.todos.blocking import Blocking
 from postroom.todos.service import LONGEST_GAP_MS, Todos
 
@@ -41,6 +42,7 @@ class Services:
         self.blocking = Blocking(self.todos)
         self.plans = Plans(self.todos)
         self.plan_upkeep = PlanUpkeep(self.todos)
+        self.schedules = Schedules(self.todos)
         self.reservations = Reservations(database, self.agents, self.todos)
         self.clock_drift_s = _clock_drift_s()
         self.callers: dict[str, Caller] = {}
@@ -69,6 +71,7 @@ class Services:
             await self.todos.tick(embedded=True)
             await self.messages.tick()
             await self.plan_upkeep.tick()
+            await self.schedules.tick()
         self.clock_drift_s = drift_s
 
     async def keep_ticking(self) -> None:

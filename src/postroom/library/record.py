@@ -35,8 +35,8 @@ def _field(key: str, convert: Callable[[Any], Any] | None) -> property:
 
 
 def _converter(annotation: Any) -> Callable[[Any], Any] | None:
-    if datetime in (annotation, *get_args(annotation)):
-        return datetime.fromisoformat
     if get_origin(annotation) is list and (convert := _converter(get_args(annotation)[0])):
         return lambda items: list(map(convert, items))
+    if datetime in (annotation, *get_args(annotation)):
+        return datetime.fromisoformat
     return annotation if isinstance(annotation, type) and issubclass(annotation, Record | Enum) else None

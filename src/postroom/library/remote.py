@@ -39,6 +39,8 @@ IDEMPOTENT = {
     "POST /v1/todos/{id}/cancel",
     "POST /v1/messages/{id}/ack",
     "PATCH /v1/queues/{name}",
+    "POST /v1/plans/{id}/cancel",
+    "PUT /v1/schedules/{name}",
     "POST /v1/reservations",
     "POST /v1/reservations/release",
 }

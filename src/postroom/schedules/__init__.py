@@ -1,0 +1,1 @@
+"""Schedules: todos that are created by time."""
