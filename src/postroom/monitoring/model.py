@@ -86,6 +86,7 @@ class Problem:
         "runner",
         "pull_request",
         "notification",
+        "dependency",
     ]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str

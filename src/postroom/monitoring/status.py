@@ -1,5 +1,6 @@
 """The current state of queues and mail, and the problems that need a person."""
 
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from importlib.metadata import version
@@ -53,6 +54,7 @@ class Monitor:
         mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
         problems = [
             *await self._blocked(caller, queues),
+            *await self._held(caller),
             *await self._stuck_queues(queues, now),
             *_stuck_mail(mail, now),
         ]
@@ -118,6 +120,30 @@ class Monitor:
             for kind, queue, count, id, title, note, since in await self.db.run("status.blocked")
             if queue in queues
         ]
+
+    async def _held(self, caller: model.Caller) -> list[Problem]:
+        """One problem for each queue with todos that hold up dependents. It names the oldest."""
+        groups = defaultdict(list)
+        for id, queue, *row in await self.db.run("status.holding"):
+            if caller.may_use(queue):
+                groups[queue].append((id, *row))
+        problems = []
+        for queue, ((id, title, reason, since, count, dependent), *others) in groups.items():
+            cause = {None: "a closed pull request", "cancelled": "a cancelled one"}.get(reason, "a dead one")
+            more = f"; {len(others)} more in {queue} also block others" if others else ""
+            problems.append(
+                Problem(
+                    kind="dependency",
+                    name=queue,
+                    what=f"{_count(count, 'todo')} waiting for {cause}",
+                    why=(id if caller.trusted_only else title) + more,
+                    since=since,
+                    fix=f"postroom todo retry {id}" if reason else f"postroom todo unblock {dependent}",
+                    count=count,
+                    todo_id=id if reason else dependent,
+                )
+            )
+        return problems
 
     async def _stuck_queues(self, queues: dict[str, QueueStatus], now: int) -> list[Problem]:
         unheard: dict[str, str | None] = dict(await self.db.run("status.unheard"))

@@ -45,6 +45,21 @@ select todos.blocked, todos.queue, number, id, title, note, updated_at from (
 join todos on id = oldest
 order by 1, 2;
 
+-- name: holding
+-- The todos that hold up dependents and will not finish by themselves. It starts from the few that have failed or whose
+-- pull request was closed, not from all that are blocked.
+select id, queue, title, reason, updated_at, number, first from (
+  select after_id, count(*) as number, min(todo_id) as first from dependency_states
+  where after_id in (
+    select id from todos where reason is not null and id > ''
+    union all
+    select id from todos where merge_state in ('open', 'closed')
+  ) and standing = 'failed' and on_failure <> 'run' and (select blocked from todos where id = todo_id) = 'dependency'
+  group by after_id
+) as holding
+join todos on id = after_id
+order by id;
+
 -- name: dead_in
 select id from todos
 where reason is not null and reason <> 'cancelled' and updated_at > {now} - 86400000 and queue = :queue

@@ -20,7 +20,12 @@ async def watch(
             may_see = caller.role == "admin" or (caller.may_use(queue) if queue else name == caller.name)
             wanted = ((queues, queue), (agents, change.agent), (kinds, kind_of(change)))
             is_new = topic != "message"  # what happens to a message is also published for each recipient
-            if is_new and topic != OUTBOX and may_see and all(value in names for names, value in wanted if names):
+            if (
+                is_new
+                and topic not in (OUTBOX, "schedule")
+                and may_see
+                and all(value in names for names, value in wanted if names)
+            ):
                 yield change
 
 

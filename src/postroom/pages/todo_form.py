@@ -5,31 +5,36 @@ import json
 from typing import Any
 
 from fastapi.responses import RedirectResponse, Response
-from pydantic import ValidationError
+from pydantic import TypeAdapter, ValidationError
 
-from postroom.errors import Conflict, Invalid
+from postroom.errors import Conflict, Invalid, NotFound
 from postroom.fields import Id
 from postroom.ids import new_id
-from postroom.pages.view import HEADERS, Form, View, Visit, router
-from postroom.text import explain, printable, read_json
-from postroom.todos.model import Changes, NewTodo
+from postroom.pages.view import HEADERS, Form, View, Visit, explain_refusal, router
+from postroom.text import printable, read_json
+from postroom.todos.model import MAX_PREDECESSORS, Changes, NewTodo
+
+ID = TypeAdapter(Id)
 
 
 @router.get("/new-todo")
-async def show_new(view: Visit, queue: str = "inbox") -> Response:
+async def show_new(view: Visit, queue: str = "inbox", after: str = "") -> Response:
     """Show an empty form. Its id makes a double submission idempotent."""
-    return await _show(view, "New todo", {"id": new_id("td"), "queue": queue})
+    return await _show(view, "New todo", {"id": new_id("td"), "queue": queue, "after": after})
 
 
 @router.post("/new-todo")
 async def create(view: Visit, form: Form) -> Response:
     """Create the todo, or show the form again with the error."""
     try:
+        ids = form.get("after", "").replace(",", " ").split()[: MAX_PREDECESSORS + 1]
+        after = [(await view.services.todos.get(view.caller, ID.validate_python(id))).id for id in ids]
+        waiting = {"after": after, "on_failure": form.get("on_failure", "hold")}
         place = {"id": form["id"], "queue": form["queue"].strip(), "assignee": form["assignee"] or None}
         [created] = await view.services.todos.create(
-            view.caller, [NewTodo.model_validate((await asyncio.to_thread(_read, form)) | place)]
+            view.caller, [NewTodo.model_validate((await asyncio.to_thread(_read, form)) | place | waiting)]
         )
-    except (ValidationError, Invalid, Conflict) as error:
+    except (ValidationError, Invalid, Conflict, NotFound) as error:
         return await _show(view, "New todo", form | {"id": new_id("td")}, error)
     return RedirectResponse(f"/todos/{created.todo.id}", 303, HEADERS)
 
@@ -74,9 +79,7 @@ def _read(form: dict[str, str]) -> dict[str, Any]:
 
 
 async def _show(view: View, title: str, form: dict[str, str], error: Exception | None = None) -> Response:
-    reason = str(error or "")
-    if isinstance(error, ValidationError):
-        reason = "; ".join(f"{wrong['loc'][0]}: {explain(wrong)}" for wrong in error.errors())
+    reason = explain_refusal(error)
     agents = {agent.name for agent in await view.services.agents.list_agents(view.caller)} | {form.get("assignee", "")}
     page = await view.show("todo-form.html", title, form=form, error=reason, agents=sorted(agents - {""}), still=True)
     page.status_code = 409 if isinstance(error, Conflict) else 400 if error else 200

@@ -18,6 +18,7 @@ from postroom.todos.model import Search, Text, Todo
 
 STATES = ("waiting", "running", "failed", "dead", "done")
 TEXT = TypeAdapter(Text)
+DEPENDENTS = 20
 MAX_SHOWN_JSON = 64 * 1024
 """A longer payload is shown as its beginning."""
 
@@ -78,6 +79,10 @@ async def show_todo(view: Visit, id: Id) -> Response:
         result=from_json(todo.result or "null"),
         agents=await services.agents.list_agents(caller),
         runs=await services.runners.list_runs(todo.id),
+        plan=todo.linked and await services.plans.plan_of(caller, todo.id),
+        predecessors=[(each, from_json(each.result or "null")) for each in todo.after],
+        dependents=await services.plans.dependents(caller, todo.id, DEPENDENTS + 1) if todo.linked else [],
+        most_dependents=DEPENDENTS,
     )
 
 
@@ -99,6 +104,8 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
         case {"follow_up": text}:
             new = await view.services.blocking.follow_up(view.caller, id, TEXT.validate_python(text))
             return RedirectResponse(f"/todos/{new.id}", 303, HEADERS)
+        case {"unblock": _}:
+            await view.services.blocking.unblock(view.caller, id)
         case {"run_now": _}:
             await todos.run_now(view.caller, id)
         case {"dismiss": _}:

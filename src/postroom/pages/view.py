@@ -15,6 +15,7 @@ import jinja2
 from fastapi import APIRouter, Depends, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 from fastapi.sse import EventSourceResponse, ServerSentEvent
+from pydantic import ValidationError
 from starlette.routing import Match
 
 from postroom.edges import http
@@ -23,7 +24,7 @@ from postroom.errors import Forbidden, Invalid
 from postroom.fields import to_datetime
 from postroom.money import dollars
 from postroom.monitoring.model import Status
-from postroom.text import printable
+from postroom.text import explain, printable
 
 FOLDER = Path(__file__).parent
 HEADERS = {
@@ -32,7 +33,7 @@ HEADERS = {
     "x-content-type-options": "nosniff",
     "cache-control": "no-store",
 }
-CHANGES = ("queue", "todos", "agent", "message", "runner")
+CHANGES = ("queue", "todos", "agent", "message", "runner", "schedule")
 """The kinds of topics whose changes pages show."""
 REFRESH_S = 30
 """How often a page is refreshed if nothing happens, since it shows how long things take."""
@@ -67,6 +68,13 @@ def few(number: int) -> str:
 def sentence(text: str) -> str:
     """Return a text with a capital letter at its beginning."""
     return text[:1].upper() + text[1:]
+
+
+def explain_refusal(error: Exception | None) -> str:
+    """Say why a form was not saved."""
+    if isinstance(error, ValidationError):
+        return "; ".join(": ".join([*map(str, wrong["loc"][:1]), explain(wrong)]) for wrong in error.errors())
+    return str(error or "")
 
 
 def _show(value: Any) -> Any:

@@ -25,3 +25,5 @@ select todo_id, after_id, on_failure, wait_for, (
   from todos where id = after_id
 ) as standing
 from dependencies;
+
+create index idx_todos_unmerged on todos (id) where merge_state in ('open', 'closed');
