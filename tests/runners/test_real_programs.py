@@ -40,16 +40,17 @@ class Site:
         self.data.mkdir()
 
     @asynccontextmanager
-    async def serving(self, environment=None, **settings):
+    async def serving(self, environment=None, names=("fixer",), **settings):
         runner = {
-            "name": "fixer",
             "queues": ["inbox"],
             "program": self.program,
             "arguments": ALLOW_SHELL[self.program],
             "repository": str(self.home.shop),
             "environment": self.home.environment | (environment or {}),
         }
-        (self.data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner | settings]}))
+        (self.data / "postroom.toml").write_text(
+            tomlkit.dumps({"runner": [{"name": name} | runner | settings for name in names]})
+        )
         with serve(self.data):
             async with client(self.data, "boss") as self.boss:
                 yield
@@ -278,3 +279,22 @@ async def test_tools_and_shell_use_the_runs_token_and_not_the_users(site):
         assert (await site.boss.get(other["id"]))["state"] == "pending"
     assert "run's token" in site.cart(run)
     assert any("run's token" in entry.text for entry in site.transcript(run) if entry.kind == "error")
+
+
+@only("claude")
+async def test_a_lead_files_a_diamond_and_two_runners_work_on_it(site):
+    after = {"a": [], "b": ["a"], "c": ["a"], "d": ["b", "c"]}
+    steps = [{"ref": ref, "title": f"Step {ref}", "after": others} for ref, others in after.items()]
+    site.model.script = [("create_for", {"queue": "inbox", "title": "Diamond", "steps": steps}), "Filed."]
+    async with site.serving(names=("one", "two")):
+        await site.boss.update_queue("inbox", paused=True)
+        site.home.run("postroom setup claude")
+        site.home.run("claude -p 'Plan the work'")
+        [plan] = (await site.boss.list_plans()).plans
+        site.model.script = [site.shell("echo done > $POSTROOM_RUN"), COMPLETE, "It is done."]
+        await site.boss.update_queue("inbox", paused=False)
+        last, run = await site.ended(4)
+        runs = await site.boss.request("GET", "/v1/runs")
+        assert (last["title"], (await site.boss.get_plan(plan.id)).state) == ("Step d", "done")
+    assert {each["runner"] for each in runs} == {"one", "two"}
+    assert site.home.run(f"git ls-tree --name-only {run['branch']}").split() == sorted(each["id"] for each in runs)

@@ -14,6 +14,7 @@ from postroom.notifications.model import Item, excerpt
 from postroom.notifications.service import Notifications
 from postroom.outbox.service import Outbox
 from postroom.polling.events import TIMESTAMP_STEP
+from postroom.publishing import merges
 from postroom.publishing.model import REPAIR, OwnPull
 from postroom.publishing.pulls import OwnPulls
 from postroom.publishing.replies import Replies
@@ -62,6 +63,7 @@ class Reaction:
         if has_moved:
             await self._pulls.set_head(pull, condition.head)
         if condition.state != pull.state and await self._pulls.set_state(pull, condition.state):
+            await merges.record_state(self._changes, pull.subject, condition.state)
             if condition.state != "open":
                 await self._end()
             await self._outlets.replies.refresh(self._tx, pull.source, pull.subject)

@@ -56,3 +56,7 @@ returning rounds;
 -- name: reset_rounds
 update pull_requests set rounds = 0, stopped_at = null
 where source = :source and lower(repository) = lower(:repository) and number = :number;
+
+-- name: unmerged_todos
+select id from todos
+where subject = :subject and (merge_state = 'open' or merge_state = 'closed' and :with_closed);

@@ -6,7 +6,7 @@ from typing import get_args
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.outbox.model import Effect
 from postroom.outbox.service import Outbox
-from postroom.publishing import push, wording
+from postroom.publishing import merges, push, wording
 from postroom.publishing.delivery import Delivery
 from postroom.publishing.effects import COMMENT, PUBLISH, NewComment, Publication, Submission, describe, handler
 from postroom.publishing.origin import Origin, open_forge, origin_of
@@ -19,6 +19,7 @@ from postroom.queues.model import OUTBOX
 from postroom.runners.model import StartDecision
 from postroom.runners.service import Runners
 from postroom.settings import Runner
+from postroom.todos.changes import TodoChanges
 from postroom.todos.model import Todo
 from postroom.todos.transitions import Kind, Observer, TodoTransaction, Transition
 from postroom.webhooks.access import FORGE_KINDS
@@ -76,6 +77,7 @@ class Publishing:
             daemon=self._outbox.daemon,  # a run reports to the daemon that has its repository
         )
         await self._outbox.add(tx, effect)
+        await TodoChanges(self._outbox.todos, tx).set_merge_state([todo.id], "open")
 
     async def _on_effects(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
         for each in transitions:
@@ -87,10 +89,13 @@ class Publishing:
 
     async def _report_publication(self, tx: TodoTransaction, kind: Kind, effect: Todo) -> None:
         origin = Submission.model_validate_json(effect.payload or "").origin
+        publication = Publication.model_validate_json(effect.result or "") if kind == "done" else None
+        changes = TodoChanges(self._outbox.todos, tx)
+        await merges.record_publication(changes, origin.subject, publication.outcome if publication else "failed")
         await self.replies.refresh(tx, origin.source, origin.subject)
         if kind == "dead":
             await self.replies.comment(tx, origin, wording.unpublished(effect))
-        elif kind == "done" and (comment := Publication.model_validate_json(effect.result or "").comment):
+        elif publication and (comment := publication.comment):
             await self.replies.comment(tx, comment.origin, comment.message)
 
 

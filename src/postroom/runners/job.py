@@ -4,12 +4,22 @@ import json
 import os
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any, Literal, TypedDict
 
 Ending = Literal["done", "failed", "released", "asked"]
 ClaimState = Literal["claimed", "done", "lost"]
 MIN_FREE_BYTES = 32 * 1024 * 1024
 """With less free space, the disk counts as full."""
+
+
+class Inherited(TypedDict):
+    """The work of a predecessor's run."""
+
+    branch: str
+    commit: str
+    base_commit: str
+    repository: str
+    is_merged: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -38,6 +48,7 @@ class Job:
     wrapper: list[str] = field(default_factory=list)
     fetch: bool = False
     merge: list[str] = field(default_factory=list)
+    inherited: list[Inherited] = field(default_factory=list)
     copy: list[str] = field(default_factory=list)
     setup: str = ""
     check: str = ""

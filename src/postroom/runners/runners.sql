@@ -221,3 +221,15 @@ select repository, count(*), min(created_at) from (
   limit 1000
 ) as waiting
 group by repository;
+
+-- name: inherited
+-- The predecessors of some todos, each with the last successful run on its branch.
+select todos.id, coalesce(merge_state, '') = 'merged', runs.repository, runs.branch, runs.head_commit, runs.base_commit
+from todos
+left join runs on todos.state = 'done' and runs.id = (
+  select max(id || '') from runs as own
+  where own.subject = coalesce(todos.subject, 'todo:' || todos.id) and own.head_commit is not null
+    and (own.outcome = 'done' or own.lease_id = todos.lease_id)
+)
+where todos.id in (select after_id from dependencies where todo_id {in ids})
+order by todos.id;

@@ -164,7 +164,9 @@ class Scheduler:
 
     async def _launch(self, agent: Caller, runner: Runner, todo: Todo, decision: StartDecision) -> None:
         earlier = await self.store.find("for_subject", subject=todo.thread)
+        inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
         job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
+        job = replace(job, inherited=inherited)
         await asyncio.to_thread(job.files.write_job, job)
         if await self.store.start(job, todo, digest=digest_of(job.token)):
             environment = self.secrets.environment(runner.environment)

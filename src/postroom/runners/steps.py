@@ -80,7 +80,7 @@ class Steps:
         self._ends_line = True
 
     def prepare(self) -> Prepared:
-        prepared = self.workspace.prepare(merge=self.job.merge)
+        prepared = self.workspace.prepare(merge=self.job.merge, inherited=self.job.inherited)
         self.warn(prepared.warnings)
         if self.job.wrapper:
             self._wrapper = sandbox.expand(
@@ -116,7 +116,7 @@ class Steps:
         if saved.commit != seen.commit:
             seen.check_exit_code = None
         seen.branch, seen.commit, seen.base_commit = saved.branch, saved.commit, saved.base_commit
-        seen.changed = saved.changed
+        seen.changed = seen.changed or saved.changed
         seen.other_branches = list(saved.other_branches)
         self.warn(saved.warnings)
         return saved

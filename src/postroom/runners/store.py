@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import date, timedelta
 
 from postroom.db import Database, Transaction
-from postroom.runners.job import Job
+from postroom.runners.job import Inherited, Job
 from postroom.runners.model import DailyCost, Pause, PauseRequest, Progress, Run
 from postroom.runners.programs import Usage
 from postroom.settings import Runner
@@ -90,6 +90,27 @@ class RunStore:
         """Return the number of a run's proposals, and the last one."""
         rows = await self.db.run("runners.proposal", id=id)
         return (rows[0][0], Outcome.model_validate_json(rows[0][1])) if rows else (0, None)
+
+    async def inherited(self, todo: Todo, repository: str) -> list[Inherited]:
+        """Return the work of a todo's ancestors. A run in the same repository has that of its own ancestors already."""
+        found, seen, ids = list[Inherited](), set[str](), [todo.id] if todo.after else []
+        while ids:
+            rows, ids = [row for row in await self.db.run("runners.inherited", ids=ids) if row[0] not in seen], []
+            for id, is_merged, folder, branch, commit, base_commit in rows:
+                seen.add(id)
+                if folder != repository:
+                    ids.append(id)
+                if branch:
+                    found.append(
+                        Inherited(
+                            branch=branch,
+                            commit=commit,
+                            base_commit=base_commit,
+                            repository=folder,
+                            is_merged=bool(is_merged),
+                        )
+                    )
+        return found
 
     async def pauses(self, runners: Collection[Runner]) -> dict[str, Pause]:
         limits = [runner.model_dump(include=_LIMITS) for runner in runners]

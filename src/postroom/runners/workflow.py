@@ -48,11 +48,22 @@ def obstructed(reason: str, cause: TroubleKind = TroubleKind.CONFIGURATION, *, o
 
 def work(steps: Steps) -> Verdict:
     """Take a run to its verdict; raise Interrupted, or OSError if the work cannot be saved."""
+    for _ in range(1 + len(steps.job.inherited)):
+        if verdict := _work_once(steps):
+            return verdict
+    missing = steps.workspace.missing_from(str(steps.seen.commit))
+    return Verdict(outcome="failed", note=f"the branch lacks the work of its predecessors on {', '.join(missing)}")
+
+
+def _work_once(steps: Steps) -> Verdict | None:
+    """Return None if a predecessor is still to be merged, since git leaves only one conflict at a time."""
     job, prompt = steps.job, steps.job.prompt
+    if steps.seen.rounds:
+        prompt += "\nYour work so far is saved, and more work of earlier steps is now merged. Check that all fits.\n"
     try:
         prepared = steps.prepare()
     except OSError as error:
-        if job.merge:  # these revisions belong to the todo
+        if job.merge or job.inherited:  # these revisions belong to the todo
             raise
         return obstructed(f"the workspace cannot be prepared: {error}")
     if prepared.conflict:
@@ -78,8 +89,8 @@ def _find_missing_command(steps: Steps) -> Verdict | None:
     return None
 
 
-def _take_turns(steps: Steps, prompt: str) -> Verdict:
-    job, feedback = steps.job, ""
+def _take_turns(steps: Steps, prompt: str) -> Verdict | None:
+    job, feedback, earlier_rounds = steps.job, "", steps.seen.rounds
     while True:
         proposals = steps.heartbeat.directive.proposals
         try:
@@ -93,11 +104,13 @@ def _take_turns(steps: Steps, prompt: str) -> Verdict:
         verdict = _judge(steps, turn, saved, directive, has_proposed=directive.proposals > proposals)
         if turn.result.trouble:
             verdict = replace(verdict, pause=Obstacle.of(turn.result.trouble))
+        if verdict.outcome == "done" and not saved.conflict and steps.workspace.missing_from(saved.commit):
+            return None
         if verdict.outcome != "done" or not (objection := _verify(steps, saved)):
             return verdict
         if verdict.pause:
             return replace(verdict, outcome="released", note=f"{verdict.pause.reason}\n{objection}")
-        if steps.seen.rounds >= job.check_rounds:
+        if steps.seen.rounds - earlier_rounds >= job.check_rounds:
             return Verdict(outcome="failed", note=objection)
         feedback = FEEDBACK.format(objection=objection)
 

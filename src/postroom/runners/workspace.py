@@ -13,9 +13,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
-from postroom.runners import generated, remotes, submodules
+from postroom.runners import generated, inheritance, remotes, submodules
 from postroom.runners.clone import Clone
 from postroom.runners.git import Git, GitError, Repository
+from postroom.runners.job import Inherited
 from postroom.runners.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.snapshot import Snapshot
 
@@ -69,6 +70,7 @@ class Workspace:
         self._base = base
         self._copy = copy
         self._fetch = fetch
+        self._required: dict[str, str] = {}
         self._metadata = self.folder.with_name(f"{self.folder.name}.postroom")
         self._state_file = self._metadata / "state.json"
 
@@ -80,11 +82,11 @@ class Workspace:
         """Whether there is a prepared workspace to save."""
         return self._state_file.exists() or self._linked_worktree() is not None
 
-    def prepare(self, *, merge: Sequence[str] = ()) -> Prepared:
+    def prepare(self, *, merge: Sequence[str] = (), inherited: Sequence[Inherited] = ()) -> Prepared:
         """Check the branch out afresh, after saving what an earlier run left behind.
 
         Commits on the branch's remote counterpart are merged in, then the revisions in `merge`, which are resolved
-        like the base. Merging stops at the first conflict.
+        like the base, then the work of predecessors. Merging stops at the first conflict.
         """
         source, clone = self._source, self._clone
         copy = check_copy_paths(source.folder, self._copy)
@@ -95,6 +97,9 @@ class Workspace:
         }
         if self._fetch:
             warnings += remotes.fetch_branch(self._fetcher, self.branch)
+        self._required = inheritance.find_commits(
+            self._fetcher, inherited, base=self._base, online=self._fetch, warnings=warnings
+        )
         base, refs, ref = commits[self._base], source.refs(*_SHARED_REFS), f"refs/heads/{self.branch}"
         counterpart = f"refs/remotes/{remotes.default_remote(source)}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
@@ -103,7 +108,7 @@ class Workspace:
         clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, ignore=copy)
         clone.check_out(start)
         conflict = None
-        if lines := lines | {name: commits[name] for name in merge}:
+        if lines := lines | {name: commits[name] for name in merge} | self._required:
             conflict = self._merge(lines, warnings)
             start = clone.untrusted.resolve("HEAD")
         state = State(base=base, start=start, tip=start, refs=refs)
@@ -114,6 +119,10 @@ class Workspace:
         state.write(self._state_file)
         fork = base if start == base else clone.git.query("merge-base", base, start) or base
         return Prepared(commit=start, base_commit=fork, conflict=conflict, warnings=list(dict.fromkeys(warnings)))
+
+    def missing_from(self, commit: str) -> list[str]:
+        """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""
+        return [name for name, required in self._required.items() if not self._clone.git.contains(commit, required)]
 
     def begin_command(self) -> None:
         """Note that what changes from now on is not the agent's work. All its work must be saved."""
@@ -241,7 +250,8 @@ class Workspace:
         conflict = None
         for name, commit in commits.items():
             if conflict:
-                warnings.append(f"{name} is not merged, because an earlier merge has conflicts.")
+                if name not in self._required:  # those get a round of their own
+                    warnings.append(f"{name} is not merged, because an earlier merge has conflicts.")
                 continue
             try:
                 git("merge", "--quiet", "--ff", "-m", f"Merge {name} into {self.branch}", commit)

@@ -40,7 +40,7 @@ async def check_edit(
 
 
 def _locate_edited(said: Said) -> list[Located]:
-    repositories = defaultdict(list)
+    repositories: defaultdict[str, list[str]] = defaultdict(list)
     for path in _edited_paths(said.tool_input)[:MAX_FILES]:
         if path.strip() and len(f"{said.cwd}{path}".encode()) <= MAX_PATH_BYTES:
             file = locate([path], said.cwd)

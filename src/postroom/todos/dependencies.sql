@@ -68,7 +68,7 @@ returning todos.id, queue, state, owner, subject;
 
 -- name: set_merge_state
 update todos set merge_state = :merge_state
-where id {in ids} and coalesce(merge_state, '') <> coalesce(:merge_state, '')
+where id {in ids} and coalesce(merge_state, '') not in ('merged', coalesce(:merge_state, ''))
 returning id;
 
 -- name: waive

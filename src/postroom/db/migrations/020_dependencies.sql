@@ -4,6 +4,9 @@ alter table todos add column linked boolean not null default false;
 -- What became of the todo's pull request, if it has one: 'open', 'merged' or 'closed'.
 alter table todos add column merge_state text;
 
+update todos set merge_state = 'open'
+where state = 'done' and subject in (select subject from pull_requests where state = 'open');
+
 create table dependencies (
   todo_id    text not null references todos (id) on delete cascade,
   after_id   text not null,

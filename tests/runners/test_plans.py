@@ -1,0 +1,79 @@
+"""A step starts from the work of its predecessors."""
+
+import shutil
+
+from postroom import NewTodo
+from runners.rig import make_repository, on_sqlite
+from runners.test_runners import git
+
+NAME = """name=$(echo "$task" | sed -n 's/^# Step //p')\n"""
+WRITE = NAME + "echo $name > $name; echo wrote $name"
+
+
+def files(repository, run):
+    return git(repository, "ls-tree", "--name-only", run.branch).split()
+
+
+async def plan(rig, **after):
+    steps = {
+        name: NewTodo("fixes", f"Step {name}", after=list(others), max_attempts=1) for name, others in after.items()
+    }
+    return [step.id for step in (await rig.boss.create_plan("Plan", steps)).steps]
+
+
+async def test_the_last_branch_of_a_diamond_has_all_four_changes(rig):
+    for name in ("one", "two"):
+        await rig.configure(WRITE, name=name)
+    *_, last = await plan(rig, a="", b="a", c="a", d="bc")
+    todo, run = await rig.finish(last)
+    assert (todo.state, files(rig.shop, run)) == ("done", ["a", "b", "c", "d"])
+    assert "- Step b" in rig.prompts[-1]
+    assert "wrote c" in rig.prompts[-1]
+
+
+@on_sqlite
+async def test_each_conflict_is_handed_to_the_agent(rig):
+    await rig.configure(NAME + "echo $name >> cart; grep '^[a-z]$' cart | sort -u > new; mv new cart")
+    *_, last = await plan(rig, a="", b="", c="", d="abc")
+    todo, run = await rig.finish(last)
+    assert (todo.state, git(rig.shop, "show", f"{run.branch}:cart").split()) == ("done", ["a", "b", "c", "d"])
+    assert ["left conflicts in cart" in prompt for prompt in rig.prompts[3:]] == [True, True]
+
+
+@on_sqlite
+async def test_a_step_that_drops_a_predecessor_is_not_done(rig):
+    await rig.configure(NAME + "git merge --abort; echo $name > cart")
+    *_, last = await plan(rig, a="", b="", c="ab")
+    todo, _ = await rig.finish(last)
+    assert (todo.state, "lacks the work of its predecessors" in todo.note) == ("failed", True)
+
+
+@on_sqlite
+async def test_work_passes_through_a_persons_step_whose_untrusted_text_stays_out(rig):
+    await rig.configure(WRITE)
+    review = await rig.create("A stranger's title", queue="reviews", trusted=False, after=await plan(rig, a=""))
+    last = await rig.create("Step c", after=[review])
+    [claimed] = await rig.boss.claim_next("reviews", wait_s=50)
+    await rig.boss.complete(claimed, result="A stranger's result")
+    assert files(rig.shop, (await rig.finish(last))[1]) == ["a", "c"]
+    assert "stranger" not in rig.prompts[-1]
+
+
+@on_sqlite
+async def test_another_clone_fetches_the_work_and_fails_if_it_cannot(rig):
+    for name in ("near", "far"):
+        git(rig.folder, "clone", "--quiet", "--no-local", "shop", f"{name}.git")
+    git(make_repository(rig.folder / "other.git"), "commit", "--amend", "--allow-empty", "--message=other")
+    git(rig.shop, "commit", "--allow-empty", "--message=second")
+    for name in ("near", "far", "other"):
+        if name != "other":
+            git(rig.folder / f"{name}.git", "pull", "--quiet")
+        await rig.configure(WRITE, name=name, queues=[name], repository=str(rig.folder / f"{name}.git"))
+    await rig.configure(WRITE)
+    first = await plan(rig, a="")
+    for name, expected in (("near", ["a", "b"]), ("other", ["b"])):
+        _, run = await rig.finish(await rig.create("Step b", queue=name, after=first))
+        assert files(rig.folder / f"{name}.git", run) == expected
+    shutil.rmtree(rig.shop)
+    todo, _ = await rig.finish(await rig.create("Step b", queue="far", after=first))
+    assert (todo.state, "Push its branch" in todo.note) == ("failed", True)
