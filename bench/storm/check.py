@@ -116,6 +116,8 @@ class Check:
                     accepted = [todo["id"]]
                 case "POST /v1/todos/batch", [*created]:
                     accepted = [each["todo"]["id"] for each in created]
+                case "POST /v1/plans", {"steps": steps}:
+                    accepted = [step["id"] for step in steps]
                 case "POST /hooks/shop", {"todos": accepted}:
                     pass
                 case _:
@@ -201,6 +203,26 @@ class Check:
         for event in self.events:
             if "unapproved" in event:
                 yield Wrong("a todo was run before its approval", (event["unapproved"],))
+
+    def find_early_steps(self) -> Iterator[Wrong]:
+        """No todo is claimed before the predecessors that its creator named are done."""
+        after = {
+            call.body["id"]: call.body["after"] for call in self.by_request["POST /v1/todos"] if "after" in call.body
+        }
+        for call in (call for call in self.by_request["POST /v1/plans"] if call.answer):
+            ids = {int(step["ref"]): step["id"] for step in call.answer["steps"]}
+            after |= {ids[step["ref"]]: [ids[ref] for ref in step["after"]] for step in call.body["steps"]}
+        for id, predecessors in after.items():
+            for each in predecessors:
+                if self._claimed_at(id) < self._unfinished_until(each):
+                    yield Wrong("a todo was claimed before its predecessor was done", (id, each))
+
+    def find_repeated_firings(self) -> Iterator[Wrong]:
+        """A planned time has one todo."""
+        fired = "select min(id), max(id) from todos where idempotency_key like 'schedule:%' group by idempotency_key"
+        for first, last in self.end.execute(fired):
+            if first != last:
+                yield Wrong("a schedule fired twice", (first, last))
 
     def find_blocked_todos(self) -> Iterator[Wrong]:
         """Nothing is left blocked."""

@@ -30,6 +30,7 @@ RECIPIENTS = 3 * ("reader-0", "reader-1") + 2 * ("pane-0", "pane-1") + ("session
 """Each gets about as many messages as it can take."""
 SECRET = "whsec_c3Rvcm0gc3Rvcm0gc3Rvcm0gc3Rvcm0="
 LEASE_S = 4
+SCHEDULE = "/v1/schedules/storm"
 
 
 class Agent:
@@ -95,6 +96,25 @@ async def write(agent: Agent) -> None:
                 "max_attempts": 100,
             }
             await agent.ask("POST", "/v1/todos", new)
+        await asyncio.sleep(4 * random.random())
+
+
+async def plan(agent: Agent) -> None:
+    """Create random plans, and todos after their steps just as those are being finished. Keep a schedule firing."""
+    for number in agent.numbers:
+        name = f"{agent.name}-{os.getpid()}-{number}"
+        new = {"queue": random.choice(QUEUES), "title": name, "max_attempts": 100}
+        steps = [
+            new
+            | {"ref": ref, "queue": random.choice(QUEUES), "after": random.sample(range(ref), random.randint(0, ref))}
+            for ref in range(random.randint(2, 6))
+        ]
+        stored = await agent.ask("POST", "/v1/plans", {"title": name, "key": name, "steps": steps})
+        for late in range(2):
+            after = [step["id"] for step in random.sample(stored["steps"], 2)]
+            await agent.ask("POST", "/v1/todos", new | {"id": f"td_{name}-{late}", "after": after})
+        if number % 10 == 0:  # a new interval restarts a schedule that a jump of the clock has left in the future
+            await agent.ask("PUT", SCHEDULE, new | {"every_s": random.randint(1, 3), "overlap": True})
         await asyncio.sleep(4 * random.random())
 
 
@@ -192,6 +212,7 @@ KINDS: dict[str, Callable[[Agent], Awaitable[None]]] = {
     "provider": post,
     "claimer": claim,
     "author": write,
+    "planner": plan,
     "asker": partial(claim, queues=SUBJECT_QUEUES),
     "approver": unblock,
     "worker": work,

@@ -104,6 +104,8 @@ PLANTS = {
     "no subject check": share_subjects,
     "newest of a subject first": partial(change_sql, "blocking.advance", "by subject, id", "by subject, id desc"),
     "no wait for an answer": partial(change_sql, "blocking.ask", "where", "where false and"),
+    "no wait for predecessors": partial(change_sql, "dependencies.unblock", "else true end", "else false end"),
+    "no unblocking": partial(change_sql, "todos.complete", "not (linked and", "not (false and"),
     "no trust check": partial(change_sql, "todos.claim", "trusted)", "trusted or true)"),
 }
 

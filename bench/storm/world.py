@@ -14,9 +14,9 @@ from typing import Self
 
 from postroom.client import Client
 from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
-from postroom.errors import Unavailable
+from postroom.errors import NotFound, Unavailable
 from standins.terminal import Terminal
-from storm.clients import SECRET
+from storm.clients import SCHEDULE, SECRET
 from storm.history import Log
 from storm.mail import Opencode, Pane
 from storm.postgres import Postgres
@@ -41,10 +41,11 @@ CLIENTS = {
     "sender": 2,
     "reader": 2,
     "author": 1,
+    "planner": 1,
     "asker": 1,
     "approver": 1,
 }
-MAKERS = ("creator", "provider", "sender", "author")
+MAKERS = ("creator", "provider", "sender", "author", "planner")
 """They make work without end."""
 LATEST_S = 7200
 """The clock is never further away from the true time."""
@@ -178,6 +179,8 @@ class World:
         """Say whether all todos, messages and runs have ended."""
         try:
             async with self.connect(self.daemons[0]) as judge:
+                with suppress(NotFound):
+                    await judge.request("DELETE", SCHEDULE)
                 pages = [await judge.request("GET", f"/v1/todos?state={state}") for state in LIVE]
                 mail = (await judge.request("GET", "/v1/status"))["mail"]
         except Unavailable:
