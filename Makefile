@@ -55,6 +55,9 @@ bench-runners: .venv/ready postgresql ## Measure runner starts, and claims besid
 bench-logs: .venv/ready ## Measure the daemon's memory while it serves a 64 MiB run log
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/run_log.py
 
+bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (8 minutes)
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/plan_speed.py $(ARGS)
+
 bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the cost of polling 50 quiet repositories (4 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/quiet_polls.py $(ARGS)
 
@@ -123,5 +126,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-agents check lint bench bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-agents check lint bench bench-plans bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
 	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

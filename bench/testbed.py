@@ -52,13 +52,15 @@ class Testbed:
         execute(self.server, f"drop database {name} with (force)")
 
     @contextmanager
-    def daemon(self, url: str, *, settings: str = "", python: str = sys.executable) -> Iterator[RunningDaemon]:
+    def daemon(
+        self, url: str, *, settings: str = "", python: str = sys.executable, **environment: str
+    ) -> Iterator[RunningDaemon]:
         """Run a daemon on a database."""
         with TemporaryDirectory(prefix="bench-") as folder:
             data = Path(folder)
             (data / "postroom.toml").touch(0o600)
             (data / "postroom.toml").write_text(settings)
-            with serve(data, python=python, POSTROOM_DATABASE=url, HOME=folder) as process:
+            with serve(data, python=python, POSTROOM_DATABASE=url, HOME=folder, **environment) as process:
                 yield RunningDaemon(data=data, pid=process.pid)
                 if python == sys.executable:
                     self.peaks_mb.append(memory_mb(process.pid, "VmHWM"))
