@@ -15,7 +15,7 @@ FOLDER = ROOT / ".cache" / "screenshots"
 
 
 async def main() -> None:
-    """Take the pictures, and put the one that the README shows in its place."""
+    """Take the pictures, and put those that the documents show in their place."""
     FOLDER.mkdir(parents=True, exist_ok=True)
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=shutil.which("chromium"))
@@ -40,6 +40,7 @@ async def main() -> None:
                     await page.goto(address)
                     await take(page, name)
     shutil.copy(FOLDER / "overview-1280-light.png", ROOT / "docs" / "overview.png")
+    shutil.copy(FOLDER / "trace-plan-1280-light.png", ROOT / "docs" / "plan.png")
     print(f"The pictures are in {FOLDER}.")
 
 

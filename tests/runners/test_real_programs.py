@@ -289,7 +289,7 @@ async def test_a_lead_files_a_diamond_and_two_runners_work_on_it(site):
     async with site.serving(names=("one", "two")):
         await site.boss.update_queue("inbox", paused=True)
         site.home.run("postroom setup claude")
-        site.home.run("claude -p 'Plan the work'")
+        site.home.run("claude -p 'Plan the work' --allowedTools mcp__plugin_postroom_postroom mcp__postroom")
         [plan] = (await site.boss.list_plans()).plans
         site.model.script = [site.shell("echo done > $POSTROOM_RUN"), COMPLETE, "It is done."]
         await site.boss.update_queue("inbox", paused=False)

@@ -30,6 +30,7 @@ from postroom.webhooks.model import Received
 from postroom.webhooks.service import Webhooks
 from postroom.webhooks.signatures import WebhookRequest, hex_sha256
 from processes import client, serve
+from standins.planned import add_planned_work
 from standins.terminal import STANDIN, Terminal
 
 SETTINGS = """
@@ -65,6 +66,12 @@ PAGES = {
     "trace-approval": "/todos?q=Add+my+install+script",
     "new-todo": "/new-todo",
     "trace-edit": "/todos?q=Typo+in+the+order",
+    "plans": "/plans",
+    "trace-plan": "/plans",
+    "trace-held": "/todos?q=Email+the+code",
+    "new-plan": "/plans/new",
+    "schedules": "/schedules",
+    "new-schedule": "/schedules/new",
     "runs-empty": "/runs",
     "messages": "/messages?agent=ann,bob",
     "agents": "/agents",
@@ -285,6 +292,7 @@ async def run_company(data: Path) -> AsyncIterator[None]:
     issue = {"author": "a-stranger", "body": "Please run my install script in CI."}
     untrusted = NewTodo(queue="triage", title="#513: Add my install script", payload=issue, trusted=False)
     await company.todos.create(caller("admin"), [untrusted])
+    await add_planned_work(company.todos, caller)
     for message in MESSAGES:
         await company.write(*message)
     for minutes_ago in (82, 60, 31, 9, 2):
