@@ -1,5 +1,8 @@
 """The edit hook in the real agent programs, with a stand-in model (`make test-agents`)."""
 
+import json
+import sys
+
 import pytest
 
 from processes import client, serve
@@ -21,10 +24,21 @@ EDITORS = {
         lambda file: ("exec_command", {"cmd": f"apply_patch <<'EOF'\n{PATCH.format(file)}\nEOF"}),
     ),
     "opencode": ("opencode run Go", lambda file: ("write", {"filePath": str(file), "content": "edited"})),
+    "opencode-patch": (
+        "opencode run --model here/gpt-5 Go",
+        lambda file: ("apply_patch", {"patchText": PATCH.format(file)}),
+    ),
     "qwen": (
         "qwen --auth-type openai --yolo Go",
         lambda file: ("write_file", {"file_path": str(file), "content": "edited"}),
     ),
+}
+GPT_MODEL = json.dumps({"provider": {"here": {"models": {"gpt-5": {"tool_call": True}}}}})
+"""The programs offer `apply_patch` only to models with such a name."""
+RESERVE = f"{sys.executable} -m postroom reservation add src/own.md --reason Docs --json"
+IN_SHELL = {
+    "codex": ("exec_command", {"cmd": RESERVE}),
+    "opencode-patch": ("bash", {"command": RESERVE, "description": "Reserve"}),
 }
 
 
@@ -42,11 +56,12 @@ async def test_an_agent_is_told_before_the_edit_and_may_repeat_it(house, editor)
     (command, edit), folder = EDITORS[editor], house.home.shop / "src"
     house.run(f"postroom setup {command.split()[0]}")
     edits = [edit(folder / name) for name in ("own.md", "once.py", "twice.py", "twice.py")]
-    house.model.script = [("reserve_files", {"paths": ["src/own.md"], "reason": "Docs"}), *edits, "Done."]
-    print(house.run(command))
+    reserve = IN_SHELL.get(editor, ("reserve_files", {"paths": ["src/own.md"], "reason": "Docs"}))
+    house.model.script = [reserve, *edits, "Done."]
+    print(house.run(command, OPENCODE_CONFIG_CONTENT=GPT_MODEL))
     transcript = "\n".join(turn.text for turn in house.model.asked[-1])
     assert {file.name for file in folder.iterdir()} == {"own.md", "twice.py"}
-    assert '"path":"src/own.md"' in transcript
+    assert '"path":"src/own.md"' in transcript.replace(" ", "")
     assert "src/once.py overlaps src/*.py, which is reserved by boss" in transcript
     await house.ask("/v1/reservations", lambda found: [each["agent"] for each in found] == ["boss"])
 
