@@ -8,7 +8,7 @@ from pkgutil import resolve_name
 import pytest
 
 import postroom
-import python_0_1 as program
+import release_python_0_1 as program
 
 RECORDED = dict(map(json.loads, program.RECORDING.read_text().splitlines()))
 INTERNAL = """CarrierTraffic ClaimRequest Deferral NewEndpoint NewMessage Parcel Principal QueueSettings QueueStatus

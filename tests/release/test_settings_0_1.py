@@ -1,4 +1,4 @@
-"""The settings of release 0.1, against what `scripts/record_settings_0_1.py` recorded from that release."""
+"""The settings of release 0.1, against what `scripts/release_settings_0_1.py` recorded from that release."""
 
 import json
 import re

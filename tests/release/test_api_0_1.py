@@ -1,4 +1,4 @@
-"""The HTTP and MCP interfaces of release 0.1, as recorded by `scripts/release01_api.py`."""
+"""The HTTP and MCP interfaces of release 0.1, as recorded by `scripts/release_api_0_1.py`."""
 
 import json
 import re
@@ -8,7 +8,7 @@ import pytest
 
 from postroom.compat.http.route import fields_of, find_route
 from postroom.compat.mcp.tools import TOOLS
-from release01_api import FOLDER, SETTINGS, field_names, play
+from release_api_0_1 import FOLDER, SETTINGS, field_names, play
 
 OPAQUE = {"lease_id", "next_cursor", "oldest_pending_age_s", "target", "reach", "digest", "headers"}
 PROSE = {"message", "hint", "how", "detail", "trace", "verification", "content"}

@@ -1,6 +1,6 @@
 """Record the HTTP and MCP interfaces of release 0.1, and its responses to `tests/release/0.1.0/api-requests.txt`.
 
-Usage: python scripts/release01_api.py URL ADMIN_TOKEN, against a new 0.1 daemon whose settings file is `SETTINGS`.
+Usage: python scripts/release_api_0_1.py URL ADMIN_TOKEN, against a new 0.1 daemon whose settings file is `SETTINGS`.
 """
 
 import asyncio

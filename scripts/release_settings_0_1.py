@@ -1,6 +1,6 @@
 """Record the settings of release 0.1, its sample events, and the todos that its documented sources make of them.
 
-Run it with that release's Python: `CHECKOUT/.venv/bin/python scripts/record_settings_0_1.py CHECKOUT`.
+Run it with that release's Python: `CHECKOUT/.venv/bin/python scripts/release_settings_0_1.py CHECKOUT`.
 """
 
 import json

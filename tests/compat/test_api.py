@@ -9,7 +9,7 @@ import uvicorn
 
 from postroom.auth.model import Caller, RunScope
 from postroom.serve import HeadLimitProtocol
-from release01_api import rpc
+from release_api_0_1 import rpc
 
 sqlite_only = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 
