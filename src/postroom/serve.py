@@ -1,5 +1,6 @@
-"""Run the daemon on two loopback ports and a Unix socket."""
+"""Run the daemon on two loopback ports and two Unix sockets."""
 
+import asyncio
 import gc
 import json
 import logging
@@ -24,6 +25,7 @@ from postroom.app import create_app
 from postroom.compat.settings.daemon import more_listeners
 from postroom.edges.limits import MAX_HEAD
 from postroom.errors import Invalid, Unavailable
+from postroom.runners import sandbox
 from postroom.settings import Settings
 from postroom.terminal.socket import listen
 
@@ -52,6 +54,11 @@ class HeadLimitProtocol(HttpToolsProtocol):
 
     head_room: int | None = MAX_HEAD
     """How many more bytes the current head may have. None while a body is read."""
+
+    def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
+        super().connection_made(transport)
+        if str(transport.get_extra_info("sockname")).rpartition("/")[2] == sandbox.RUNS_SOCKET:
+            self.client = sandbox.PEER  # only a request without an address counts as the user's own
 
     def data_received(self, data: bytes) -> None:
         if self.cycle is None and not self.client and self.head_room == MAX_HEAD and data.lstrip().startswith(b"{"):
@@ -125,7 +132,7 @@ def run(settings: Settings) -> None:
     resource.setrlimit(resource.RLIMIT_NOFILE, (files, most))
     os.umask(0o077)  # what is written here is nobody else's business
     settings.data.mkdir(parents=True, exist_ok=True)
-    unix = listen(settings.socket)
+    unix = [listen(settings.socket), listen(settings.data / sandbox.RUNS_SOCKET)]
     pages, hooks = _listen_on_port(settings.port, "--port"), _listen_on_port(settings.hooks_port, "--hooks-port")
     settings.port, settings.hooks_port = (listener.getsockname()[1] for listener in (pages, hooks))
     try:
@@ -137,7 +144,7 @@ def run(settings: Settings) -> None:
     # garbage collection. Keep both waits short.
     sys.setswitchinterval(0.001)
     gc.freeze()
-    uvloop.run(_serve(app, [pages, hooks, unix, *more_listeners(settings)], say))
+    uvloop.run(_serve(app, [pages, hooks, *unix, *more_listeners(settings)], say))
 
 
 async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str], None]) -> None:

@@ -54,6 +54,7 @@ class Rig:
         self.runners = post.app.state.runners
         self.shop = make_repository(self.folder / "shop")
         self.tables = {}
+        (self.folder / "runs.sock").hardlink_to(post.settings.socket)  # the in-process daemon has one listener
 
     async def configure(self, script="", *, name="fixer", acts_as="agent", more="", environment=(), **settings):
         """Add or replace a runner while the daemon runs."""

@@ -113,7 +113,7 @@ async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(t
         id = await create(data)
         await until((data / "homes/fixer/ready").exists, 60)
     with serve(data, HOME=str(tmp_path)):
-        await until(lambda: (data / "shared/socket").exists() and (data / "postroom.sock").stat().st_nlink == 2, 60)
+        await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2, 60)
         (data / "homes/fixer/go").touch()
         _, [run] = await wait_for_end(data, id)
     assert (run["outcome"], run["check_exit_code"], find_processes(data)) == ("done", 0, []), run["note"]

@@ -4,20 +4,23 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.daemon import SOCKET
 from postroom.runners.workspace import Workspace
 
+RUNS_SOCKET = "runs.sock"
+"""Unlike the daemon's main socket, this one grants nothing without a token."""
+PEER = ("sandbox", 0)
+"""The client address of its requests."""
 SHARED_SOCKET = "shared/socket"
-"""A hard link to the daemon's socket, alone in a folder. A mount of the socket itself would go stale at a restart."""
+"""A hard link to that socket, alone in a folder. A mount of the socket itself would go stale at a restart."""
 
 
 def share_socket(data: Path) -> None:
     """Point the shared socket at this daemon."""
     link = data / SHARED_SOCKET
-    if not (link.exists() and link.samefile(data / SOCKET)):
+    if not (link.exists() and link.samefile(data / RUNS_SOCKET)):
         link.parent.mkdir(exist_ok=True)
         link.unlink(missing_ok=True)
-        link.hardlink_to(data / SOCKET)
+        link.hardlink_to(data / RUNS_SOCKET)
 
 
 def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: str) -> list[str]:

@@ -19,6 +19,7 @@ from postroom.compat.settings.hooks import OldHooks
 from postroom.errors import Forbidden, Unavailable
 from postroom.files import read_text
 from postroom.messages.model import NewMessage
+from postroom.runners import sandbox
 from postroom.settings import Settings
 from postroom.terminal.socket import listen
 from postroom.webhooks.sources import load_settings_file
@@ -109,6 +110,6 @@ class Access:
                 headers["host"] = "localhost"
             if "origin" in headers and (origin in self.hosts or (is_listed and origin == host)):
                 headers["origin"] = f"http://{headers.get('host')}"
-            if self.settings.open and "authorization" not in headers:
+            if self.settings.open and "authorization" not in headers and scope.get("client") != sandbox.PEER:
                 headers["authorization"] = f"Bearer {read_text(self.settings.token_file).strip()}"
         await self.app(scope, receive, send)
