@@ -82,6 +82,17 @@ async def test_a_todo_cancelled_behind_a_slow_handler_never_starts(anna, fast):
     assert seen == [*["fast"] * fast, "slow"]
 
 
+async def test_a_retry_with_an_unusable_delay_fails_the_attempt(anna):
+    def handler(todo):
+        retry = Retry("later")
+        retry.delay_s = float("inf")
+        raise retry
+
+    ids = await create(anna, "first", "second")
+    await drain(anna, handler)
+    assert [(await anna.get(id)).note.partition(" ")[0] for id in ids] == ["delay_s"] * 2
+
+
 async def test_exceptions_are_logged_with_their_traceback(anna, caplog):
     [id] = await create(anna, "x")
     await drain(anna, lambda todo: 1 / 0)

@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import math
 import time
 from collections import deque
 from collections.abc import Callable
@@ -193,6 +194,8 @@ class Slots:
     def _outcome_of(self, lease: Lease, error: BaseException) -> Outcome:
         id, note = lease.outcome["id"], _text(error)
         match error:
+            case Release() | Retry() if not _is_delay(error.delay_s):  # the attribute can be set to anything
+                return {"outcome": "failed", "note": f"delay_s is not a duration: {note}"}
             case Release():
                 return {"outcome": "released", "note": note, "delay_s": error.delay_s}
             case GiveUp():
@@ -215,6 +218,10 @@ class Slots:
     def _log_failure(self, lease: Lease, error: BaseException, note: str) -> None:
         logger.error("todo %s failed: %s", lease.outcome["id"], note)
         self.leases.notify(error, lease.todo)
+
+
+def _is_delay(value: object) -> bool:
+    return value is None or (isinstance(value, int | float) and abs(value) < math.inf)
 
 
 def _text(error: BaseException) -> str:
