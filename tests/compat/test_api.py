@@ -8,6 +8,7 @@ import pytest
 import uvicorn
 
 from postroom.auth.model import Caller, RunScope
+from postroom.errors import Invalid
 from postroom.serve import HeadLimitProtocol
 from release_api_0_1 import rpc
 
@@ -41,8 +42,9 @@ async def test_the_request_selects_the_release(curl):
         ({}, {}, {"history", "attempts"}),
         ({}, {"worker": "w"}, {"history"}),
         ({}, {"assignee": "admin/w"}, {"history"}),
-        ({"idempotency-key": "a"}, {}, {"history"}),
-        ({"idempotency-key": "b"}, {"subject": "s"}, {"attempts"}),
+        ({"idempotency-key": "a"}, {}, {"history", "attempts"}),
+        ({"idempotency-key": "b"}, {"subject": "s"}, {"history", "attempts"}),
+        ({"idempotency-key": "c"}, {"worker": "w"}, {"history"}),
         ({"user-agent": "postroom-client"}, {}, {"history"}),
         ({"user-agent": "postroom/python"}, {}, {"attempts"}),
         ({"postroom-agent": "anna"}, {}, {"attempts"}),
@@ -70,6 +72,50 @@ async def test_concurrent_requests_with_one_key_create_one_todo(post, curl):
     [id] = {each["todo"]["id"] for each in await asyncio.gather(*(create() for _ in range(8)))}
     await post.let_pass(86_401)
     assert (await create())["todo"]["id"] != id
+
+
+@sqlite_only
+async def test_a_key_does_not_change_what_a_request_of_0_2_means(curl):
+    key, new = {"idempotency-key": "one for all"}, {"queue": "q", "title": "T", "payload": [1]}
+    [created] = await send(curl, "/v1/todos/batch", key, todos=[new])
+    assert (created["todo"]["source"], created["todo"]["attempts"]) == (None, [])
+    assert await send(curl, "/v1/todos/batch", key, todos=[new]) == [created]
+    assert (await send(curl, "/v1/todos/batch", key, todos=[new, 5]))["error"]["field"] == "todos.1"
+    assert (await curl.post("/v1/todos", content="{", headers=key)).status_code == 400
+    assert (await curl.post("/v1/todos", json=new, headers=key | {"authorization": "wrong"})).status_code == 401
+    path = f"/v1/todos/{created['todo']['id']}"
+    changed = await curl.patch(path, json={"payload": None, "assignee": ""}, headers=key)
+    assert changed.json() == (await curl.get(path)).json() | {"payload": [1]}
+    assert (await send(curl, f"{path}/cancel", key))["reason"] == "cancelled"
+    await send(curl, f"{path}/retry", key)
+    await send(curl, f"{path}/cancel", key)  # a late repeat
+    assert [todo["state"] for todo in (await curl.get("/v1/todos")).json()["todos"]] == ["pending"]
+
+
+@sqlite_only
+async def test_a_parcel_is_offered_until_it_was_pushed(anna):
+    endpoint = await anna.post.attach("channel", {}, name="cleo")
+    await anna.post.send("Deployed", to="cleo")
+    for outcome in ("refused", "pushed"):
+        parcel = await anna.post.parcel(endpoint.id, 30)
+        assert "Deployed" in parcel["content"]
+        await anna.post.answer_parcel(endpoint.id, parcel["delivery_id"], outcome)
+    assert await anna.post.parcel(endpoint.id, 0) is None
+
+
+@sqlite_only
+async def test_old_arguments_combine_with_todays_values(anna):
+    [todo] = await anna.create_many([{"queue": "q", "title": "T"}], request_id="r")
+    await anna.release(await anna.claim(todo, ttl_s=60))
+    [held] = await anna.claim_next("q", ttl_s=60)
+    assert (await anna.fail(held, error="no")).state == "failed"
+    for field, call in [
+        ("request_id", lambda: anna.create("q", "T", request_id=5)),
+        ("wait_s", lambda: anna.claim_next("q", ttl_s=60, wait_s="long")),
+    ]:
+        with pytest.raises(Invalid) as error:
+            await call()
+        assert error.value.field == field
 
 
 @sqlite_only

@@ -147,6 +147,15 @@ async def test_later_events_join_a_todo_and_never_cancel_it(http, file):
 
 
 @sqlite
+async def test_events_and_their_todos_have_the_old_values(http):
+    received = (await http.post("/hooks/local", json={})).json()
+    event = (await http.get(f"/v0.1/v1/events/{received['event_id']}")).json()["event"]
+    todo = (await http.get(f"/v1/todos/{received['todos'][0]['todo_id']}")).json()
+    assert todo["idempotency_key"] == f"local:{event['delivery_key']}"
+    assert ["content-type", "application/json"] in event["headers"]
+
+
+@sqlite
 async def test_verification_options(http):
     def packed(request):
         return {

@@ -20,6 +20,10 @@ DIFFERENCES = (
         now="Rely on exit codes and `--json`. `setup --json` reports no `action` or `backup` for a file.",
     ),
     Difference(
+        old="`setup opencode --write` for the `mcp.servers` layout",
+        now="The entry is written directly under `mcp`. Move it, or use `postroom setup opencode`.",
+    ),
+    Difference(
         old="The tokens of a new `setup … --write`",
         now="An `--http` entry always reads its token from `POSTROOM_CLAUDE_TOKEN`, `POSTROOM_CODEX_TOKEN` or "
         "`POSTROOM_OPENCODE_TOKEN`. The opencode plugin and `attach --session` use `POSTROOM_TOKEN`, "

@@ -44,6 +44,14 @@ DIFFERENCES = (
         now="Today's checks and wording apply. An oversized field is `invalid` (400), and `reply_to` or an "
         "acknowledgement of another agent's message is `not_found` (404).",
     ),
+    Difference(
+        old="An `Idempotency-Key` reused for a different request, in a form that is also valid today",
+        now="The request is served. Under `/v0.1` it is still a conflict.",
+    ),
+    Difference(
+        old="An event's `title`; the `delivery_key` of a delivery without an id",
+        now="Both have today's form. Such a delivery is a new event if it is repeated across the upgrade.",
+    ),
     HELD_EVENTS,
     SPILL,
     Difference(

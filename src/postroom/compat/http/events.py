@@ -67,7 +67,7 @@ async def _show(call: Call, id: str, *, whole: bool = False) -> Json:
     }
     if whole:
         shown["trace"] = explained and explained.rules
-        shown["headers"] = {} if call.caller.run else from_json(headers)
+        shown["headers"] = [] if call.caller.run else list(from_json(headers).items())
         shown["body"] = await webhooks.read_body(call.caller, event.id)
     return shown
 

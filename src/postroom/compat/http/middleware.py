@@ -1,9 +1,10 @@
 """Decide which release a request belongs to, and serve those of 0.1.
 
-A request is 0.1's if it has the path prefix `/v0.1`, comes from 0.1's client, or uses a route, field or header that
+A request is 0.1's if it has the path prefix `/v0.1`, comes from 0.1's client, or uses a route or field that
 only 0.1 had. Old body fields are detected by today's refusal, so a request in today's form is parsed only once.
 """
 
+import asyncio
 import re
 from dataclasses import dataclass, field
 from typing import Any, get_origin
@@ -15,6 +16,7 @@ from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from postroom.agents.routes import identify
+from postroom.compat.http.keyed import serve_once
 from postroom.compat.http.route import Call, Route, Shared, bind, fields_of, find_route
 from postroom.edges import http, limits
 from postroom.edges.body import LimitedRequest, process
@@ -55,13 +57,36 @@ class Release01:
             if b"postroom-directory" in headers or b"postroom-agent" in headers:  # new in 0.2
                 return await self.app(scope, receive, send)
             has_old_query = shared.query and re.search(f"(^|&)({shared.query})".encode(), scope["query_string"])
-            if not has_old_query and not (shared.keyed and b"idempotency-key" in headers):
+            if not has_old_query:
                 exchange.shared = shared
-                await self.app(scope, exchange.receive, exchange.send)
+                is_keyed = shared.keyed and b"idempotency-key" in headers
+                is_small = int(headers.get(b"content-length", 0)) <= MAX_BODY
+                await (self._serve_keyed if is_keyed and is_small else self.app)(scope, exchange.receive, exchange.send)
                 if not exchange.refusal:
                     return None
             return await self._serve(route, path, scope, exchange, is_guess=True)
         return await self._serve(route, path, scope, exchange, is_guess=False)
+
+    async def _serve_keyed(self, scope: Scope, receive: Receive, send: Send) -> None:
+        async def serve(body: bytes) -> Response:
+            sent: asyncio.Queue[Message] = asyncio.Queue()
+
+            async def read() -> Message:
+                return {"type": "http.request", "body": body}
+
+            await self.app(dict(scope), read, sent.put)
+            head = sent.get_nowait()
+            return Response(sent.get_nowait()["body"], head["status"], MutableHeaders(scope=head))
+
+        request = LimitedRequest(scope, receive)
+        try:
+            call = Call(state=request.app.state, caller=await identify(request), key=request.headers["idempotency-key"])
+            async with request.slots:  # released first, since today's route takes its own
+                body = await request.read_json_body(limits.Limit(bytes=MAX_BODY, values=limits.BULK.values))
+            response = await serve_once(call, scope["path"], body, serve)
+        except (PostroomError, ClientDisconnect) as error:
+            response = await http.refuse(request, error)
+        await response(scope, receive, send)
 
     async def _serve(
         self, route: Route, path: dict[str, str], scope: Scope, exchange: "_Exchange", *, is_guess: bool

@@ -77,7 +77,7 @@ class _Client:
 
     async def create_many(self, todos: Any, **fields: Any) -> Any:
         if _is_old(fields, "worker", "request_id"):
-            rows = [given(**vars(todo)) for todo in todos]
+            rows = [given(**(todo if isinstance(todo, dict) else vars(todo))) for todo in todos]
             results = (await request(self, "POST", "todos", "batch", todos=rows, **fields))["results"]
             return [from_dict(each["error"]) if "error" in each else _todo(each) for each in results]
         return await _Client.create_many(self, todos, **fields)
@@ -90,13 +90,14 @@ class _Client:
 
     async def claim_next(self, queues: Any = (), **fields: Any) -> Any:
         if _is_old(fields, "ttl_s", "worker"):
+            queues = [queues] if isinstance(queues, str) else queues
             claimed = await request(self, "POST", "todos", "claim", queues=queues, **_with_claim_key(fields))
             return list(map(read_todo, claimed["todos"]))
         return await _Client.claim_next(self, queues, **fields)
 
     async def claim(self, id: Any, **fields: Any) -> Any:
         if _is_old(fields, "ttl_s", "worker", "claim_key"):
-            return _todo(await request(self, "POST", "todos", id, "claim", **_with_claim_key(fields)))
+            return _todo(await request(self, "POST", "todos", _id(id), "claim", **_with_claim_key(fields)))
         return await _explained(self, id, _Client.claim(self, id, **fields))
 
     async def heartbeat(self, *values: Any, **fields: Any) -> Any:
@@ -111,6 +112,8 @@ class _Client:
 
     async def fail(self, id: Any, lease_id: str | None = None, **fields: Any) -> Any:
         if _is_old(fields, "error", "retry_in_s"):
+            if isinstance(id, dict):
+                id, lease_id = id["id"], lease_id or id["lease_id"]
             lease_id = await _lease_id(self, id, lease_id)
             return _todo(await request(self, "POST", "todos", id, "fail", lease_id=lease_id, **fields))
         return await _end(self, "fail", id, lease_id, fields)
@@ -136,7 +139,7 @@ class _Client:
         fields = {name: value for name, value in fields.items() if value is not UNSET}
         nulls = [name for name in ("payload", "assignee", "available_at") if fields.get(name, UNSET) is None]
         if nulls or _is_old(fields, "available_at", "request_id"):
-            await request(self, "PATCH", "todos", id["id"] if isinstance(id, dict) else id, nulls=nulls, **fields)
+            await request(self, "PATCH", "todos", _id(id), nulls=nulls, **fields)
             return await self.get(id)
         return await _explained(self, id, _Client.update(self, id, **fields))
 
@@ -159,6 +162,10 @@ class _Client:
 def _is_old(fields: dict[str, Any], *names: str) -> bool:
     """Return whether a call has one of these arguments, or an assignee of the form TOKEN/WORKER."""
     return not fields.keys().isdisjoint(names) or ("assignee" in fields and "/" in str(fields["assignee"]))
+
+
+def _id(todo: Any) -> Any:
+    return todo["id"] if isinstance(todo, dict) else todo
 
 
 def _with_claim_key(fields: dict[str, Any]) -> dict[str, Any]:
@@ -198,7 +205,7 @@ async def _end(client: Any, verb: str, id: Any, lease_id: str | None, fields: di
 
 async def _change(client: Any, verb: str, id: Any, fields: dict[str, Any]) -> Any:
     if _is_old(fields, "request_id"):
-        return _todo(await request(client, "POST", "todos", id, verb, **fields))
+        return _todo(await request(client, "POST", "todos", _id(id), verb, **fields))
     return await _explained(client, id, getattr(_Client, verb)(client, id, **fields))
 
 

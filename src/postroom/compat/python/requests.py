@@ -22,7 +22,9 @@ async def request(
         isinstance(each, str) and each.strip(".") and ("/" not in each or "queues" in segments) for each in segments
     ):
         raise NotFound("there is no such id or name", field="id")
-    if request_id is not None and not (request_id.isascii() and request_id.isprintable()):
+    if request_id is not None and not (
+        isinstance(request_id, str) and request_id.isascii() and request_id.isprintable()
+    ):
         raise Invalid("request_id must be printable ASCII", field="request_id")
     values = dict.fromkeys(nulls) | to_fields({name.removesuffix("_"): value for name, value in fields.items()})
     if segments[0] == "todos" and not isinstance(client._backend, Remote):  # 0.1 embedded nothing else
@@ -35,7 +37,7 @@ async def request(
         agent=client._agent,
         headers={"idempotency-key": request_id} if request_id else None,
         idempotent=method not in ("POST", "PATCH") or bool(request_id or values.keys() & KEYS),
-        wait_s=max(values.get("wait_s", 0), 0),
+        wait_s=max(wait_s, 0) if isinstance(wait_s := values.get("wait_s"), int | float) else 0,
     )
 
 

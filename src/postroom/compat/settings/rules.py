@@ -87,7 +87,7 @@ class OldRule(Rule):
         is_complete = all(known[word] for word in PLACEHOLDER.findall(self.key) if word)
         key = re.sub(r"[\x00-\x1f\x7f]", " ", (self.key if is_complete else DEFAULT_KEY).format_map(known))
         payload = make_payload(facts) | old | {"number": number and int(number), "title": facts.title or title}
-        payload["body"] = "kept with the event: GET /v1/events/{event_id}"
+        payload["body"] = "kept with the event: GET /v1/events/ID, with the event_id of this todo"
         return NewTodo(
             queue=self.queue or words["queue"],
             kind=self.kind or re.sub(r"[^A-Za-z0-9._:/-]+", "-", f"{facts.kind}.{facts.action}").strip("._:/-")[:128],
