@@ -6,6 +6,7 @@ import shutil
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from postroom.repository import repository_name
 from postroom.runners.git import Git, GitError, Repository
 
 _UPLOAD_PACK = "GIT_ALLOW_PROTOCOL= git -c core.fsmonitor=false upload-pack --strict"
@@ -35,6 +36,7 @@ class Clone:
             "core.hooksPath": config.get("core.hookspath", str(shared / "hooks")),
             "lfs.storage": str(shared / "lfs"),
             "include.path": str(shared / "config"),  # git skips this where a sandbox hides the file
+            "postroom.repository": repository_name(self.source.folder),  # for file reservations
             "user.name": config.get("user.name"),
             "user.email": config.get("user.email"),
             "core.bare": "false",
