@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
@@ -18,6 +19,8 @@ FLUSH_TIMEOUT_S = 1
 PING_INTERVAL_S = 5
 NOTIFY_PAUSE_S = 0.01
 """How long the signals of a busy moment are gathered, so that a topic is sent once."""
+MAX_PAUSE_S = 0.05
+"""Under sustained load the pause grows to this, since each notification costs as much as a create."""
 
 logger = logging.getLogger(__name__)
 
@@ -59,9 +62,12 @@ class PostgresSignals(Signals):
         await asyncio.gather(*self.tasks, return_exceptions=True)
 
     async def _send(self) -> None:
+        pause_s = sent_at = 0.0
         while True:
             await self.has_unsent.wait()
-            await asyncio.sleep(NOTIFY_PAUSE_S)
+            is_busy = time.monotonic() - sent_at < NOTIFY_PAUSE_S
+            await asyncio.sleep(pause_s := min(2 * pause_s, MAX_PAUSE_S) if is_busy else NOTIFY_PAUSE_S)
+            sent_at = time.monotonic()
             unsent, self.unsent = self.unsent, defaultdict(list)
             self.has_unsent.clear()
             few = [changes if len(changes) <= MOST_CHANGES else [Change(topic)] for topic, changes in unsent.items()]
