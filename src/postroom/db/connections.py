@@ -22,6 +22,8 @@ REPLY_MARGIN_S = 2
 """How much longer the client waits than the server, whose timeout keeps the connection usable."""
 PING_TIMEOUT_S = 5
 POLL_INTERVAL_S = 0.1
+LARGE_VALUE = 100_000
+"""A statement with a longer value is always planned anew, since a scan for each of its items would be quadratic."""
 SLOW_S = 0.01
 REPLAN_INTERVAL_S = 5.0
 """A slow statement discards its connection's plans, at most this often."""
@@ -71,7 +73,8 @@ class Connection(psycopg.AsyncConnection[Row]):
         if self.was_slow and self.prepare_threshold is not None and started - self.planned_at > REPLAN_INTERVAL_S:
             await self.execute("discard plans", prepare=False)
             self.planned_at = started
-        cursor = await self.cursor(binary=True).execute(sql, values)
+        is_large = any(type(value) is str and len(value) > LARGE_VALUE for value in values.values())
+        cursor = await self.cursor(binary=True).execute(sql, values, prepare=False if is_large else None)
         self.used_at = time.monotonic()
         self.was_slow = self.used_at - started > SLOW_S
         rows = [] if cursor.rownumber is None else await cursor.fetchall()  # `description` is slow to build

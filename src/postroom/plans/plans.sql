@@ -86,8 +86,9 @@ where todo_id {in ids}
 order by after_id;
 
 -- name: mark_changed
+-- `distinct` keeps PostgreSQL from reading all steps of each plan.
 update plans set changed = true
-where notified is not null and id in (select plan_id from plan_steps where todo_id {in ids});
+where notified is not null and id in (select distinct plan_id from plan_steps where todo_id {in ids});
 
 -- name: changed
 select id from plans

@@ -80,6 +80,7 @@ returning todo_id;
 
 -- name: predecessors
 -- Results are included from the smallest up, as far as they fit into :budget.
+-- The limit is never reached. It lowers the estimate, without which PostgreSQL reads all todos until it has statistics.
 select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
        case when size <= :budget then (select result from todos where todos.id = sized.id) end, size > :budget
 from (
@@ -87,8 +88,7 @@ from (
          sum(coalesce(octet_length(nullif(result, 'null')), 0)) over (
            partition by todo_id order by coalesce(octet_length(nullif(result, 'null')), 0), id
          ) as size
-  from dependency_states
+  from (select * from dependency_states where todo_id {in ids} limit (select 1000000000)) as edges
   join todos on id = after_id
-  where todo_id {in ids}
 ) as sized
 order by id;
