@@ -39,6 +39,7 @@ async def list_interface(app: FastAPI, client: Client, *, reexports: bool = Fals
         *_settings(),
         *_environment(),
         *(entry for name in MODULES for entry in _module(f"postroom.{name}", reexports)),
+        *(entry for name in getattr(postroom, "__all__", ()) for entry in _export(name)),
     }
     return sorted(entries)
 
@@ -171,10 +172,17 @@ def _module(name: str, reexports: bool) -> Iterator[str]:
             yield from _python_object(f"python {name}.{key}", value)
 
 
+def _export(name: str) -> Iterator[str]:
+    """A name that one of `MODULES` offers too is described there."""
+    value = getattr(postroom, name)
+    is_described = value.__module__.split(".")[1] in MODULES
+    yield from [f"python postroom.{name}"] if is_described else _python_object(f"python postroom.{name}", value)
+
+
 def _python_object(path: str, value: Any) -> Iterator[str]:
     yield path
     if inspect.isclass(value):
-        yield from (f"{path} is a {base.__name__}" for base in value.__mro__[1:-1])
+        yield from (f"{path} is a {base.__name__}" for base in value.__mro__[1:-1] if not base.__name__.endswith("Verbs"))
         own_classes = [base for base in value.__mro__ if base.__module__.startswith("postroom")]
         for name in {name for base in own_classes for name in vars(base)}:
             if not name.startswith("_") or re.fullmatch("__(init|new|call|a?enter|a?iter)__", name):

@@ -95,6 +95,19 @@ async def store_messages(anna: Client, bob: Client) -> dict[str, str]:
     return ids
 
 
+async def store_planned_work(admin: Client, todos: dict[str, str]) -> list[str]:
+    """Store a stuck plan, a schedule and a reservation, and return the paths that show them."""
+    steps = {
+        "held": {"queue": "steps", "title": TEXT, "after": [todos["done"], todos["refused"]]},
+        "last": {"queue": "steps", "title": "last", "after": "held", "on_failure": "run", "wait_for": "done"},
+    }
+    plan = await admin.create_plan(TEXT, steps, key="sample")
+    todos.update({step.ref: step.id for step in plan.steps})
+    await admin.set_schedule("leap", "steps", TEXT, cron="0 9 29 2 *", timezone="Europe/Berlin", payload={"text": TEXT})
+    await admin.reserve_files(["src/", "*.md"], reason=TEXT, repository="example.com/acme/shop")
+    return [f"/v1/plans/{plan.id}", "/v1/schedules/leap", "/v1/reservations"]
+
+
 async def wait_for_run(admin: Client) -> str:
     """Return the id of the runner's run once it has ended."""
     while True:
@@ -114,6 +127,7 @@ async def store_samples(data: Path) -> dict[str, Any]:
         await admin.http.post("/hooks/github", json={"unsigned": True})
         run = await asyncio.wait_for(wait_for_run(admin), 120)
         paths = [
+            *await store_planned_work(admin, todos),
             *(f"/v1/{name}" for name in ("agents", "events", "queues", "refusals", "runs", "tokens")),
             *(f"/v1/todos/{id}" for id in todos.values()),
             *(f"/v1/messages/{id}" for id in messages.values()),
@@ -140,6 +154,7 @@ def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     """Run a daemon, store the samples, and return its data folder."""
     (data := home / engine).mkdir(0o700)
     (data / "postroom.toml").write_text(SETTINGS)
+    (data / "machine-id").write_text("example\n")
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
             asyncio.run(write_interface(data, output / "interface.txt"))

@@ -20,8 +20,8 @@ from postroom.errors import PostroomError
 from postroom.settings import load
 
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/backup.db"))
-VOLATILE = {"alive", "seen_at", "status", "status_since", "waiting_for"}
-"""Fields that describe an agent's presence right now."""
+VOLATILE = {"alive", "expires_in_s", "seen_at", "status", "status_since", "waiting_for"}
+"""Fields that describe the present moment, such as an agent's presence."""
 
 
 @pytest.fixture(params=RELEASES, ids=lambda folder: folder.name)
@@ -96,7 +96,8 @@ async def check_todos_continue(post, admin, anna, expected):
     todos = expected["todos"]
     listed = await admin.request("GET", "/v1/todos")
     assert {todo["id"] for todo in listed["todos"]} == set(todos.values())
-    assert [todo["id"] for todo in listed["todos"] if not todo["trusted"]] == [todos["webhook"]]
+    knew_trust = "trusted" in expected["responses"][f"/v1/todos/{todos['webhook']}"]
+    assert [todo["id"] for todo in listed["todos"] if not todo["trusted"]] == ([] if knew_trust else [todos["webhook"]])
     for id in todos.values():
         assert (await admin.request("GET", f"/v1/trace/{id}"))["steps"]
     assert (await admin.create("builds", "again", idempotency_key="nightly"))["id"] == todos["pending"]
