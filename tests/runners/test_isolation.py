@@ -31,6 +31,7 @@ async def test_a_token_serves_one_run(rig):
         for method, path, body in [
             ("GET", "/v1/tokens", None),
             ("GET", "/v1/runs", None),
+            ("PUT", "/v1/schedules/s", {"queue": "fixes", "title": "Later", "every_s": 1}),
             ("GET", "/v1/inbox?agent=anna", None),
             ("GET", f"/v1/trace/{other}", None),
             ("POST", "/v1/agents", {}),
@@ -41,10 +42,13 @@ async def test_a_token_serves_one_run(rig):
             ("POST", f"/v1/todos/{id}/follow-up", {"text": "More"}),
         ]:
             assert (await agent.http.request(method, path, json=body)).status_code == 403, path
-        for refused in (await call_tool(agent, "claim_next"), await call_tool(agent, "claim", id=other)):
-            assert refused["error"]["code"] == "forbidden"
+        for tool, arguments in {"claim_next": {}, "claim": {"id": other}, "schedule": {"action": "list"}}.items():
+            assert (await call_tool(agent, tool, **arguments))["error"]["code"] == "forbidden"
         seen = [
             await agent.get(other),
+            dependent := await agent.create("fixes", "Next", after=other),
+            await agent.get_plan(other),
+            await agent.cancel(dependent),
             await call_tool(agent, "list_todos"),
             await call_tool(agent, "create_for", queue="fixes", title="Mine", idempotency_key="k"),
         ]

@@ -8,7 +8,6 @@ from postroom.agents.service import Agents
 from postroom.auth.model import Caller
 from postroom.db import connect
 from postroom.errors import Conflict, Invalid, NotFound
-from postroom.todos import scope
 from postroom.todos.blocking import Blocking
 from postroom.todos.changes import TodoChanges
 from postroom.todos.model import WITHHELD, Claim, NewTodo, Outcome
@@ -149,6 +148,6 @@ async def test_an_unattended_agent_does_not_see_an_untrusted_predecessor(graph):
     await graph.add("a", trusted=False)
     await graph.add("b a")
     await graph.end("a", result="a stranger's words")
-    read = await scope.get(graph.todos, Caller(name="run", role="agent", trusted_only=True), "td_b")
+    read = await graph.todos.get(Caller(name="run", role="agent", trusted_only=True), "td_b")
     for todo in (read, *await graph.todos.claim_next(ANNA, Claim(trusted_only=True))):
         assert [(each.title, each.result) for each in todo.after] == [(WITHHELD, None)]

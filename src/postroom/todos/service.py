@@ -261,7 +261,10 @@ class Todos:
             raise NotFound(f"there is no todo {id}")
         if len(found) > 1:
             raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
-        return _hide_lease(found[0], caller)
+        [todo] = found
+        if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
+            todo.after = todo.without_untrusted_text().after
+        return _hide_lease(todo, caller)
 
     async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
         """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
