@@ -182,7 +182,9 @@ def _export(name: str) -> Iterator[str]:
 def _python_object(path: str, value: Any) -> Iterator[str]:
     yield path
     if inspect.isclass(value):
-        yield from (f"{path} is a {base.__name__}" for base in value.__mro__[1:-1] if not base.__name__.endswith("Verbs"))
+        yield from (
+            f"{path} is a {base.__name__}" for base in value.__mro__[1:-1] if not base.__name__.endswith("Verbs")
+        )
         own_classes = [base for base in value.__mro__ if base.__module__.startswith("postroom")]
         for name in {name for base in own_classes for name in vars(base)}:
             if not name.startswith("_") or re.fullmatch("__(init|new|call|a?enter|a?iter)__", name):

@@ -9,7 +9,7 @@ from postroom.errors import Invalid
 from postroom.text import read_json
 
 MAX_BYTES = 16 * 1024 * 1024
-MAX_LINES = 10_000
+MAX_STEPS = 10_000
 MAX_VALUES = 1_000_000
 
 
@@ -38,9 +38,16 @@ def parse(text: str) -> PlanFile:
         if isinstance(error, json.JSONDecodeError) and error.msg == "Extra data" and _begins_with_whole_line(text):
             return _parse_lines(text)
         raise Invalid(f"the plan is not usable JSON: {error}") from None
-    if isinstance(value, dict) and "steps" in value:
-        return PlanFile(fields=value)
-    return PlanFile(fields={"steps": value if isinstance(value, list) else [value]})
+    is_plan = isinstance(value, dict) and "steps" in value
+    fields = value if is_plan else {"steps": value if isinstance(value, list) else [value]}
+    if isinstance(fields["steps"], list):
+        _check_size(len(fields["steps"]))
+    return PlanFile(fields=fields)
+
+
+def _check_size(steps: int) -> None:
+    if steps > MAX_STEPS:
+        raise Invalid(f"a plan may have at most {MAX_STEPS:,} steps")
 
 
 def _begins_with_whole_line(text: str) -> bool:
@@ -51,8 +58,7 @@ def _parse_lines(text: str) -> PlanFile:
     steps: dict[int, Any] = {}
     for number, line in enumerate(text.split("\n"), 1):  # `splitlines` would also split within strings
         if line := line.strip():
-            if len(steps) == MAX_LINES:
-                raise Invalid(f"a plan may have at most {MAX_LINES:,} steps")
+            _check_size(len(steps) + 1)
             try:
                 steps[number] = read_json(line)
             except ValueError as error:

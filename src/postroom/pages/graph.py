@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from statistics import fmean
 
-from postroom.plans.model import Step
+from postroom.plans.model import PlanStep
 
 MAX_STEPS = 100
 MAX_EDGES = 300
@@ -19,7 +19,7 @@ LINE_LENGTH = 23
 class Node:
     """A step, or a lane that carries the edges of one step through a row. `x` is its middle."""
 
-    step: Step | None
+    step: PlanStep | None
     row: int
     above: list["Node"] = field(default_factory=list)
     x: float = 0
@@ -48,7 +48,7 @@ class Drawing:
     """Each an SVG path, and the standing of its predecessor."""
 
 
-def draw(steps: list[Step]) -> Drawing | None:
+def draw(steps: list[PlanStep]) -> Drawing | None:
     """Return None if there is nothing to draw, or too much to read."""
     if not 0 < len(steps) <= MAX_STEPS or sum(len(step.after) for step in steps) > MAX_EDGES:
         return None

@@ -6,9 +6,9 @@ from typing import Annotated, Any, Literal
 from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.fields import Input, Key, Line, QueueName, Time
+from postroom.plan_file import MAX_STEPS
 from postroom.todos.model import MAX_PREDECESSORS, Blocked, NewTodo
 
-MAX_STEPS = 10_000
 UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
 
 PlanState = Literal["running", "stuck", "done", "failed"]
@@ -54,7 +54,7 @@ class PlanFilter(Input):
 
 
 @dataclass(kw_only=True, slots=True)
-class Step:
+class PlanStep:
     """A todo as a node of the graph."""
 
     id: str
@@ -84,7 +84,7 @@ class Plan:
     state: PlanState = "running"
     added: int = 0
     """How many steps this request has created, or would create."""
-    steps: list[Step] = field(default_factory=list)
+    steps: list[PlanStep] = field(default_factory=list)
     """Empty in lists."""
 
     def __post_init__(self) -> None:

@@ -10,7 +10,8 @@ from postroom.auth.model import Caller
 from postroom.db import Transaction
 from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
 from postroom.ids import new_id
-from postroom.plans.model import MAX_STEPS, NewPlan, Plan, PlanFilter, PlanPage, Step, StoredPlan
+from postroom.plan_file import MAX_STEPS
+from postroom.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
 from postroom.plans.resolve import Named, name_steps, new_todos
 from postroom.plans.store import PlanStore
 from postroom.todos import scope
@@ -108,7 +109,7 @@ class Plans:
         plans = [plan for id in ids for plan in await self.store.plans("get", id=id) if _sees(caller, plan)]
         return plans[0] if plans else None
 
-    async def dependents(self, caller: Caller, todo_id: str, limit: int) -> list[Step]:
+    async def dependents(self, caller: Caller, todo_id: str, limit: int) -> list[PlanStep]:
         """Return the oldest todos that come directly after this one."""
         return await self.store.steps(
             caller, dict.fromkeys(await self.store.ids("dependents", id=todo_id, limit=limit))
@@ -144,7 +145,7 @@ class Plans:
             caller, {each.todo_id: ref for ref, each in (await self.store.members(id)).items()}
         )
         steps += [
-            Step(
+            PlanStep(
                 id=str(todo.id),
                 ref=ref,
                 queue=todo.queue,
@@ -184,5 +185,5 @@ def _sees(caller: Caller, plan: StoredPlan) -> bool:
     return all(map(caller.may_use, plan.queues))
 
 
-def _count(steps: list[Step]) -> dict[str, int]:
+def _count(steps: list[PlanStep]) -> dict[str, int]:
     return dict(Counter[str](step.status for step in steps))

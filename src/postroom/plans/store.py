@@ -7,7 +7,7 @@ from pydantic_core import from_json
 
 from postroom.auth.model import Caller
 from postroom.db import Database, Transaction
-from postroom.plans.model import Plan, Step, StoredPlan
+from postroom.plans.model import Plan, PlanStep, StoredPlan
 from postroom.todos.model import WITHHELD
 
 
@@ -49,13 +49,15 @@ class PlanStore:
             counts={status: count for status, count in await self.db.run("plans.counts", id=stored.id) if status},
         )
 
-    async def steps(self, caller: Caller, refs: Mapping[str, str | None]) -> list[Step]:
+    async def steps(self, caller: Caller, refs: Mapping[str, str | None]) -> list[PlanStep]:
         """Return the todos, given as id and ref, that the caller may see."""
         steps = {}
         for id, queue, title, trusted, blocked, owner, status in await self.db.run("plans.steps", ids=list(refs)):
             if caller.may_use(queue):
                 ref, title = (None, WITHHELD) if caller.trusted_only and not trusted else (refs[id], title)
-                steps[id] = Step(id=id, ref=ref, queue=queue, title=title, status=status, blocked=blocked, owner=owner)
+                steps[id] = PlanStep(
+                    id=id, ref=ref, queue=queue, title=title, status=status, blocked=blocked, owner=owner
+                )
         for id, after_id, standing in await self.db.run("plans.edges", ids=list(steps)):
             steps[id].after.append(after_id)
             if standing and steps[id].blocked == "dependency":

@@ -37,7 +37,7 @@ async def create_for(
     steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
     notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
 ) -> CallToolResult:
-    """Create a todo for the agents that work on that queue."""
+    """Create a todo, or a plan of ordered steps, for the agents that work on that queue."""
     plans: Plans = request_of(context).app.state.plans
     shared = {
         "queue": queue,
@@ -58,6 +58,7 @@ async def create_for(
     if len(steps) * len(to_json(shared)) > limits.BULK.bytes:
         raise TooLarge("the shared arguments are too large to copy into every step", field="payload")
     steps = [shared | {key: value for key, value in step.items() if value is not None} for step in steps]
+    steps = [step if step["after"] else step | {"after": shared["after"]} for step in steps]
     plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
     return answer(await plans.create(caller, plan))
 
