@@ -153,6 +153,7 @@ async def test_events_and_their_todos_have_the_old_values(http):
     todo = (await http.get(f"/v1/todos/{received['todos'][0]['todo_id']}")).json()
     assert todo["idempotency_key"] == f"local:{event['delivery_key']}"
     assert ["content-type", "application/json"] in event["headers"]
+    assert todo["payload"]["body"].endswith(f"/v1/events/{event['id']}")
 
 
 @sqlite

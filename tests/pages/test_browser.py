@@ -137,8 +137,11 @@ async def test_every_button_does_what_it_says(browser: Browser, tmp_path: Path) 
             button = buttons.nth(left[0])
             pressed.add(labels[left[0]])
             await button.evaluate("button => { for (let up = button; up; up = up.parentElement) up.open = true }")
-            for field in await button.locator("xpath=ancestor::form").locator(":required").all():
-                await field.fill(await field.input_value() or "Typed by a test")
+            for field in await button.locator("xpath=ancestor::form").locator(":required, [name=cron]").all():
+                typed = {"name": "typed", "cron": "@daily", "steps": '{"title": "Typed"}'}.get(
+                    await field.get_attribute("name")
+                )
+                await field.fill(await field.input_value() or typed or "Typed by a test")
             async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
                 await button.click()
             assert (await answer.value).status == 303, labels[left[0]]

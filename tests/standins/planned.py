@@ -30,6 +30,6 @@ async def add_planned_work(todos, caller):
     await schedules.set(caller("admin"), "updates", weekly)
     await schedules.pause(caller("admin"), "updates")
     await schedules.set(
-        caller("admin"), "links", Definition(queue="features", title="Find broken links", every_s=172_800)
+        caller("admin"), "links", Definition(queue="features", title="Find broken links", every_s=172_800, overlap=True)
     )
     await schedules.run_now(caller("admin"), "links")

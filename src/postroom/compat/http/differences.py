@@ -50,7 +50,7 @@ DIFFERENCES = (
     ),
     Difference(
         old="An event's `title`; the `delivery_key` of a delivery without an id",
-        now="Both have today's form. Such a delivery is a new event if it is repeated across the upgrade.",
+        now="Both have today's form. The import rewrites stored keys, so redeliveries are still recognized.",
     ),
     HELD_EVENTS,
     SPILL,

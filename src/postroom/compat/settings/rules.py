@@ -21,6 +21,7 @@ from postroom.webhooks.model import FACTS, Facts
 from postroom.webhooks.providers.provider import first_line
 from postroom.webhooks.rules import Patterns, Rule, make_payload
 
+BODY_HINT = "kept with the event: GET /v1/events/{event_id}"
 Condition = Literal[
     "kind", "action", "label", "author", "repository", "branch", "outcome", "target", "changed", "mention"
 ]
@@ -87,7 +88,7 @@ class OldRule(Rule):
         is_complete = all(known[word] for word in PLACEHOLDER.findall(self.key) if word)
         key = re.sub(r"[\x00-\x1f\x7f]", " ", (self.key if is_complete else DEFAULT_KEY).format_map(known))
         payload = make_payload(facts) | old | {"number": number and int(number), "title": facts.title or title}
-        payload["body"] = "kept with the event: GET /v1/events/ID, with the event_id of this todo"
+        payload["body"] = BODY_HINT
         return NewTodo(
             queue=self.queue or words["queue"],
             kind=self.kind or re.sub(r"[^A-Za-z0-9._:/-]+", "-", f"{facts.kind}.{facts.action}").strip("._:/-")[:128],

@@ -9,13 +9,14 @@ from itertools import count
 from pathlib import Path
 
 from postroom.auth.model import Caller
-from postroom.compat.settings.rules import OldRule, to_table
+from postroom.compat.settings.rules import BODY_HINT, OldRule, to_table
 from postroom.compat.settings.samples import signed_sample
 from postroom.compat.settings.sources import OldSource, rotate_file
 from postroom.db import Database
 from postroom.errors import Conflict, Invalid
 from postroom.fields import Time
 from postroom.todos.service import Todos
+from postroom.webhooks.arrival import Arrival
 from postroom.webhooks.model import Event, Facts, Received, SourceShown
 from postroom.webhooks.rules import Decision
 from postroom.webhooks.service import Webhooks
@@ -66,6 +67,13 @@ class OldWebhooks(Webhooks):
         if not self.has_read_rules:  # the database was away at startup
             await self.read_rule_sets()
         return await super().receive(name, request)
+
+    async def _complete(self, arrival: Arrival) -> Arrival:
+        arrival = await super()._complete(arrival)
+        for _, todo in arrival.genuine.decision.todos:
+            if todo.payload.get("body") == BODY_HINT:
+                todo.payload["body"] = BODY_HINT.format(event_id=arrival.id)
+        return arrival
 
     async def read_rule_sets(self) -> None:
         """Load the edits of all daemons."""
