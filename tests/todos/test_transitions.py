@@ -49,7 +49,7 @@ async def test_each_transition_is_seen_once(post, anna):
 async def test_only_observed_queues_pay_for_a_transaction(post, monkeypatch):
     todos, seen, opened = post.app.state.todos, observe(post, {"observed"}), []
     transaction = todos.transitions.transaction
-    monkeypatch.setattr(todos.transitions, "transaction", lambda *work: opened.append(work) or transaction(*work))
+    monkeypatch.setattr(todos.transitions, "transaction", lambda work, *_: opened.append(work) or transaction(work))
     for queue, expected in (("plain", []), ("observed", ["created", "claimed", "done"])):
         await todos.create(ANNA, [NewTodo(queue=queue, title="work")])
         [todo] = await todos.claim_next(ANNA, Claim(queues=(queue,)))

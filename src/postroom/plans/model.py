@@ -13,7 +13,9 @@ UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
 
 PlanState = Literal["running", "stuck", "done", "failed"]
 StepStatus = Literal["waiting", "blocked", "held", "running", "failed", "dead", "cancelled", "done"]
-Ref = Annotated[Line, BeforeValidator(lambda ref: str(ref) if type(ref) is int else ref)]
+Ref = Annotated[
+    Line, BeforeValidator(lambda ref: str(ref) if type(ref) is int else ref, json_schema_input_type=Line | int)
+]
 
 
 class NewStep(NewTodo):
