@@ -136,6 +136,26 @@ async def test_the_hook_vetoes_defers_or_supplies_revisions(rig):
     assert (deferred["state"], deferred["attempt"], len(rig.prompts)) == ("pending", 0, 1)
 
 
+async def test_a_pause_stops_a_start_that_is_under_way(rig):
+    async def pause(runner, todo):
+        await rig.runners.db.run(
+            "runners.pause", runner="fixer", cause="failures", reason="x", ends_at=0, default_ms=10**6
+        )
+        return StartDecision()
+
+    rig.runners.before_start = pause
+    await rig.configure("touch x")
+    id = await rig.create()
+    async with asyncio.timeout(90):
+        while (todo := await rig.boss.get(id))["note"] is None and todo["state"] != "done":
+            await asyncio.sleep(0.05)
+    assert (todo["state"], todo["attempt"], todo["note"]) == ("pending", 0, "its runner is paused")
+    assert await rig.runners.list_runs(id) == []
+    rig.runners.before_start = None
+    await rig.runners.resume("fixer")
+    assert (await rig.finish(id))[0]["state"] == "done"
+
+
 @on_sqlite
 async def test_a_run_outlives_the_removal_of_its_runner(rig):
     await rig.configure("hold")

@@ -168,14 +168,14 @@ class Scheduler:
         job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
         job = replace(job, inherited=inherited)
         await asyncio.to_thread(job.files.write_job, job)
-        if await self.store.start(job, todo, digest=digest_of(job.token)):
-            environment = self.secrets.environment(runner.environment)
-            environment = replace(environment, fetch_variables=decision.fetch_variables)
-            await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
-            await asyncio.to_thread(launch.delete_old_files, self.data)
-        else:
+        if refusal := await self.store.start(runner, job, todo, digest=digest_of(job.token)):
             job.files.job.unlink()
-            await self._release(agent, todo, note="another run has not ended yet", delay_s=0)
+            await self._release(agent, todo, note=refusal, delay_s=0)
+            return
+        environment = self.secrets.environment(runner.environment)
+        environment = replace(environment, fetch_variables=decision.fetch_variables)
+        await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
+        await asyncio.to_thread(launch.delete_old_files, self.data)
 
     async def _release(self, agent: Caller, todo: Todo, *, note: str, delay_s: float) -> None:
         outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="released", note=note, delay_s=delay_s)

@@ -23,10 +23,13 @@ class RunStore:
     def __init__(self, db: Database) -> None:
         self.db = db
 
-    async def start(self, job: Job, todo: Todo, *, digest: str) -> bool:
-        """Record a run, unless its agent, todo or subject has an unfinished one."""
+    async def start(self, runner: Runner, job: Job, todo: Todo, *, digest: str) -> str | None:
+        """Record a run, or return why it cannot start. Another run may have paused the runner since the claim."""
 
-        async def start(tx: Transaction) -> bool:
+        async def start(tx: Transaction) -> str | None:
+            pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
+            if any(name == runner.name for name, *_ in pauses):
+                return "its runner is paused"
             started = await tx.run(
                 "runners.start",
                 id=job.id,
@@ -41,10 +44,11 @@ class RunStore:
                 base=job.base,
                 check_command=job.check or None,
             )
-            if started:
-                await tx.run("runners.add_token", id=job.id, digest=digest)
-                await tx.run("runners.add_cost", runner=job.runner, runs=1, **vars(Usage()))
-            return bool(started)
+            if not started:
+                return "another run has not ended yet"
+            await tx.run("runners.add_token", id=job.id, digest=digest)
+            await tx.run("runners.add_cost", runner=job.runner, runs=1, **vars(Usage()))
+            return None
 
         return await self.db.transaction(start)
 
