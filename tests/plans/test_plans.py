@@ -37,7 +37,7 @@ async def test_importing_again_adds_only_new_steps(post, anna, monkeypatch):
     assert (await create(anna, longer, reuse=True))["counts"] == {"done": 4, "waiting": 1}
     monkeypatch.setattr(upkeep, "CLEAN_INTERVAL_S", 0)
     await post.let_pass(15 * 86_400)
-    assert (await create(anna, longer, reuse=True))["counts"] == {"done": 1, "waiting": 1}
+    assert (await create(anna, longer, reuse=True))["counts"] == {"done": 4, "waiting": 1}
     with pytest.raises(Conflict, match="its step 'd' is different"):
         await create(anna, [*longer[:4], {"ref": "d", "title": "Changed"}], reuse=True)
     assert (await create(anna, [DIAMOND[0], {"ref": "b", "title": "Unrelated"}], reuse=True))["added"] == 2
@@ -45,6 +45,22 @@ async def test_importing_again_adds_only_new_steps(post, anna, monkeypatch):
     await drain(anna)
     await post.let_pass(15 * 86_400)
     assert (await anna.list_plans()).plans == []
+
+
+async def test_a_plan_remembers_how_its_deleted_steps_ended(post, anna):
+    steps = [{"title": "good"}, {"title": "bad"}, {"title": "slow"}]
+    await create(anna, steps, key="k", notify=True)
+    good, bad = await anna.claim_next(limit=2)
+    await anna.complete(good)
+    await anna.fail(bad, retry=False)
+    await post.let_pass(100 * 86_400)
+    with pytest.raises(Conflict, match="'new' comes after 'bad', which did not succeed and has been deleted"):
+        await create(anna, [*steps, {"title": "new", "after": "bad"}], key="k")
+    for dry_run in (True, False):
+        plan = await create(anna, [*steps, {"title": "new", "after": "good"}], key="k", dry_run=dry_run)
+        assert plan["counts"] == {"done": 1, "dead": 1, "waiting": 2}
+    await drain(anna)
+    assert (await anna.get_plan(plan["id"])).state == "failed"
 
 
 async def test_a_refused_plan_names_the_cause_and_stores_nothing(anna):
@@ -135,6 +151,8 @@ async def test_a_file_reads_the_same_however_it_was_saved(post, tmp_path):
     assert added == [4, 0, 0]
     file.write_text(f'{lines[0]}\n\n{{"titel": "x"}}')
     assert "line 3, titel: there is no such field" in (await run(post, "todo", "import", str(file)))[2]
+    file.write_text('{"title": "x", "after": "td_abcdef"}')
+    assert "by its whole id" in (await run(post, "todo", "import", str(file), "-q", "q"))[2]
 
 
 @pytest.mark.parametrize(
@@ -169,5 +187,10 @@ async def test_the_pages_import_draw_and_free_a_plan(anna, browser):  # noqa: F8
     assert (await anna.get_plan(dead.id)).counts == {"waiting": 2, "blocked": 2}
     await press(browser, path, cancel="yes")
     assert "4 cancelled" in await read(browser, "/plans")
+    keyed = form | {"steps": json.dumps({"title": "In the file", "key": "k", "steps": DIAMOND})}
+    paths = {
+        (await browser.post("/plans/new", data=keyed | {"key": key}, headers=OWN)).headers["location"] for key in "ab"
+    }
+    assert (len(paths), (await anna.list_plans()).plans[0].title) == (2, "Plan")
     large = await create(anna, [{"title": "t"}] * 150)
     assert "101 to 150 of 150" in await read(browser, f"/plans/{large['id']}?start=100")

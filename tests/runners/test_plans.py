@@ -3,6 +3,7 @@
 import shutil
 
 from postroom import NewTodo
+from postroom.todos import retention
 from runners.rig import make_repository, on_sqlite
 from runners.test_runners import git
 
@@ -77,3 +78,25 @@ async def test_another_clone_fetches_the_work_and_fails_if_it_cannot(rig):
     shutil.rmtree(rig.shop)
     todo, _ = await rig.finish(await rig.create("Step b", queue="far", after=first))
     assert (todo.state, "Push its branch" in todo.note) == ("failed", True)
+
+
+async def test_retention_keeps_the_work_that_a_later_step_starts_from(rig, monkeypatch):
+    monkeypatch.setattr(retention, "DUTY_CYCLE", float("inf"))
+    monkeypatch.setattr(retention, "BATCH", 1)
+    await rig.configure(WRITE)
+    [first] = await plan(rig, a="")
+    review = await rig.create("Review", queue="reviews", after=[first])
+    last = await rig.create("Step c", after=[review], delay_s=100 * 86_400)
+    await rig.finish(first)
+    await rig.finish((await rig.boss.follow_up(first, "Step b")).id)
+    await rig.create("Unrelated", queue="reviews")
+    for todo in await rig.boss.claim_next("reviews", limit=2):
+        await rig.boss.complete(todo)
+    for _ in range(4):
+        await rig.post.let_pass(15 * 86_400)
+    assert len((await rig.boss.list_todos()).todos) == 4
+    await rig.boss.run_now(last)
+    assert files(rig.shop, (await rig.finish(last))[1]) == ["a", "b", "c"]
+    for _ in range(4):
+        await rig.post.let_pass(15 * 86_400)
+    assert (await rig.boss.list_todos()).todos == []

@@ -10,7 +10,7 @@ from postroom.cli.command import QUEUE, Group, Id, remember
 from postroom.cli.connect import call
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
-from postroom.errors import Conflict, Invalid, TooLarge
+from postroom.errors import Conflict, Invalid, NotFound, TooLarge
 from postroom.files import decode, expand_path, normalize_newlines
 
 Plan = dict[str, Any]
@@ -54,9 +54,13 @@ def import_plan(file: str, **options: Any) -> None:
     except Invalid as error:
         place = parsed.locate(error.field)
         raise Invalid(f"{place}: {error}" if place else str(error)) from None
+    except NotFound as error:
+        if error.field == "after":
+            error.hint = "name an existing todo by its whole id: postroom todo show ID --json"
+        raise
     except Conflict as error:
         raise Conflict(str(error), hint="for a separate plan, add --key NAME") from None
-    added = f"{found['added']} of {len(found['steps'])} steps"
+    added = f"{found['added']} of {sum(found['counts'].values())} steps"
     if new.get("dry_run"):
         output.answer(found, f"Would create {added}.\n{draw_tree(found['steps'], with_ids=False)}")
     else:

@@ -74,8 +74,9 @@ async def act(view: Visit, id: Id, form: Form) -> Response:
 def _read(form: dict[str, str]) -> NewPlan:
     parsed = plan_file.parse(form["steps"])
     given = {name: value for name in ("title", "queue", "key") if (value := form[name].strip())}
+    defaults = {"reuse": True, "queue": given.pop("queue", None)}
     try:
-        return NewPlan.model_validate({"reuse": True} | given | parsed.fields | {"dry_run": False})
+        return NewPlan.model_validate(defaults | parsed.fields | given | {"dry_run": False})
     except ValidationError as error:
         first = error.errors()[0]
         raise Invalid(f"{parsed.locate('.'.join(map(str, first['loc'])))}: {explain(first)}") from None

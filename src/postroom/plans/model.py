@@ -87,7 +87,7 @@ class Plan:
     added: int = 0
     """How many steps this request has created, or would create."""
     steps: list[PlanStep] = field(default_factory=list)
-    """Empty in lists."""
+    """Empty in lists. Steps that retention has deleted are only in `counts`."""
 
     def __post_init__(self) -> None:
         if "held" in self.counts:

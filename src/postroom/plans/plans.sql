@@ -49,11 +49,12 @@ order by id desc
 limit :limit;
 
 -- name: members
-select ref, digest, todo_id from plan_steps
+select ref, digest, todo_id, case when outcome is not null and (select 1 from todos where id = todo_id) is null then outcome end
+from plan_steps
 where plan_id = :id;
 
 -- name: counts
-select (select status from step_states where id = todo_id), count(*) from plan_steps
+select coalesce((select status from step_states where id = todo_id), outcome), count(*) from plan_steps
 where plan_id = :id
 group by 1;
 
@@ -103,6 +104,10 @@ returning notified;
 -- name: set_notified
 update plans set notified = :state
 where id = :id;
+
+-- name: save_outcomes
+update plan_steps set outcome = (select status from step_states where id = todo_id)
+where todo_id {in ids} and (select 1 from todos where id = todo_id) = 1;
 
 -- name: delete_empty
 delete from plans

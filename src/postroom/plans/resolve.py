@@ -61,10 +61,14 @@ def new_todos(named: Mapping[str, Named], plan_id: str, stored: Mapping[str, Mem
             hint = "edit or cancel that todo itself; or give a new key to create a separate plan"
             raise Conflict(f"this looks like the stored plan {plan_id}, but {problem}", hint=hint)
     ids = {ref: stored[ref].todo_id if ref in stored else new_id("td") for ref in named}
-    return {
-        ref: each.step.model_copy(
-            update={"id": ids[ref], "ref": None, "after": tuple(ids.get(other, other) for other in each.step.after)}
-        )
-        for ref, each in named.items()
-        if ref not in stored
-    }
+    deleted = {ref: member.outcome for ref, member in stored.items() if member.outcome}
+    todos: dict[str, NewTodo] = {}
+    for ref, each in named.items():
+        if ref in stored:
+            continue
+        for other in each.step.after:
+            if deleted.get(other, "done") != "done" and each.step.on_failure != "run":
+                raise Conflict(f"{ref!r} comes after {other!r}, which did not succeed and has been deleted")
+        after = tuple(ids.get(other, other) for other in each.step.after if other not in deleted)
+        todos[ref] = each.step.model_copy(update={"id": ids[ref], "ref": None, "after": after})
+    return todos

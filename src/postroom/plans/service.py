@@ -141,9 +141,9 @@ class Plans:
         return id, fresh
 
     async def _preview(self, caller: Caller, new: NewPlan, id: str, fresh: Mapping[str, NewTodo]) -> Plan:
-        steps = await self.store.steps(
-            caller, {each.todo_id: ref for ref, each in (await self.store.members(id)).items()}
-        )
+        members = await self.store.members(id)
+        deleted = Counter(each.outcome for each in members.values() if each.outcome)
+        steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
         steps += [
             PlanStep(
                 id=str(todo.id),
@@ -160,7 +160,7 @@ class Plans:
             title=new.title,
             created_by=caller.name,
             created_at=int(1000 * time.time()),
-            counts=_count(steps),
+            counts=dict(Counter(_count(steps)) + deleted),
             added=len(fresh),
             steps=steps,
         )

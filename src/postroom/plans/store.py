@@ -16,6 +16,8 @@ class Member(NamedTuple):
 
     digest: str
     todo_id: str
+    outcome: str | None
+    """Its last status, once retention has deleted its todo."""
 
 
 class PlanStore:
@@ -40,7 +42,7 @@ class PlanStore:
         return {ref: Member(*row) for ref, *row in await self.db.run("plans.members", id=id)}
 
     async def summarize(self, stored: StoredPlan, *, trusted_only: bool) -> Plan:
-        """Return a plan with its counts. Steps that retention has deleted are left out."""
+        """Return a plan with its counts, which include the steps that retention has deleted."""
         return Plan(
             id=stored.id,
             title=WITHHELD if trusted_only and not stored.trusted else stored.title,

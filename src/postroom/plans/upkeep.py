@@ -25,6 +25,7 @@ class PlanUpkeep:
         self.db = todos.db
         self.cleaned_at = -CLEAN_INTERVAL_S
         todos.transitions.on_linked.append(_mark_changed)
+        todos.retention.before_delete.append(_save_outcomes)
 
     async def tick(self) -> None:
         """Safe to run on several daemons at once."""
@@ -37,6 +38,10 @@ class PlanUpkeep:
 
 async def _mark_changed(tx: Transaction, todo_ids: Sequence[str]) -> None:
     await tx.run("plans.mark_changed", ids=todo_ids)
+
+
+async def _save_outcomes(tx: Transaction, todo_ids: Sequence[str]) -> None:
+    await tx.run("plans.save_outcomes", ids=todo_ids)
 
 
 async def _notify(id: str, tx: Transaction) -> list[Change]:

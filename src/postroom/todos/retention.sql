@@ -25,6 +25,44 @@ select id, updated_at from (
   limit :limit
 ) as dead;
 
+-- name: any_inherited
+-- `inherited` may read all dependencies, even if it finds nothing.
+select 1 from runs
+where branch is not null and (select 1 from dependencies where after_id = runs.todo_id limit 1) = 1
+limit 1;
+
+-- name: inherited
+-- The todos that lead from a run's branch to a dependent that can still run, and those with the branch's last run.
+-- A runner follows this path, through any steps that people have done, to find the commits to start from.
+select id from (
+  with recursive downstream (id) as (
+    select todo_id from runs where branch is not null
+    union
+    select todo_id from downstream
+    join dependencies on after_id = downstream.id
+  ), upstream (id) as (
+    select after_id from downstream
+    join dependencies on todo_id = downstream.id
+    where (select state from todos where todos.id = downstream.id) <> 'done'
+    union
+    select after_id from upstream
+    join dependencies on todo_id = upstream.id
+  ), path (id) as (
+    select id from upstream
+    intersect
+    select id from downstream
+  )
+  select id from path
+  union
+  select (
+    select todo_id from runs
+    where subject = (select coalesce(subject, 'todo:' || id) from todos where todos.id = path.id) and outcome = 'done'
+    order by subject desc, id desc
+    limit 1
+  ) from path
+) as found
+where id is not null;
+
 -- name: delete
 -- Since it was found, a todo may have been retried or become a predecessor. `dependencies.lock` comes first.
 delete from todos
