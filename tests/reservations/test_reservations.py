@@ -25,6 +25,17 @@ async def held(client):
     return {each.path: each.agent for each in await client.list_reservations()}
 
 
+@on_sqlite
+async def test_a_typed_repository_is_the_checkouts_or_is_refused(anna, bob, shop):
+    await anna.reserve_files("src", reason="New login")
+    for spelling in ("Forge.invalid/Acme/Shop", f"{NAME}.git", f" {NAME}/"):
+        with pytest.raises(Conflict):
+            await bob.reserve_files("src/a.py", reason="Form", repository=spelling)
+    for folder in (str(shop), ".", "../shop", "~/shop"):
+        with pytest.raises(Invalid, match="is a folder"):
+            await bob.reserve_files("src/a.py", reason="Form", repository=folder)
+
+
 async def test_reserve_renew_expire_and_release(post, anna, bob):
     [first] = await anna.reserve_files("src", reason="New login", ttl_s=600)
     with pytest.raises(

@@ -1,5 +1,6 @@
 """Reservations, and the requests about them."""
 
+import re
 import unicodedata
 from dataclasses import dataclass
 from typing import Annotated
@@ -14,10 +15,21 @@ DEFAULT_TTL_S = 3600
 MAX_TTL_S = 86_400
 MAX_PER_REPOSITORY = 2000
 
+
+def normalize_repository(name: str) -> str:
+    """Return the name under which checkouts reserve. Under any other spelling, nothing would ever conflict."""
+    name = unicodedata.normalize("NFC", name).strip()
+    return canonical_name(f"https://{name}" if re.fullmatch(r"[\w-]+(\.[\w-]+)+/.+", name) else name)
+
+
+def _read_repository(name: str) -> str:
+    if re.match(r"/|(~|\.\.?)(/|$)", name.strip()):
+        raise ValueError(f"{name!r} is a folder; leave the repository out, or give its clone URL")
+    return normalize_repository(name)
+
+
 Repository = Annotated[
-    Key,
-    AfterValidator(lambda name: canonical_name(unicodedata.normalize("NFC", name))),
-    Field(description="A clone URL, or a name such as `github.com/acme/shop`."),
+    Key, AfterValidator(_read_repository), Field(description="A clone URL, or a name such as `github.com/acme/shop`.")
 ]
 Paths = Annotated[
     list[Line],

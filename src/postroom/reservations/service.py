@@ -17,6 +17,7 @@ from postroom.reservations.model import (
     Reservation,
     ReservationFilter,
     ReservationRelease,
+    normalize_repository,
 )
 from postroom.reservations.patterns import Pattern, is_within, normalize
 from postroom.reservations.store import ReservationStore
@@ -88,7 +89,8 @@ class Reservations:
 
     async def warn(self, caller: Caller, files: Located, *, session: str, own: Collection[str]) -> list[Overlap]:
         """Return the reservations of these files that the session has not been told of, except its `own`."""
-        repository, *paths = (unicodedata.normalize("NFC", text) for text in (files.repository, *files.paths))
+        repository = normalize_repository(files.repository)
+        paths = [unicodedata.normalize("NFC", path) for path in files.paths]
         overlaps = _find_overlaps(
             paths, [each for each in await self._live(caller, repository) if each.agent not in own]
         )
