@@ -67,6 +67,17 @@ async def test_a_token_changes_only_its_own_schedules_which_stop_with_it(post, a
     assert (stopped.paused, stopped.skip_reason, await anna.claim_next()) == (True, "revoked", [])
 
 
+async def test_a_token_that_is_issued_again_keeps_only_the_schedules_of_its_new_queues(post, anna):
+    token = await anna.request("POST", "/v1/tokens", {"name": "guest"})
+    async with Client(anna.daemon._replace(token=token["token"], agent=None)) as guest:
+        for name, queue in (("kept", "team/a"), ("s", "secret")):
+            await guest.set_schedule(name, queue, name, every_s=3600)
+    await anna.request("DELETE", "/v1/tokens/guest")
+    await anna.request("POST", "/v1/tokens", {"name": "guest", "queues": ["team/*"]})
+    assert (await advance(post, anna, 1)).skip_reason == "revoked"
+    assert [todo.title for todo in await anna.claim_next(limit=9)] == ["kept"]
+
+
 @sqlite
 async def test_over_mcp(anna):
     async with mcp_over_http(anna) as agent:
@@ -93,9 +104,9 @@ async def test_in_the_pages(anna, browser):  # noqa: F811
 
 GATE = """
     create function gate() returns trigger language plpgsql as
-    'begin perform pg_advisory_xact_lock_shared(1); return null; end';
+    'begin perform pg_advisory_xact_lock_shared(least(count(last_at), 1)) from schedules; return null; end';
     create trigger gate after insert on todos execute function gate();
-    select pg_advisory_lock(1)
+    select pg_advisory_lock(0), pg_advisory_lock(1)
 """
 
 
@@ -103,6 +114,10 @@ GATE = """
 async def test_each_of_1000_schedules_fires_once_although_a_daemon_is_killed_while_firing(database_url, tmp_path):
     def count(rows):
         return database.execute(f"select count(*) from {rows}").fetchone()[0]
+
+    def waiting_at(gate):
+        locks = "pg_locks join pg_database on pg_database.oid = database where datname = current_database()"
+        return count(f"{locks} and locktype = 'advisory' and objid = {gate} and not granted")
 
     with (
         serve(tmp_path / "a", POSTROOM_DATABASE=database_url) as victim,
@@ -118,9 +133,9 @@ async def test_each_of_1000_schedules_fires_once_although_a_daemon_is_killed_whi
         database.execute("drop index idx_todos_dedupe")  # or the key would hide a second firing
         database.execute(GATE)  # holds each daemon between creating its todos and its commit
         database.execute("update schedules set next_at = next_at - 86400000")
-        await until(
-            lambda: count("pg_stat_activity where datname = current_database() and wait_event = 'advisory'") == 2, 60
-        )
+        await until(lambda: waiting_at(0) == 2, 60)
+        database.execute("select pg_advisory_unlock(0)")  # both commit a batch, which must not be the same one
+        await until(lambda: waiting_at(1) == 2, 60)
         victim.kill()
         victim.wait()
         database.execute("select pg_advisory_unlock(1)")

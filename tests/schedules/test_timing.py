@@ -61,6 +61,8 @@ def test_one_does_not_catch_up_after_a_day():
         ({"cron": "0 0 0 * * *"}, "five fields"),
         ({"cron": "*/0 * * * *"}, "minute"),
         ({"cron": "@daily", "timezone": "Berlin"}, "did you mean 'Europe/Berlin'"),
+        ({"cron": "@daily", "timezone": "Europe/Berln"}, "did you mean 'Europe/Berlin'"),
+        ({"cron": "@daily", "timezone": "CEST"}, "use a name such as"),
         ({"every_s": 5, "timezone": "../Mars"}, "no time zone '../Mars'"),
         ({"cron": "@daily", "every_s": 5}, "either"),
         ({}, "either"),

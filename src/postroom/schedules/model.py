@@ -63,7 +63,7 @@ class Stored:
     is_busy: bool
     """Not a column: its last todo is unfinished."""
     is_revoked: bool
-    """Not a column: the token that set it is gone."""
+    """Not a column: the token that set it is gone, or was issued again without its queue."""
 
 
 @dataclass(kw_only=True)

@@ -36,7 +36,8 @@ limit :limit;
 
 -- name: load
 select *, coalesce((select state <> 'done' and reason is null from todos where id = last_todo_id), false),
-       token <> 'admin' and not exists (select 1 from tokens where tokens.name = token)
+       token <> 'admin' and not exists (select 1 from tokens where tokens.name = token),
+       (select queues from tokens where tokens.name = token)
 from schedules
 where name {in names}
 order by name;

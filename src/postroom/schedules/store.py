@@ -3,6 +3,9 @@
 from collections.abc import Sequence
 from typing import Any
 
+from pydantic_core import from_json
+
+from postroom.auth.model import matches_queue
 from postroom.db import Database, Transaction
 from postroom.schedules.model import Definition, Stored
 
@@ -24,8 +27,13 @@ class ScheduleStore:
 
     async def load(self, names: Sequence[str]) -> list[Stored]:
         """Return the schedules with these names."""
-        rows = await self.db.run("schedules.load", names=names)
-        return [Stored(name, Definition.model_validate_json(definition), *rest) for name, definition, *rest in rows]
+        found = []
+        for name, definition, *rest, queues in await self.db.run("schedules.load", names=names):
+            stored = Stored(name, Definition.model_validate_json(definition), *rest)
+            if queues and not matches_queue(from_json(queues), stored.definition.queue):
+                stored.is_revoked = True
+            found.append(stored)
+        return found
 
     async def save_progress(self, schedules: Sequence[Stored]) -> None:
         """Store the next, last and skipped runs."""

@@ -95,7 +95,8 @@ def _read_zone(name: str) -> ZoneInfo:
     zones, typed = _zone_names(), name.strip().replace(" ", "_").lower()
     if typed in zones:
         return ZoneInfo(zones[typed])
-    near = [each for each in zones if each.endswith(f"/{typed}")] or get_close_matches(typed, zones, 1, 0.8)
+    places = [each for each in zones if "/" in each]  # similar abbreviations, such as CEST and EST, are hours apart
+    near = [each for each in places if each.endswith(f"/{typed}")] or get_close_matches(typed, places, 1, 0.8)
     advice = f"did you mean {zones[near[0]]!r}?" if near else "use a name such as Europe/Berlin"
     raise Invalid(f"there is no time zone {name!r}; {advice}", field="timezone")
 
