@@ -60,6 +60,16 @@ async def test_work_passes_through_a_persons_step_whose_untrusted_text_stays_out
     assert "stranger" not in rig.prompts[-1]
 
 
+async def test_work_passes_through_a_persons_step_on_a_subject_with_a_branch(rig):
+    await rig.configure(WRITE)
+    await rig.finish(await rig.create("Step x", subject="cart"))
+    review = await rig.create("Review", queue="reviews", subject="cart", after=await plan(rig, a=""))
+    last = await rig.create("Step c", after=[review])
+    [claimed] = await rig.boss.claim_next("reviews", wait_s=50)
+    await rig.boss.complete(claimed)
+    assert files(rig.shop, (await rig.finish(last))[1]) == ["a", "c", "x"]
+
+
 @on_sqlite
 async def test_another_clone_fetches_the_work_and_fails_if_it_cannot(rig):
     for name in ("near", "far"):

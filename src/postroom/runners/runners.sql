@@ -223,8 +223,9 @@ select repository, count(*), min(created_at) from (
 group by repository;
 
 -- name: inherited
--- The predecessors of some todos, each with the last successful run on its branch.
-select todos.id, coalesce(merge_state, '') = 'merged', runs.repository, runs.branch, runs.head_commit, runs.base_commit
+-- The predecessors of some todos, each with the last successful run on its branch, and whether a run has done the todo itself.
+select todos.id, coalesce(merge_state, '') = 'merged', runs.repository, runs.branch, runs.head_commit, runs.base_commit,
+       (select 1 from runs as own where own.todo_id = todos.id and own.lease_id = todos.lease_id limit 1)
 from todos
 left join runs on todos.state = 'done' and runs.id = (
   select max(id || '') from runs as own

@@ -100,9 +100,9 @@ class RunStore:
         found, seen, ids = list[Inherited](), set[str](), [todo.id] if todo.after else []
         while ids:
             rows, ids = [row for row in await self.db.run("runners.inherited", ids=ids) if row[0] not in seen], []
-            for id, is_merged, folder, branch, commit, base_commit in rows:
+            for id, is_merged, folder, branch, commit, base_commit, has_own_run in rows:
                 seen.add(id)
-                if folder != repository:
+                if folder != repository or not has_own_run:
                     ids.append(id)
                 if branch:
                     found.append(
