@@ -138,8 +138,9 @@ async def test_wrong_dependencies_are_refused_by_name_and_store_nothing(graph):
         await graph.add("a b", "b c", "c a", queue="new")
     limited = Caller(name="bob", role="agent", queues=frozenset(["new"]))
     for name in ("secret", "unknown"):
-        with pytest.raises(NotFound, match=f"no todo td_{name}"):
+        with pytest.raises(NotFound, match=f"no todo td_{name}") as refusal:
             await graph.add("a", f"b {name}", queue="new", caller=limited)
+        assert refusal.value.hint == "use the whole id"
     await graph.let_pass(1)
     assert list(graph.todos.queues.known) == ["q"]
 

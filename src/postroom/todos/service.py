@@ -111,7 +111,8 @@ class Todos:
         queues = await Dependencies(tx or self.db).queues_of(outside)
         for id in sorted(outside):
             if queues.get(id, OUTBOX) == OUTBOX or not caller.may_use(queues[id]):
-                raise NotFound(f"there is no todo {id} in a queue that you may use", field="after")
+                hint = "use the whole id" if len(id) < WHOLE_ID_LENGTH else None
+                raise NotFound(f"there is no todo {id} in a queue that you may use", field="after", hint=hint)
 
     async def claim_next(self, caller: Caller, wanted: Claim) -> list[Todo]:
         """Claim the next todos, and wait for the first one. If the caller leaves meanwhile, give them back.
