@@ -5,6 +5,7 @@ import asyncio
 import psycopg
 import pytest
 
+from commands import postroom
 from edges.test_edges import mcp_over_http
 from pages.test_pages import OWN, browser, press, read, stranger  # noqa: F401 (fixtures)
 from postroom import Client, Conflict, Forbidden, NotFound
@@ -141,3 +142,10 @@ async def test_each_of_1000_schedules_fires_once_although_a_daemon_is_killed_whi
         database.execute("select pg_advisory_unlock(1)")
         await until(lambda: not count("schedules where last_at is null"), 60)
         assert database.execute("select count(*), count(distinct title) from todos").fetchone() == (1000, 1000)
+
+
+@sqlite
+async def test_only_cron_needs_the_time_zone_of_the_machine(post, anna):
+    for zone, timing, stored in (("CET-1CEST", "--every=1h", "UTC"), ("Asia/Tokyo", "--cron=@daily", "Asia/Tokyo")):
+        await asyncio.to_thread(postroom, post.settings.data, "schedule", "create", "s", "q", "Title", timing, TZ=zone)
+        assert (await anna.get_schedule("s")).timezone == stored

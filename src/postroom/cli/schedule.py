@@ -45,7 +45,7 @@ COLUMNS = [
 @click.argument("queue", type=QUEUE)
 @click.argument("title")
 @click.option("--cron", help='Five fields in quotes, such as "0 9 * * mon", or @daily.')
-@click.option("--timezone", "--tz", default=local_timezone, help="For --cron. This machine's by default.")
+@click.option("--timezone", "--tz", help="For --cron. This machine's by default.")
 @click.option("--every", "every_s", type=Duration(), help="An interval, instead of --cron.")
 @click.option("--missed", type=click.Choice(["one", "skip", "all"]), help="Which missed runs to catch up.")
 @click.option("--overlap", is_flag=True, help="Also fire while the last todo is unfinished.")
@@ -56,6 +56,8 @@ COLUMNS = [
 @click.option("--subject", help="Lets a runner continue one branch in every run.")
 def create(name: str, **definition: Any) -> None:
     """Create a schedule, or replace the one with this name."""
+    if definition["cron"] and not definition["timezone"]:
+        definition["timezone"] = local_timezone()
     _show(call("PUT", f"/v1/schedules/{name}", definition))
 
 
