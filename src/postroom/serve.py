@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import partial
 from types import FrameType
-from typing import Any
+from typing import Any, cast
 
 import uvicorn
 import uvloop
@@ -23,6 +23,7 @@ from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from postroom.app import create_app
 from postroom.compat.settings.daemon import more_listeners
+from postroom.edges.coalescing import CoalescingWriter
 from postroom.edges.limits import MAX_HEAD
 from postroom.errors import Invalid, Unavailable
 from postroom.runners import sandbox
@@ -81,6 +82,7 @@ class HeadLimitProtocol(HttpToolsProtocol):
     def on_headers_complete(self) -> None:
         self.head_room = None
         super().on_headers_complete()
+        self.cycle.transport = cast(asyncio.Transport, CoalescingWriter(self.transport))
 
     def on_message_complete(self) -> None:
         self.head_room = MAX_HEAD
