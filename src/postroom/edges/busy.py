@@ -9,14 +9,15 @@ from postroom.edges.http import Handler, StrictRoute
 
 
 class BusyRoute(StrictRoute):
-    """Calls its endpoint directly for a small, valid body. FastAPI serves all else, so errors are the same.
+    """Calls its endpoint directly for a small, valid body, or for none. FastAPI serves all else, so errors are the same.
 
-    Its dependencies must be coroutine functions of the request alone, and its endpoint must return the declared type.
+    Its dependencies must be coroutine functions of the request alone, and its endpoint must return the declared type
+    or a response.
     """
 
     def endpoint_handler(self) -> Handler:
         general, dependant = super().endpoint_handler(), self.dependant
-        if not self.body_field or not (serializer := self.response_field) or dependant.query_params:
+        if not (serializer := self.response_field) or dependant.query_params:
             return general
         dependencies: dict[Any, Any] = {each.name: each.call for each in dependant.dependencies}
 
@@ -28,20 +29,22 @@ class BusyRoute(StrictRoute):
             head = Response(status_code=self.status_code or 200)
             given = ((dependant.request_param_name, request), (dependant.response_param_name, head))
             value = await self.endpoint(**arguments, **{name: value for name, value in given if name})
+            if isinstance(value, Response):
+                return value
             return Response(serializer.serialize_json(value), head.status_code, media_type="application/json")
 
         return handle
 
     async def _read_arguments(self, request: Request) -> dict[str, Any] | None:
-        assert self.body_field
-        if not 0 < len(await request.body()) <= limits.DEFAULT.bytes or not isinstance(
-            body := await request.json(), dict
-        ):
-            return None
-        model, errors = self.body_field.validate(body)
-        if errors:
-            return None
-        arguments = dict(vars(model)) if self._embed_body_fields else {self.body_field.name: model}
+        arguments: dict[str, Any] = {}
+        if self.body_field:
+            is_small = 0 < len(await request.body()) <= limits.DEFAULT.bytes
+            if not (is_small and isinstance(body := await request.json(), dict)):
+                return None
+            model, errors = self.body_field.validate(body)
+            if errors:
+                return None
+            arguments = dict(vars(model)) if self._embed_body_fields else {self.body_field.name: model}
         for field in self.dependant.path_params:
             arguments[field.name], errors = field.validate(request.path_params[field.name])
             if errors:

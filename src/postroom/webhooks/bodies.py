@@ -21,7 +21,8 @@ def is_quick(raw: bytes) -> bool:
     """Return whether a body is cheap enough to read on the event loop. Long Markdown in a string can take a second."""
     if len(raw) > QUICK_BODY_BYTES or not raw.startswith(b"{"):
         return False
-    return max(map(len, raw.replace(b'\\"', b"..").split(b'"'))) <= QUICK_STRING_BYTES
+    quoted, block = raw.replace(b'\\"', b".."), QUICK_STRING_BYTES // 2  # a longer string covers a whole block
+    return all(b'"' in quoted[end - block : end] for end in range(block, len(raw), block))
 
 
 def parse(raw: bytes) -> Body:

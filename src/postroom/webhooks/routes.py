@@ -12,6 +12,7 @@ from pydantic_core import to_json
 
 from postroom.agents.routes import Caller
 from postroom.edges import http
+from postroom.edges.busy import BusyRoute
 from postroom.errors import TooLarge, TooSlow, Unavailable
 from postroom.fields import Id
 from postroom.webhooks.model import Event, Explained, NewSource, Received, Refusal, SourceShown
@@ -39,7 +40,8 @@ async def _read(name: str, request: Request, webhooks: Webhooks) -> AsyncIterato
     Large bodies arrive on disk and enter memory one at a time, so neither many senders nor slow ones hold up others.
     """
     source = webhooks.source(name)
-    query = [(f"?{key}".encode(), value.encode()) for key, value in request.query_params.multi_items()]
+    given = request.query_params.multi_items() if request.scope["query_string"] else []
+    query = [(f"?{key}".encode(), value.encode()) for key, value in given]
     head = WebhookRequest.read([*request.headers.raw, *query], b"")
     with SpooledTemporaryFile(LARGE_BODY) as spool:
         try:
@@ -65,8 +67,6 @@ async def _copy_body(request: Request, file: IO[bytes], max_bytes: int) -> None:
         raise Unavailable(f"the body could not be buffered: {error.strerror}") from error
 
 
-@router.post("/hooks/{name}/", status_code=202, response_model=Received, include_in_schema=False)  # a common slip
-@router.post("/hooks/{name}", status_code=202, response_model=Received)
 async def receive(name: str, request: Request) -> Response:
     """Receive a webhook. The status is 202, or 200 for providers that require it."""
     webhooks = await _webhooks(request)
@@ -76,6 +76,18 @@ async def receive(name: str, request: Request) -> Response:
     if isinstance(answer, str):
         return PlainTextResponse(answer)
     return Response(to_json(answer), status, media_type="application/json")
+
+
+for path in ("/hooks/{name}", "/hooks/{name}/"):  # the slash is a common slip
+    router.add_api_route(
+        path,
+        receive,
+        methods=["POST"],
+        status_code=202,
+        response_model=Received,
+        include_in_schema=not path.endswith("/"),
+        route_class_override=BusyRoute,
+    )
 
 
 @router.get("/v1/events")

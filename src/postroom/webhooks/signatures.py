@@ -28,8 +28,9 @@ class WebhookRequest(NamedTuple):
         """Join the lines of a repeated header with commas, as proxies do."""
         headers: dict[str, dict[str, None]] = {}
         for line, value in lines:
-            # Svix and Forgejo have names of their own for the same headers.
-            name = re.sub("^svix-", "webhook-", re.sub("^x-forgejo-", "x-gitea-", line.decode("latin-1").lower()))
+            name = line.decode("latin-1").lower()
+            if name.startswith(("svix-", "x-forgejo-")):  # their own names for the same headers
+                name = re.sub("^svix-", "webhook-", re.sub("^x-forgejo-", "x-gitea-", name))
             headers.setdefault(name, {})[value.decode("latin-1").strip()] = None
         return cls({name: ", ".join(values) for name, values in headers.items()}, body)
 
