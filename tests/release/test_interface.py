@@ -24,6 +24,7 @@ async def test_nothing_released_is_gone(post, anna):
 
 
 async def test_the_guard_reports_removals_and_new_required_inputs(post, anna, monkeypatch):
+    await find_breaks(post, anna)  # imports every module, which might otherwise keep a copy of what is patched
     post.app.router.routes = [route for route in post.app.routes if route.path != "/v1/todos/batch"]
     create = todo.commands["create"]
     monkeypatch.setattr(create, "params", [each for each in create.params if "--payload" not in each.opts])
