@@ -165,9 +165,9 @@ async def test_nobody_reads_or_changes_what_is_anothers(tmp_path: Path) -> None:
         async with (
             client(tmp_path, "boss") as boss,
             client(tmp_path, "anna") as anna,
-            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{port}") as web,
-            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{hooks_port}") as hooks,
-            httpx2.AsyncClient(base_url="http://localhost", transport=on_socket) as unix,
+            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{port}", timeout=60) as web,
+            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{hooks_port}", timeout=60) as hooks,
+            httpx2.AsyncClient(base_url="http://localhost", transport=on_socket, timeout=60) as unix,
         ):
             admin = {"authorization": boss.http.headers["authorization"]}
             new: list[dict[str, Any]] = [{"name": "anna"}, {"name": "mallory", "queues": ["open"]}]

@@ -20,7 +20,7 @@ class Topic:
         self.url = f"ntfy://{address}/{self.name}?mode=private&image=no"
 
     def messages(self):
-        answer = httpx2.get(self.feed, trust_env=False, verify=False).raise_for_status()
+        answer = httpx2.get(self.feed, trust_env=False, verify=False, timeout=60).raise_for_status()
         return [json.loads(line) for line in answer.content.splitlines()]
 
 

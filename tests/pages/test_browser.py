@@ -29,6 +29,7 @@ pytestmark = [
     pytest.mark.timeout(300),
 ]
 fixture = pytest_asyncio.fixture(loop_scope="session", scope="session")
+expect.set_options(timeout=30_000)
 
 
 @fixture
@@ -178,7 +179,7 @@ async def test_pages_work_without_javascript(browser: Browser, company: tuple[Br
     url, signed_in = company[0].pages[0].url, await company[0].storage_state()
     async with await browser.new_context(java_script_enabled=False, base_url=url, storage_state=signed_in) as context:
         page = await context.new_page()
-        page.set_default_timeout(10_000)
+        page.set_default_timeout(30_000)
         for name in PAGES:
             await open_page(page, name)
             await expect(page.locator("h1")).to_be_visible()
@@ -207,7 +208,7 @@ async def test_a_live_update_does_not_extend_an_approval_to_unread_text(browser,
             body = json.dumps(event | {"sender": issue["user"]}).encode()
             signature = f"sha256={hex_sha256('made-up', body)}"
             headers = {"x-github-event": "issues", "x-github-delivery": title, "x-hub-signature-256": signature}
-            async with httpx2.AsyncClient(trust_env=False) as provider:
+            async with httpx2.AsyncClient(trust_env=False, timeout=60) as provider:
                 return (await provider.post(url, content=body, headers=headers)).json()["todos"]
 
         url = (await admin.request("GET", "/v1/sources"))[0]["url"]

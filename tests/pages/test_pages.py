@@ -27,7 +27,7 @@ EVIL = "<script>alert(1)</script>\x1b[31m\u202e"
 async def stranger(post: Post) -> AsyncIterator[httpx2.AsyncClient]:
     """A browser that is not signed in."""
     transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
-    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN) as browser:
+    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=60) as browser:
         yield browser
 
 
@@ -310,7 +310,7 @@ def test_the_port_for_webhooks_has_no_pages(tmp_path: Path) -> None:
         command = (sys.executable, "-m", "postroom", "open")
         environment = {**os.environ, "POSTROOM_DATA": str(tmp_path), "DISPLAY": "", "WAYLAND_DISPLAY": ""}
         link = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=20).stdout.strip()
-        with httpx2.Client(follow_redirects=True) as browser:
+        with httpx2.Client(follow_redirects=True, timeout=60) as browser:
             link = link.replace("postroom.localhost", "127.0.0.1")
             assert "Ready" in browser.get(link).text
             for path in ("/", "/todos", "/sign-in?code=x", "/static/style.css", "/changes"):

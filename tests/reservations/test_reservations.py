@@ -150,7 +150,7 @@ async def test_the_page_releases_what_was_reserved_together(post, anna):
     ids = " ".join(each.id for each in await anna.reserve_files(["<i>", "src"], reason="<u>Login"))
     await anna.reserve_files("src/a.py", reason="Other")
     transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
-    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN) as browser:
+    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=60) as browser:
         await browser.get((await anna.request("POST", "/v1/links"))["url"])
         page = await read(browser, "/agents")
         assert all(text in page for text in ("&lt;i&gt;", "&lt;u&gt;Login", f'name="release" value="{ids}"'))

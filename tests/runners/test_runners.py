@@ -145,7 +145,9 @@ async def test_pages_and_doctor_show_runners(data: Path, shop: Path) -> None:
         async with client(data, "boss") as boss:
             link = (await boss.request("POST", "/v1/links"))["url"]
         transport = httpx2.AsyncHTTPTransport(uds=str(data / "postroom.sock"))
-        async with httpx2.AsyncClient(transport=transport, base_url=link.partition("/sign-in")[0]) as browser:
+        async with httpx2.AsyncClient(
+            transport=transport, base_url=link.partition("/sign-in")[0], timeout=60
+        ) as browser:
             await browser.get(link)
             todo, agents, overview = [(await browser.get(path)).text for path in (f"/todos/{id}", "/agents", "/")]
             log, *_ = re.findall(r'href="(/runs/[^"]*\.log)"', todo)

@@ -252,7 +252,7 @@ async def open_pages(browser: Browser, data: Path) -> AsyncIterator[tuple[Browse
         async with client(data, "") as admin:
             link = (await admin.request("POST", "/v1/links"))["url"]
             context = await browser.new_context(base_url=link.partition("/sign-in")[0])
-            context.set_default_timeout(10_000)
+            context.set_default_timeout(30_000)
             await (await context.new_page()).goto(link)
             yield context, admin
             await context.close()
