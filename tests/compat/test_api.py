@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from datetime import datetime
 
 import httpx2
 import pytest
@@ -234,3 +235,20 @@ async def test_the_http_socket_speaks_the_terminal_protocol(post, tmp_path):
         assert [each["body"] for each in (await ask("history", client_id="c"))["messages"]] == ["Hello"]
         assert (await ask("message"))["error"]["field"] == "message_id"
         assert (await ask("unregister", endpoint_id=id))["endpoint"]["live"] is False
+
+
+async def test_a_claim_without_a_ttl_expires_although_its_token_stays_active(post, curl):
+    await curl.put("/v0.1/v1/queues/slow", json={"lease_s": 900})
+    ids = [(await send(curl, "/v0.1/v1/todos", queue=queue, title="T"))["todo"]["id"] for queue in ("q", "q", "slow")]
+    claimed = [(await send(curl, f"/v0.1/v1/todos/{ids[0]}/claim"))["todo"]]
+    claimed += (await send(curl, "/v0.1/v1/todos/claim", limit=2))["todos"]
+    leases = [
+        datetime.fromisoformat(each["lease_expires_at"]) - datetime.fromisoformat(each["claimed_at"])
+        for each in claimed
+    ]
+    assert [round(lease.total_seconds(), -2) for lease in leases] == [300, 300, 900]
+    assert all(each["lease_id"] for each in claimed)
+    await post.let_pass(200)
+    assert (await send(curl, "/v0.1/v1/todos/claim"))["todos"] == []  # the worker, restarted after a crash
+    await post.let_pass(200)
+    assert [todo["id"] for todo in (await send(curl, "/v0.1/v1/todos/claim", limit=3))["todos"]] == ids[:2]

@@ -17,6 +17,8 @@ from postroom.fields import CleanJson, Id, Key, Note, QueueName
 from postroom.messages.model import Wait
 from postroom.todos import model
 
+DEFAULT_LEASE_S = 300
+
 Ttl = Annotated[float, Field(ge=1, le=86_400)]
 Verb = Literal["complete", "fail", "release"]
 OUTCOMES: dict[Verb, Literal["done", "failed", "released"]] = {
@@ -70,6 +72,12 @@ class Outcomes(Fields):
     claim: ClaimAlso | None = None
 
 
+def _lease_s(call: Call, given: Claim, queue: str) -> int:
+    """Always name a duration. Otherwise any call by the owner renews the lease, so a crashed worker's never ends."""
+    settings = call.state.queues.known.get(queue)
+    return given.lease_s or (settings and settings.lease_s) or DEFAULT_LEASE_S
+
+
 def _extend_claimed(new: Json) -> Json:
     return new | {"todos": [views.todo(each) | each for each in new["todos"]]}
 
@@ -78,7 +86,8 @@ def _extend_claimed(new: Json) -> Json:
 async def claim_next(call: Call, given: ClaimNext) -> Json:
     call.caller.check_not_run()
     todos, worker = call.state.todos, await as_worker(call, given.worker)
-    wanted = model.Claim(queues=given.queues, limit=given.limit, lease_s=given.lease_s, claim_key=given.claim_key)
+    longest_s = max(_lease_s(call, given, queue) for queue in given.queues or call.state.queues.known or [""])
+    wanted = model.Claim(queues=given.queues, limit=given.limit, lease_s=longest_s, claim_key=given.claim_key)
 
     async def look() -> list[model.Todo]:
         """A worker also takes what is assigned to its token, and holds that under the token's name."""
@@ -89,8 +98,17 @@ async def claim_next(call: Call, given: ClaimNext) -> Json:
                 claimed = await todos.claim_next(call.caller, wanted)
         return claimed
 
+    async def with_own_lease(todo: model.Todo) -> model.Todo:
+        """One claim gives all todos the same lease, but their queues may differ."""
+        if (lease_s := _lease_s(call, given, todo.queue)) != longest_s and todo.lease_id:
+            lease = model.Lease(id=todo.id, lease_id=todo.lease_id, lease_s=lease_s)
+            with suppress(Conflict):  # cancelled meanwhile
+                todo = await todos.heartbeat_one(await as_own(call, todo.owner), lease)
+        return todo
+
     topics = [f"queue:{name}" for name in given.queues] or ["queue"]
-    return {"todos": list(map(show, await call.state.database.signals.wait(look, topics, given.wait_s)))}
+    claimed = await call.state.database.signals.wait(look, topics, given.wait_s)
+    return {"todos": [show(await with_own_lease(todo)) for todo in claimed]}
 
 
 @route("POST", "/v1/todos/{id}/claim", Shared(fields="ttl_s claim_key worker", extend=add_todo))
@@ -101,7 +119,8 @@ async def claim(call: Call, given: Claim) -> Json:
     async with explain_conflict(call):
         if todo.state == "claimed" and not (given.claim_key and given.claim_key == todo.claim_key):
             raise Conflict(f"todo {todo.id} cannot be claimed: {todo.owner} works on it")
-        return {"todo": show(await call.state.todos.claim(caller, todo.id, given.lease_s, claim_key=given.claim_key))}
+        lease_s = _lease_s(call, given, todo.queue)
+        return {"todo": show(await call.state.todos.claim(caller, todo.id, lease_s, claim_key=given.claim_key))}
 
 
 @route("POST", "/v1/todos/{id}/heartbeat", Shared(fields="ttl_s", extend=add_todo))
