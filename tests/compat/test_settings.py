@@ -307,3 +307,16 @@ async def test_titles_keep_wide_spaces_and_joined_emoji(http):
     title = "Erreur\xa0: 注文\u3000👨\u200d🎨"
     trial = await http.post("/v1/sources/local/rules/test", json={"body": {"title": title}})
     assert trial.json()["trial"]["todos"][0]["title"] == title
+
+
+async def test_a_replay_reports_only_its_own_todos(http, cli):
+    async def replay():
+        event = (await http.post(f"/v0.1/v1/events/{id}/replay")).json()["event"]
+        return event["state"], [(todo["queue"], todo["created"]) for todo in event["todos"]]
+
+    id = (await http.post("/hooks/github", **issue())).json()["event_id"]
+    assert await replay() == ("routed", [("inbox", False)])
+    await cli("rules add github --queue bugs")
+    assert [await replay(), await replay()] == [("routed", [("bugs", True)]), ("routed", [("bugs", False)])]
+    await cli("rules add github --drop --at 0")
+    assert await replay() == ("ignored", [])

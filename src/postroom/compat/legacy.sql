@@ -157,6 +157,10 @@ where id = :id;
 select id from todos
 where id {in ids} and created_at >= :received_at;
 
+-- name: created_from_event
+select id from todos
+where id {in ids} and event_id = :event_id;
+
 -- name: engine [sqlite]
 select 'sqlite';
 

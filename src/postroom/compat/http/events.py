@@ -38,7 +38,8 @@ class Discard(Fields):
     note: Note = ""
 
 
-async def _show(call: Call, id: str, *, whole: bool = False) -> Json:
+async def _show(call: Call, id: str, *, whole: bool = False, replayed: dict[str, bool] | None = None) -> Json:
+    """`replayed` holds the only todos to show, each with whether it is new."""
     webhooks = call.state.webhooks
     event = await webhooks.get(call.caller, id)
     source = webhooks.sources.get(event.source)
@@ -46,14 +47,15 @@ async def _show(call: Call, id: str, *, whole: bool = False) -> Json:
     [(digest, size, headers)] = await call.query("event", id=event.id)
     rows = await call.query("made_by_event", ids=[todo.id for todo in event.todos], received_at=event.received_at)
     made = {id for (id,) in rows}
+    created = {todo.id: todo.id in made for todo in event.todos} if replayed is None else replayed
     state, _, reason = event.decision.partition(": ")  # as imported from 0.1
     if state not in ("ignored", "unparsed", "held"):
         state, reason = "ignored", event.decision
     shown = views.pick(views.dump(event), "id source kind title deliveries received_at rules_version") | {
         "provider": source and source.provider,
         "action": explained.facts.action if explained else "",
-        "state": "routed" if event.todos else state,
-        "reason": None if event.todos else reason,
+        "state": "routed" if created else state,
+        "reason": None if created else reason,
         "verification": event.secret,
         "delivery_key": event.key,
         "digest": digest,
@@ -61,8 +63,9 @@ async def _show(call: Call, id: str, *, whole: bool = False) -> Json:
         "body_bytes": size,
         "suspected_replay": event.copy_of is not None,
         "todos": [
-            {"todo_id": todo.id, "queue": todo.queue, "rule": todo.rule, "created": todo.id in made}
+            {"todo_id": todo.id, "queue": todo.queue, "rule": todo.rule, "created": created[todo.id]}
             for todo in event.todos
+            if todo.id in created
         ],
     }
     if whole:
@@ -101,10 +104,15 @@ async def get_raw(call: Call) -> Response:
 
 @route("POST", "/v1/events/{id}/replay", Shared(keyed=True))
 async def replay(call: Call) -> Json:
+    """Answer with the todos that this replay created or joined, rather than all that the event has led to."""
     async with once(call, "replay") as record:
-        if not record.is_finished:
-            await call.state.webhooks.replay(call.caller, call.path["id"])
-    return {"event": await _show(call, call.path["id"]), "repeated": record.is_finished}
+        if record.is_finished:
+            return {"event": await _show(call, call.path["id"]), "repeated": True}
+        before = await call.state.webhooks.get(call.caller, call.path["id"])
+        ids = (await call.state.webhooks.replay(call.caller, before.id)).todos
+    own = {id for (id,) in await call.query("created_from_event", ids=ids, event_id=before.id)}
+    created = own - {todo.id for todo in before.todos}
+    return {"event": await _show(call, before.id, replayed={id: id in created for id in ids}), "repeated": False}
 
 
 @route("POST", "/v1/events/replay")
