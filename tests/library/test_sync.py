@@ -36,6 +36,33 @@ client.close()
 os.write(closed[1], b".")
 os.wait()
 """
+OUTLIVING = """
+import sys, threading
+from postroom import SyncClient, connect
+
+queue, url = sys.argv[1:]
+used, unused = (SyncClient(connect(url) if url else None) for _ in range(2))
+used.create(queue, "before")
+
+def work():
+    threading.main_thread().join()
+    print(used.create(queue, "after").title, len(unused.claim_next(queue, limit=5)))
+
+threading.Thread(target=work).start()
+"""
+
+
+@pytest.fixture
+def run_program(form, name, daemon, request, monkeypatch):
+    def run(program):
+        command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", program, name, url]
+        done = subprocess.run(command, capture_output=True, text=True, timeout=60)
+        assert (done.returncode, done.stderr) == (0, "")
+        return done.stdout
+
+    monkeypatch.setenv("POSTROOM_DATA", str(daemon))
+    url = "" if form == "daemon" else request.getfixturevalue(f"shared_{form}")
+    return run
 
 
 async def test_threads_share_a_client_while_a_loop_runs(target, name):
@@ -54,12 +81,12 @@ async def test_a_forgotten_client_ends_its_threads(target):
     await until(lambda: set(threading.enumerate()) <= before)
 
 
-def test_parent_and_child_work_after_a_fork(form, target, name, daemon, request, monkeypatch):
-    monkeypatch.setenv("POSTROOM_DATA", str(daemon))
-    url = "" if form == "daemon" else request.getfixturevalue(f"shared_{form}")
-    command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", FORKING, name, url]
-    run = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    assert (run.returncode, run.stderr) == (0, "")
+def test_parent_and_child_work_after_a_fork(run_program, target, name):
+    run_program(FORKING)
     with SyncClient(target) as client:
         titles = {todo.title for todo in client.list_todos(queue=name).todos}
     assert titles == {"before", "child", "parent", "child alone"}
+
+
+def test_a_thread_works_on_after_the_main_thread_has_ended(run_program):
+    assert run_program(OUTLIVING) == "after 2\n"

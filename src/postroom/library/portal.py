@@ -4,18 +4,53 @@ import asyncio
 import os
 import threading
 from collections.abc import Awaitable, Callable
-from concurrent.futures import CancelledError
-from typing import TypeVar
+from concurrent.futures import CancelledError, Executor, Future, ThreadPoolExecutor
+from typing import Any, TypeVar, TypeVarTuple
 
 from postroom.client import Client
 from postroom.errors import Unavailable
 
 T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
 
 CLOSE_TIMEOUT_S = 30
 
 _inherited: list["Portal"] = []
 """The portals of parent processes. Finalizing one would close connections that the parent still uses."""
+
+
+class _Loop(asyncio.SelectorEventLoop):
+    """Python stops all executors when the main thread ends, although other threads and `atexit` hooks still run."""
+
+    def run_in_executor(self, executor: Executor | None, func: Callable[[*Ts], T], *args: *Ts) -> asyncio.Future[T]:
+        try:
+            return super().run_in_executor(executor, func, *args)
+        except RuntimeError:
+            if not _have_executors_stopped():
+                raise
+        return asyncio.wrap_future(_run_in_thread(func, *args), loop=self)
+
+
+def _have_executors_stopped() -> bool:
+    with ThreadPoolExecutor(1) as probe:
+        try:
+            probe.submit(int)
+        except RuntimeError:
+            return True
+    return False
+
+
+def _run_in_thread(function: Callable[..., T], *arguments: Any) -> Future[T]:
+    def run() -> None:
+        if future.set_running_or_notify_cancel():
+            try:
+                future.set_result(function(*arguments))
+            except BaseException as error:
+                future.set_exception(error)
+
+    future: Future[T] = Future()
+    threading.Thread(target=run, name="postroom-executor", daemon=True).start()
+    return future
 
 
 class Portal:
@@ -39,7 +74,7 @@ class Portal:
             if self.is_closed:
                 raise Unavailable("the client is closed")
             if self.loop is None:
-                self.loop = asyncio.SelectorEventLoop()
+                self.loop = _Loop()
                 self.thread.start()
             future = asyncio.run_coroutine_threadsafe(run(), self.loop)
         try:
