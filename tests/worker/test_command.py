@@ -9,6 +9,7 @@ import pytest
 from click.testing import CliRunner
 
 from postroom import connect
+from postroom.cli.command import WrongUsage
 from postroom.cli.main import postroom
 from postroom.errors import PostroomError
 
@@ -61,3 +62,29 @@ def test_a_mistake_is_one_line(handler, problem, tmp_path, monkeypatch):
     assert isinstance(error, PostroomError)
     [line] = str(error).splitlines()
     assert problem in line
+
+
+@pytest.mark.parametrize(
+    ("words", "problem"),
+    [
+        (["--queue", "A B"], "--queue: 'A B' does not match"),
+        (["--lease", "0"], "--lease: must be between"),
+        (["--time-limit", "0"], "--time-limit: must be more than 0"),
+        (["--database", "jobs.db"], "--database: must start with sqlite:///"),
+    ],
+)
+def test_a_wrong_value_is_named_by_its_option(words, problem, tmp_path, monkeypatch):
+    error = refusal(tmp_path, monkeypatch, *words)
+    assert isinstance(error, WrongUsage)
+    assert f"{error.field}: {error}".startswith(problem)
+
+
+def test_an_unreadable_file_does_not_suggest_overwriting_the_daemons_database(tmp_path, monkeypatch):
+    (tmp_path / "jobs.db").write_text("not a database")
+    assert "--database" in refusal(tmp_path, monkeypatch).hint
+
+
+def refusal(folder, monkeypatch, *words):
+    monkeypatch.setattr(sys, "path", sys.path.copy())
+    line = ["worker", "json:dumps", "-q", "q", "--until-empty", "--database", f"sqlite:///{folder}/jobs.db", *words]
+    return CliRunner().invoke(postroom, line).exception

@@ -18,10 +18,13 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Command, Duration, Name, WrongUsage
+from postroom.errors import Invalid, Misconfigured, PostroomError, Unavailable
 
 T = TypeVar("T")
 
 EXIT_TIMEOUT_S = 1.0
+OPTIONS = {"queues": "--queue", "lease_s": "--lease", "time_limit_s": "--time-limit", "url": "--database"}
+"""The option behind each argument of the library that it may refuse."""
 
 
 @click.command(cls=Command)
@@ -47,9 +50,24 @@ def worker(handler: str, queues: tuple[str, ...], until_empty: bool, database: s
             await client.list_queues()  # a worker would wait for an absent daemon for ever
             return await worker.run(until_empty=until_empty)
 
-    stats = _run(work())
+    try:
+        stats = _run(work())
+    except (Invalid, Misconfigured) as error:
+        raise _name_option(error) from None
+    except Unavailable as error:
+        if database and database.strip().startswith("sqlite:"):  # the engine's hints are about the daemon's file
+            error.hint = "check the file that --database names"
+        raise
     summary = f"{stats.completed} done, {stats.failed} failed, {stats.released} released, {stats.lost} lost"
     output.answer(asdict(stats), summary)
+
+
+def _name_option(error: PostroomError) -> PostroomError:
+    """Restate the refusal of a Python argument in terms of the command line."""
+    field = error.field or ""
+    if not (option := OPTIONS.get(field.partition(".")[0])):
+        return error
+    return WrongUsage(str(error).removeprefix(field).lstrip(": "), field=option)
 
 
 def load_handler(reference: str) -> Callable[..., Any]:
