@@ -90,3 +90,9 @@ def test_parent_and_child_work_after_a_fork(run_program, target, name):
 
 def test_a_thread_works_on_after_the_main_thread_has_ended(run_program):
     assert run_program(OUTLIVING) == "after 2\n"
+
+
+def test_a_view_works_as_another_agent_and_keeps_its_client_alive(target, name):
+    with SyncClient(target).as_agent(name) as view:
+        assert view.claim(view.create(name, "T")).owner == name
+    assert view.list_todos(queue=name).todos[0].created_by == name

@@ -1,5 +1,6 @@
 """The synchronous client. Each method takes its signature and docstring from `Client`."""
 
+import copy
 import weakref
 from collections.abc import Awaitable, Callable
 from functools import wraps
@@ -16,7 +17,7 @@ T = TypeVar("T")
 def _blocking(verb: Callable[Concatenate[Client, P], Awaitable[T]]) -> Callable[Concatenate["SyncClient", P], T]:
     @wraps(verb)
     def call(self: "SyncClient", /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return self._portals.get().run(lambda client: verb(client, *args, **kwargs))
+        return self._portals.get().run(lambda client: verb(self._identify(client), *args, **kwargs))
 
     return call
 
@@ -27,6 +28,10 @@ class SyncClient:
     Args:
         client: What to connect to: `Client(url, token)` or `connect(database_url)`. By default `Client()`.
     """
+
+    _agent: str | None = None
+    _parent: "SyncClient | None" = None
+    """Set in a view, whose connections would close if the parent were garbage collected."""
 
     def __init__(self, client: Client | None = None) -> None:
         if not isinstance(client, Client | None):
@@ -43,7 +48,17 @@ class SyncClient:
 
     def close(self) -> None:
         """Close the connections. Later calls raise `Unavailable`."""
-        self._portals.get().close(wait=True)
+        if self._parent is None:
+            self._portals.get().close(wait=True)
+
+    def as_agent(self, name: str) -> Self:
+        """Return a view that works under another agent name. It shares this client's connections and lifetime."""
+        view = copy.copy(self)
+        view._agent, view._parent = name, self
+        return view
+
+    def _identify(self, client: Client) -> Client:
+        return client if self._agent is None else client.as_agent(self._agent)
 
     create = _blocking(Client.create)
     create_many = _blocking(Client.create_many)
