@@ -23,6 +23,10 @@ DIFFERENCES = (
         now="Both are queued. An interrupted write is marked `in_doubt`, and may arrive twice.",
     ),
     Difference(
+        old="Inboxes with `--ack acknowledged`, and their unread mail",
+        now="They no longer wait for an acknowledgement, though `ack` still works. Attach again to require one.",
+    ),
+    Difference(
         old="Notices about assigned, finished and dead todos",
         now="Those of the last ten minutes are sent again. Older unsent ones are dropped.",
     ),

@@ -32,6 +32,19 @@ DIFFERENCES = (
         "free name, which is then its own. `speaks_as` reserves names but does not restrict the token.",
     ),
     Difference(
+        old="A claim without `ttl_s` lasted for the queue's lease or five minutes",
+        now="If the claim is also valid today, any call by its owner renews the [lease](todos.md#leases), which "
+        "otherwise lasts up to an hour. The same goes for commands, Python and MCP. Pass `ttl_s` or `--ttl`.",
+    ),
+    Difference(
+        old="Titles with line breaks, tabs or other control characters",
+        now="New ones are refused, also in commands, Python and MCP. Put such text into the payload.",
+    ),
+    Difference(
+        old="Mail for an inbox with `ack_mode` `acknowledged` was offered once",
+        now="It is unread again if no acknowledgement comes within 30 seconds.",
+    ),
+    Difference(
         old="Names with `/` or `@` in messages; several endpoints with one name",
         now="Use letters, digits and `._-`. A name has one endpoint, and the newest attachment wins.",
     ),
