@@ -139,6 +139,17 @@ def test_the_bridge_starts_from_the_entry_that_setup_wrote(shell):
         assert "Deployed" in json.loads(bridge.stdout.readline())["params"]["content"]
 
 
+def test_a_bridge_without_a_name_gets_the_work_and_mail_of_its_token(shell):
+    (shell.home / "plain.token").write_text(shell.json("token create plain")["token"])
+    shell.json("todo create assigned Build --for plain")
+    with shell.start("postroom mcp --token-file plain.token") as bridge:
+        client = {"name": "test", "version": "1"}
+        rpc(bridge, "initialize", protocolVersion="2025-06-18", capabilities={}, clientInfo=client)
+        claimed = rpc(bridge, "tools/call", name="claim_next", arguments={"queues": ["assigned"], "wait_s": 0})
+        assert [todo["owner"] for todo in claimed["structuredContent"]["todos"]] == ["plain"]
+        assert rpc(bridge, "tools/call", name="swarm_read", arguments={})["structuredContent"]["mailbox"] == "plain"
+
+
 def test_setup_writes_only_on_request_and_revokes_the_token_with_its_last_entry(shell, tmp_path):
     project, secret = tmp_path / ".codex/config.toml", shell.home / "data/clients/codex.token"
     shell.json(f"setup codex --project {tmp_path}")

@@ -16,6 +16,11 @@ DIFFERENCES = (
         "and `setup NAME` changes files without `--write`. Set `POSTROOM_API=0.1` to run every command as 0.1 did.",
     ),
     Difference(
+        old="Commands of an agent program, and `mcp` without options, worked under the token's name",
+        now="They work as an [agent](agents.md) that is named after its folder. Set `POSTROOM_AGENT` to the old name. "
+        "The entries that 0.1's `setup` wrote keep the token's name.",
+    ),
+    Difference(
         old="The text of errors, `status`, `doctor`, `setup` and `queue`; the names of `doctor`'s checks",
         now="Rely on exit codes and `--json`. `setup --json` reports no `action` or `backup` for a file.",
     ),

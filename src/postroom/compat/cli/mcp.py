@@ -8,9 +8,10 @@ from typing import Any
 import click
 
 from postroom.cli.connect import call
-from postroom.cli.mcp import RESTART_S, Bridge
+from postroom.cli.mcp import RESTART_S, Bridge, Message
 from postroom.cli.output import warn
 from postroom.compat.cli.command import PREFIX, Json, ack_mode, given
+from postroom.daemon import find_daemon
 from postroom.errors import Invalid, PostroomError, Unavailable
 from postroom.files import expand_path, read_text
 
@@ -23,6 +24,13 @@ class SubscribingBridge(Bridge):
     def __init__(self, channel: bool, attachment: Json) -> None:
         super().__init__(channel, path=f"{PREFIX}/mcp")
         self.attachment = attachment
+
+    def _headers(self, message: Message) -> dict[str, str]:
+        """Without a name or a channel, act as the token. Today's daemon would name the agent after its folder."""
+        headers = super()._headers(message)
+        if self.channel or find_daemon().agent:
+            return headers
+        return {name: value for name, value in headers.items() if not name.startswith("postroom-")}
 
     def push_messages(self) -> None:
         while self.attachment:
