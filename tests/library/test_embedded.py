@@ -124,8 +124,9 @@ async def test_unusable_targets_are_refused(tmp_path):
             connect(url)
     (tmp_path / "notes.txt").write_text("not a database" * 100)
     for url in (tmp_path / "notes.txt", tmp_path, f"postgresql:///shop?host={tmp_path}"):
-        with pytest.raises(Unavailable):
+        with pytest.raises(Unavailable) as error:
             await connect(url).list_queues()
+        assert "--" not in (error.value.hint or ""), "an option of the daemon cannot help"
     with pytest.raises(Invalid, match="no daemon"):
         await connect(tmp_path / "q.db").request("GET", "/v1/status")
 

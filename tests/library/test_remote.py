@@ -150,3 +150,9 @@ def test_the_admin_token_is_not_used_for_a_remote_url(daemon, monkeypatch):
     assert not Client("https://queue.invalid").daemon.token
     with pytest.raises(Invalid, match="URL starts with"):
         Client("postgresql://localhost/shop")
+
+
+@pytest.mark.parametrize("wrong", [{"daemon": 5}, {"token": b"x"}, {"name": 5}, {"socket": 5}, {"timeout": "long"}])
+def test_a_wrong_argument_of_the_client_is_named(wrong):
+    with pytest.raises(Invalid, match=f"^{next(iter(wrong))} must be"):
+        Client(**wrong)

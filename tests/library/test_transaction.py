@@ -7,7 +7,7 @@ import psycopg
 import pytest
 from psycopg.rows import dict_row, scalar_row
 
-from postroom import Conflict, NewTodo
+from postroom import Conflict, Invalid, NewTodo
 from processes import until
 
 pytestmark = pytest.mark.parametrize("form", ["postgresql"])
@@ -60,3 +60,12 @@ async def test_an_open_transaction_does_not_hold_up_its_queue(client, connection
     await client.create(name, "uncommitted", connection=connection)
     await client.create(name, "committed")
     assert [todo.title for todo in await client.claim_next(name)] == ["committed"]
+
+
+async def test_pipeline_mode_is_refused(client, name, shared_postgresql):
+    with (
+        psycopg.connect(shared_postgresql) as connection,
+        connection.pipeline(),
+        pytest.raises(Invalid, match="pipeline mode"),
+    ):
+        await client.create(name, "lost", connection=connection)

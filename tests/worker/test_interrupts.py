@@ -155,7 +155,7 @@ async def test_without_prefetch_no_todo_waits_for_a_slot(embedded):
 
 async def test_a_wrong_option_is_named(embedded):
     wrong = {"handler": "f", "concurrency": 0, "lease_s": "long", "time_limit_s": 0, "shutdown_s": -1, "prefetch": -1}
-    for name, value in wrong.items():
+    for name, value in [*wrong.items(), ("on_error", 5)]:
         with pytest.raises(ValueError, match=f"{name} must be"):
             Worker(embedded, "q", **{"handler": print, name: value})
 

@@ -48,6 +48,8 @@ class SQLite:
     """A SQLite file with at most one daemon. Statements that wait at the same moment share one commit."""
 
     dialect: Dialect = "sqlite"
+    hint_if_damaged = "postroom restore BACKUP --replace"
+    hint_if_unusable = "choose another folder with --data"
 
     def __init__(self, path: Path) -> None:
         self.marks = MARKS
@@ -78,9 +80,9 @@ class SQLite:
         try:
             database = cls(path)
         except (apsw.CorruptError, apsw.NotADBError) as error:
-            raise Unavailable(f"{path} cannot be opened: {error}", hint="postroom restore BACKUP --replace") from None
+            raise Unavailable(f"{path} cannot be opened: {error}", hint=cls.hint_if_damaged) from None
         except (OSError, apsw.Error) as error:
-            raise Unavailable(f"{path} cannot be opened: {error}", hint="choose another folder with --data") from None
+            raise Unavailable(f"{path} cannot be opened: {error}", hint=cls.hint_if_unusable) from None
         try:
             await database.transaction(lambda tx: migrate(tx, cls.dialect, MARKS), limit_s=600)
         except BaseException:

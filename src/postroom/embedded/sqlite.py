@@ -24,6 +24,8 @@ WATCH_INTERVAL_S = 0.05
 class SharedSQLite(SQLite):
     """Runs each transaction wholly in the writer thread, so a blocked event loop never holds the file's write lock."""
 
+    hint_if_damaged = hint_if_unusable = "check the file that the URL names"
+
     def __init__(self, path: Path) -> None:
         path.parent.mkdir(0o700, parents=True, exist_ok=True)
         with _forking:

@@ -39,7 +39,9 @@ class CallersTransaction:
 
     async def execute(self, sql: str, values: dict[str, Any] | None = None) -> list[Row]:
         if isinstance(self.connection, psycopg.Connection):
-            return await asyncio.wrap_future(self.thread.submit(_execute_blocking, self.connection, sql, values))
+            return await asyncio.get_running_loop().run_in_executor(
+                self.thread, _execute_blocking, self.connection, sql, values
+            )
         async with psycopg.AsyncCursor(self.connection, row_factory=tuple_row) as cursor:
             await cursor.execute(sql, values)
             return [] if cursor.rownumber is None else await cursor.fetchall()
@@ -53,6 +55,8 @@ async def create_in_transaction(
         raise Invalid("only PostgreSQL can join your transaction", field="connection")
     if not isinstance(connection, psycopg.Connection | psycopg.AsyncConnection):
         raise Invalid(f"expected a psycopg 3 connection, not {type(connection).__name__}", field="connection")
+    if not connection.closed and connection.pgconn.pipeline_status:  # its statements would seem to return no rows
+        raise Invalid("a connection in pipeline mode cannot be used", field="connection")
     tx = CallersTransaction(todos.db, connection)
     is_outside = connection.autocommit and connection.info.transaction_status == TransactionStatus.IDLE
     begin, commit, rollback = OWN if is_outside else NESTED

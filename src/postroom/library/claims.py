@@ -54,13 +54,14 @@ class ClaimVerbs(TodoVerbs):
         Args:
             lease_s: The new lease duration; unchanged by default.
         """
-        leases = (
-            {"id": todo.get("id"), "lease_id": todo.get("lease_id"), "lease_s": lease_s}
-            if isinstance(todo, Mapping)
-            else todo
-            for todo in todos
-        )
-        return list((await self._send("POST /v1/todos/heartbeats", {"leases": to_rows("todos", leases)}))["results"])
+
+        def lease(todo: Any) -> Any:
+            if not isinstance(todo, Mapping):
+                return todo
+            return {"id": todo.get("id"), "lease_id": todo.get("lease_id"), "lease_s": lease_s}
+
+        response = await self._send("POST /v1/todos/heartbeats", {"leases": to_rows("todos", todos, lease)})
+        return list(response["results"])
 
     async def complete(self, id: str | Todo, lease_id: str | None = None, *, result: Any = None) -> Todo:
         """Complete a claimed todo. Idempotent: the first result stays. Raise `Conflict` if the lease was lost.

@@ -2,7 +2,7 @@
 
 import json
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from pydantic_core import to_jsonable_python
@@ -16,6 +16,8 @@ class NotJSON(Invalid, TypeError, ValueError):
 
 
 def _to_json_type(value: Any) -> Any:
+    if isinstance(value, Iterator):  # pydantic would consume an open file or a generator
+        raise TypeError(f"Object of type {type(value).__name__} is not JSON serializable")
     return to_jsonable_python(value, timedelta_mode="float", fallback=json.JSONEncoder().default)
 
 
@@ -39,10 +41,12 @@ def to_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
     return fields
 
 
-def to_rows(name: str, items: Any) -> list[dict[str, Any]]:
-    """Apply `to_fields` to each item of the argument `name`."""
+def to_rows(name: str, items: Any, convert: Callable[[Any], Any] | None = None) -> list[dict[str, Any]]:
+    """Apply `convert` and then `to_fields` to each item of the argument `name`."""
+    if not isinstance(items, Iterable):
+        raise Invalid(f"{name} must be a list, not {type(items).__name__}", field=name)
     rows = []
-    for index, item in enumerate(items):
+    for index, item in enumerate(map(convert, items) if convert else items):
         if not isinstance(item, (dict, Mapping)):
             raise Invalid(f"{name}.{index} cannot be of type {type(item).__name__}", field=f"{name}.{index}")
         try:

@@ -73,9 +73,7 @@ class PlanVerbs(Verbs):
         """
         if not isinstance(steps, Mapping):
             raise Invalid("steps must be a dictionary of todos by ref", field="steps")
-        rows = to_rows(
-            "steps", (with_ids(vars(step) if isinstance(step, NewTodo) else step) for step in steps.values())
-        )
+        rows = to_rows("steps", steps.values(), with_ids)
         fields = to_fields({"title": title, "key": key, "notify": notify, "dry_run": dry_run})
         fields["steps"] = [row | to_fields({"ref": ref}) for ref, row in zip(steps, rows, strict=True)]
         return Plan(await self._send("POST /v1/plans", fields))

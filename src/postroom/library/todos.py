@@ -103,7 +103,7 @@ class TodoVerbs(Verbs):
             todos: Each a `NewTodo`, or a dictionary of the arguments of `create`.
             connection: As for `create`.
         """
-        rows = to_rows("todos", (with_ids(vars(todo) if isinstance(todo, NewTodo) else todo) for todo in todos))
+        rows = to_rows("todos", todos, with_ids)
         return list(map(_created, await self._send("POST /v1/todos/batch", {"todos": rows}, connection)))
 
     async def get(self, id: str | Todo) -> Todo:
@@ -215,8 +215,9 @@ class TodoVerbs(Verbs):
         return Todo(await self._call(route, id=id.get("id") if isinstance(id, dict) else id, **arguments))
 
 
-def with_ids(arguments: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Make `after` a list of ids. Anything of a wrong type is left for validation to name."""
+def with_ids(todo: NewTodo | Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a new todo's fields, with `after` as a list of ids. A wrong type is left for validation to name."""
+    arguments = vars(todo) if isinstance(todo, NewTodo) else todo
     after = arguments.get("after") if isinstance(arguments, dict) else None
     if after is None or not isinstance(after, Iterable):
         return arguments

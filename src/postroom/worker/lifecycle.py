@@ -75,6 +75,7 @@ class Worker:
             ("time_limit_s", self.time_limit_s is None or self.time_limit_s > 0, "more than 0"),
             ("shutdown_s", self.shutdown_s is None or self.shutdown_s >= 0, "at least 0"),
             ("prefetch", prefetch is None or (isinstance(prefetch, int) and prefetch >= 0), "at least 0"),
+            ("on_error", on_error is None or callable(on_error), "callable"),
         ):
             if not is_valid:
                 raise InvalidOption(f"{name} must be {expected}, not {getattr(self, name)!r}", field=name)
