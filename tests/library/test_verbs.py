@@ -1,6 +1,7 @@
 """One suite for the verbs of every form of client."""
 
 import asyncio
+import io
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 
@@ -72,6 +73,27 @@ async def test_batches_pages_and_queues(client, name):
     assert queue not in [each.name for each in await client.list_queues()]
 
 
+async def test_a_batch_is_stored_alike_with_and_without_keys(client, name):
+    fields = {"kind": "k", "payload": [1], "priority": 3, "assignee": "bob", "max_attempts": 2, "trusted": False}
+    waits = [{"available_at": "2099-01-01T00:00:00Z"}, {"available_at": "2001-09-10T00:00:00Z"}, {"delay_s": 60}]
+    rows = [{"queue": name, "title": "t", **fields, **wait} for wait in waits] + [{"queue": name, "title": "t"}]
+    plain = await client.create_many(rows)
+    keyed = await client.create_many([row | {"idempotency_key": str(n)} for n, row in enumerate(rows)])
+    for todo in plain[2], keyed[2]:
+        assert todo.available_time - todo.created_time == timedelta(seconds=60)
+        del todo["available_at"]
+    varying = dict.fromkeys(("id", "idempotency_key", "created_at", "updated_at"))
+    assert [todo | varying for todo in plain] == [todo | varying for todo in keyed]
+
+
+async def test_a_batch_with_a_known_id_is_a_repeat_or_stores_nothing(client, name):
+    first = await client.create(name, "first")
+    with pytest.raises(Conflict):
+        await client.create_many([NewTodo(name, "good"), NewTodo(name, "clash", id=first.id)])
+    await client.create_many([NewTodo(name, "second"), NewTodo(name, "first", id=first.id)])
+    assert [todo.title for todo in (await client.list_todos(queue=name)).todos] == ["second", "first"]
+
+
 async def test_messages(client, name):
     question = (await client.send("Ready?", recipient=name, metadata={"n": 1}, ttl_s=timedelta(days=1))).message
     assert (await client.cancel_message(question.id)).deliveries[0].reason == "cancelled"
@@ -89,6 +111,7 @@ async def test_bad_input_is_named_and_stores_nothing(client, name):
     cycle = []
     cycle.append(cycle)
     payloads = [object(), {"a": [float("nan")]}, cycle, b"\xff", "\0", "\ud800", "x" * 2**20, 10**5000, {1: 1, "1": 2}]
+    payloads += [iter([1]), {"file": io.StringIO("text")}]
     good = {"queue": name, "title": "good"}
     for field, value in [
         *(("payload", payload) for payload in payloads),
@@ -107,6 +130,9 @@ async def test_bad_input_is_named_and_stores_nothing(client, name):
             await client.create_many([good, good | {field: value}])
     for field, call in [
         ("todos", lambda: client.create_many([good] * 1001)),
+        ("todos", lambda: client.create_many(NewTodo(name, "alone"))),
+        ("todos", lambda: client.heartbeat(None)),
+        ("outcomes", lambda: client.finish(None)),
         ("todos.0", lambda: client.create_many(["title"])),
         ("connection", lambda: client.create(name, "x", connection=object())),
         *(("id", lambda id=id: client.get(id)) for id in ("", None, 5, "a/b", "a?b=c")),

@@ -9,7 +9,7 @@ from postroom.edges.http import Handler, StrictRoute
 
 
 class BusyRoute(StrictRoute):
-    """Calls its endpoint directly for a small, valid body, or for none. FastAPI serves all else, so errors are the same.
+    """Calls its endpoint directly if the body is absent, or small and valid. FastAPI serves all else, and all errors.
 
     Its dependencies must be coroutine functions of the request alone, and its endpoint must return the declared type
     or a response.

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from postroom.agents.service import Agents
 from postroom.auth.model import Caller
@@ -47,7 +47,7 @@ class Todos:
         self.transitions = Transitions(db, self.queues)
         self.claims = Claims(self.store, self.transitions)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
-        self.create_one = Batch(self.store.create)
+        self.create_one = Batch(self._create_singles)
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
@@ -88,13 +88,17 @@ class Todos:
         await self.check_new(caller, new)
         await self.add_queues(names)
         drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
-        if len(drafts) == 1 and not new[0].after and not self.transitions.is_observed("created", names):
-            created = [await self.create_one(drafts[0].row())]
+        created: list[Created] = []
+        if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
+            rows = [draft.row() for draft in drafts]
+            created = [await self.create_one(rows[0])] if len(rows) == 1 else await self.store.try_insert(rows)
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
-        else:
-            created = await self.transaction(lambda tx: self.create_in(tx, drafts))
+        created = created or await self.transaction(lambda tx: self.create_in(tx, drafts))
         await Dependencies(self.db).add_predecessors((each.todo for each in created), with_results=False)
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
+
+    async def _create_singles(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
+        return await self.store.try_insert(rows) or await self.store.create(rows)
 
     async def check_new(self, caller: Caller, new: Sequence[NewTodo], tx: Transaction | None = None) -> None:
         """Raise if the caller may not create these todos, or if their dependencies are wrong. Nothing is stored."""
