@@ -337,7 +337,8 @@ CREATE TABLE public.plan_steps (
     plan_id text NOT NULL,
     ref text NOT NULL,
     digest text NOT NULL,
-    todo_id text NOT NULL
+    todo_id text NOT NULL,
+    outcome text
 );
 
 
@@ -779,47 +780,47 @@ CREATE TABLE public.tokens (
 -- Data for Name: agents; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.agents VALUES ('anna', 'admin', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'any', NULL, NULL, NULL, 1798207664968, NULL, 0, NULL, NULL, NULL, NULL);
-INSERT INTO public.agents VALUES ('bob', 'admin', NULL, NULL, NULL, NULL, NULL, '{"place":"inbox"}', 'ep_01a2ad87-7338-757a-a372-2e97975f0230', 'any', NULL, NULL, 1798207664953, 1798207665004, NULL, 4, 1798207664953, NULL, NULL, NULL);
-INSERT INTO public.agents VALUES ('admin', 'admin', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'any', NULL, NULL, NULL, 1798207665145, NULL, 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.agents VALUES ('anna', 'admin', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'any', NULL, NULL, NULL, 1798224808626, NULL, 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.agents VALUES ('bob', 'admin', NULL, NULL, NULL, NULL, NULL, '{"place":"inbox"}', 'ep_01a2ae8d-0aa7-767a-b1fe-895df0dbfa29', 'any', NULL, NULL, 1798224808616, 1798224808658, NULL, 3, 1798224808616, NULL, NULL, NULL);
+INSERT INTO public.agents VALUES ('admin', 'admin', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'any', NULL, NULL, NULL, 1798224808751, NULL, 0, NULL, NULL, NULL, NULL);
 
 
 --
 -- Data for Name: attempts; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.attempts VALUES ('td_01a2ad87-7261-729c-a2b4-d51c3bded5e1', 'ls_01a2ad87-7298-7643-bbc4-402ae664e4b0', 'anna', 1798207664794, 1798207664808, 'released', 'Grüße, 日本語 🎉 it''s "100%" \ <b>');
-INSERT INTO public.attempts VALUES ('td_01a2ad87-7264-72c8-80f8-cefc9f2b75dc', 'ls_01a2ad87-72e1-739b-9005-4f11e952c1e3', 'anna', 1798207664867, 1798207664880, 'failed', 'flaky');
-INSERT INTO public.attempts VALUES ('td_01a2ad87-7248-71ea-9adb-1e1b55e0f323', 'ls_01a2ad87-72fa-7594-8191-31a183f1b380', 'anna', 1798207664890, 1798207664895, 'failed', 'broken');
-INSERT INTO public.attempts VALUES ('td_01a2ad87-726a-7652-89a8-712dd2605fb1', 'ls_01a2ad87-7308-732e-a45e-4b7479629bea', 'anna', 1798207664905, 1798207664909, 'failed', 'impossible');
+INSERT INTO public.attempts VALUES ('td_01a2ae8d-0a04-743d-82fa-d46a621754d8', 'ls_01a2ae8d-0a2f-71d9-a076-54758bfd6035', 'anna', 1798224808499, 1798224808505, 'released', 'Grüße, 日本語 🎉 it''s "100%" \ <b>');
+INSERT INTO public.attempts VALUES ('td_01a2ae8d-0a08-739b-8624-cc67bee2a011', 'ls_01a2ae8d-0a43-73d0-97ae-7d96a4da910a', 'anna', 1798224808517, 1798224808523, 'failed', 'flaky');
+INSERT INTO public.attempts VALUES ('td_01a2ae8d-09f4-7339-9686-b7890b17ffc0', 'ls_01a2ae8d-0a52-73da-963b-4b4187910bf6', 'anna', 1798224808531, 1798224808535, 'failed', 'broken');
+INSERT INTO public.attempts VALUES ('td_01a2ae8d-0a0c-70f4-a30c-47ac0ccd854e', 'ls_01a2ae8d-0a5d-7620-bdd1-9495973bb06c', 'anna', 1798224808542, 1798224808546, 'failed', 'impossible');
 
 
 --
 -- Data for Name: clock; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.clock VALUES (1, 1798207664580, 0);
+INSERT INTO public.clock VALUES (1, 1798224808297, 0);
 
 
 --
 -- Data for Name: deliveries; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-733e-7467-9bf8-38cefd430b02', 'bob', NULL, 1, 1, 'delivered', 1, 5, NULL, NULL, NULL, NULL, NULL, 1, 1798207665017, NULL, 1798207665017, NULL, false);
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-7355-767a-8c69-ec1c372b88f9', 'bob', NULL, 3, 1, 'delivered', 1, 5, NULL, NULL, NULL, NULL, NULL, 3, 1798207665017, NULL, 1798207665017, NULL, false);
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-734a-7178-b101-30a91104b48b', 'bob', NULL, 2, 1, 'acknowledged', 1, 5, NULL, NULL, NULL, NULL, NULL, 2, 1798207665017, 1798207665029, 1798207665029, NULL, false);
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-73a4-7189-9b93-0f694e1910b0', 'anna', NULL, 4, 1, 'pending', 0, 5, NULL, 1798207665068, NULL, NULL, NULL, NULL, NULL, NULL, 1798207665068, NULL, false);
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-73be-73f6-8ad8-0b52659f6cec', 'bob', NULL, 5, 1, 'failed', 0, 5, NULL, NULL, NULL, 'cancelled', NULL, NULL, NULL, NULL, 1798207665113, NULL, false);
-INSERT INTO public.deliveries VALUES ('msg_01a2ad87-73e0-76c6-849a-53b230cefa75', 'bob', NULL, 6, 0, 'pending', 0, 5, NULL, 1798207665124, NULL, NULL, NULL, NULL, NULL, NULL, 1798207665124, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0ac1-7683-ab97-37297bdcaaa0', 'bob', NULL, 2, 1, 'delivered', 1, 5, NULL, NULL, NULL, NULL, NULL, 2, 1798224808665, NULL, 1798224808665, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0ab3-7457-9c34-acd7183c7e97', 'bob', NULL, 1, 1, 'acknowledged', 1, 5, NULL, NULL, NULL, NULL, NULL, 1, 1798224808665, 1798224808682, 1798224808682, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0aee-705b-acbe-a881906c45a4', 'bob', NULL, 3, 1, 'pending', 0, 5, NULL, 1798224808692, NULL, NULL, NULL, NULL, NULL, NULL, 1798224808692, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0af5-712d-9699-94d1cafc117a', 'anna', NULL, 4, 1, 'pending', 0, 5, NULL, 1798224808703, NULL, NULL, NULL, NULL, NULL, NULL, 1798224808703, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0b08-75f2-9f57-d1e26d06f58b', 'bob', NULL, 5, 1, 'failed', 0, 5, NULL, NULL, NULL, 'cancelled', NULL, NULL, NULL, NULL, 1798224808724, NULL, false);
+INSERT INTO public.deliveries VALUES ('msg_01a2ae8d-0b1a-7618-833a-578a17794a69', 'bob', NULL, 6, 0, 'pending', 0, 5, NULL, 1798224808734, NULL, NULL, NULL, NULL, NULL, NULL, 1798224808734, NULL, false);
 
 
 --
 -- Data for Name: dependencies; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.dependencies VALUES ('td_01a2ad87-7433-75ca-b042-eef5a4067e17', 'td_01a2ad87-7273-75f4-9bf1-a91847677e22', 'hold', 'merge');
-INSERT INTO public.dependencies VALUES ('td_01a2ad87-7433-75ca-b042-eef5a4067e17', 'td_01a2ad87-726a-7652-89a8-712dd2605fb1', 'hold', 'merge');
-INSERT INTO public.dependencies VALUES ('td_01a2ad87-7433-75ca-b042-eef6147d7c09', 'td_01a2ad87-7433-75ca-b042-eef5a4067e17', 'run', 'done');
+INSERT INTO public.dependencies VALUES ('td_01a2ae8d-0bf3-76c6-a165-f5cbc49648ff', 'td_01a2ae8d-0a13-756b-9af5-b05f65e8d31a', 'hold', 'merge');
+INSERT INTO public.dependencies VALUES ('td_01a2ae8d-0bf3-76c6-a165-f5cbc49648ff', 'td_01a2ae8d-0a0c-70f4-a30c-47ac0ccd854e', 'hold', 'merge');
+INSERT INTO public.dependencies VALUES ('td_01a2ae8d-0bf3-76c6-a165-f5cc116b549e', 'td_01a2ae8d-0bf3-76c6-a165-f5cbc49648ff', 'run', 'done');
 
 
 --
@@ -838,14 +839,14 @@ INSERT INTO public.dependencies VALUES ('td_01a2ad87-7433-75ca-b042-eef6147d7c09
 -- Data for Name: event_todos; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.event_todos VALUES ('ev_01a2ad87-73fe-70c1-a141-6211556534b9', 'td_01a2ad87-7402-70f3-b2cb-7cf008515752', 'issue-opened');
+INSERT INTO public.event_todos VALUES ('ev_01a2ae8d-0b34-765c-95f4-b17bad1c04d1', 'td_01a2ae8d-0b3b-772f-93fa-d22d98fb1be3', 'issue-opened');
 
 
 --
 -- Data for Name: events; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.events VALUES ('ev_01a2ad87-73fe-70c1-a141-6211556534b9', 'github', '27c0b69e946840f0b195008c8e6246a0', 'issues', 'The cart is empty', 'issue-opened', 'b3c53c', NULL, 1, 1798207665154, '84f5eb24d2b3c4b518d83039989199c11cc7c84eff41df2c687e75409e2aee8c', '{"x-github-delivery":"27c0b69e946840f0b195008c8e6246a0","":"1798207665","x-github-event":"issues","x-hub-signature-256":"[redacted]"}', '\x7b22616374696f6e223a20226f70656e6564222c20226973737565223a207b226964223a2034322c20226e756d626572223a20372c20227469746c65223a2022546865206361727420697320656d707479222c2022626f6479223a20224f70656e202f636865636b6f75742e222c202268746d6c5f75726c223a202268747470733a2f2f6769746875622e636f6d2f61636d652f73686f702f6973737565732f37222c20226c6162656c73223a205b7b226e616d65223a2022627567227d5d7d2c20227265706f7369746f7279223a207b2266756c6c5f6e616d65223a202261636d652f73686f70222c202268746d6c5f75726c223a202268747470733a2f2f6769746875622e636f6d2f61636d652f73686f70227d2c202273656e646572223a207b226c6f67696e223a2022616e6e227d7d', 'github:acme/shop#7', true, false, '["bug"]', '[]');
+INSERT INTO public.events VALUES ('ev_01a2ae8d-0b34-765c-95f4-b17bad1c04d1', 'github', '696577a1754d46459681908101bc0966', 'issues', 'The cart is empty', 'issue-opened', 'b3c53c', NULL, 1, 1798224808763, '84f5eb24d2b3c4b518d83039989199c11cc7c84eff41df2c687e75409e2aee8c', '{"x-github-delivery":"696577a1754d46459681908101bc0966","":"1798224808","x-github-event":"issues","x-hub-signature-256":"[redacted]"}', '\x7b22616374696f6e223a20226f70656e6564222c20226973737565223a207b226964223a2034322c20226e756d626572223a20372c20227469746c65223a2022546865206361727420697320656d707479222c2022626f6479223a20224f70656e202f636865636b6f75742e222c202268746d6c5f75726c223a202268747470733a2f2f6769746875622e636f6d2f61636d652f73686f702f6973737565732f37222c20226c6162656c73223a205b7b226e616d65223a2022627567227d5d7d2c20227265706f7369746f7279223a207b2266756c6c5f6e616d65223a202261636d652f73686f70222c202268746d6c5f75726c223a202268747470733a2f2f6769746875622e636f6d2f61636d652f73686f70227d2c202273656e646572223a207b226c6f67696e223a2022616e6e227d7d', 'github:acme/shop#7', true, false, '["bug"]', '[]');
 
 
 --
@@ -858,13 +859,13 @@ INSERT INTO public.events VALUES ('ev_01a2ad87-73fe-70c1-a141-6211556534b9', 'gi
 -- Data for Name: messages; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (1, 'msg_01a2ad87-733e-7467-9bf8-38cefd430b02', 'todos', 'given:td_01a2ad87-7239-7244-81f0-de885ad7ef1f:bob:', 'fd9382419db1700d4ecc645cd07ebc309d4ee5ec59175e83da8b4e0c6f26612e', 'postroom', 'bob', NULL, 'task.assign', 1, NULL, 'The todo td_01a2ad87-7239-7244-81f0-de885ad7ef1f in the queue builds is for you
-assigned: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, 'td_01a2ad87-7239-7244-81f0-de885ad7ef1f', NULL, NULL, NULL, 'postroom', 1798207664964);
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (2, 'msg_01a2ad87-734a-7178-b101-30a91104b48b', '', 'greeting', '6ea61f3fa1adc2b3420549b9f8fe1c62be04c1946605398c0a5ea2baf854c9d0', 'anna', 'bob', NULL, 'chat', 1, NULL, 'acknowledged: Grüße, 日本語 🎉 it''s "100%" \ <b>', '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>"}', NULL, NULL, NULL, NULL, 'anna', 1798207664973);
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (3, 'msg_01a2ad87-7355-767a-8c69-ec1c372b88f9', '', NULL, '04eaf816d0d867006da982ff8d7d359dcac01c2eb1ab065c1bf8d9bd53ab2791', 'anna', NULL, 'team', 'chat', 1, NULL, 'delivered: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798207664986);
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (4, 'msg_01a2ad87-73a4-7189-9b93-0f694e1910b0', '', NULL, '3ed272b12488de87c1caf73a3e867e3dc85a9d2ffc18b17c1aae960b90f215a7', 'bob', 'anna', NULL, 'chat', 1, 'msg_01a2ad87-734a-7178-b101-30a91104b48b', 'reply: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'bob', 1798207665064);
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (5, 'msg_01a2ad87-73be-73f6-8ad8-0b52659f6cec', '', NULL, '0e703a9d3b8d1dbcc67868bf2fd463b6578681871f584109a7477299782f46d1', 'anna', 'bob', NULL, 'chat', 1, NULL, 'cancelled: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798207665089);
-INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (6, 'msg_01a2ad87-73e0-76c6-849a-53b230cefa75', '', NULL, 'c021b666081eb3674d00295fec82081aaa73e6a5f1cbc9e9ae34985c20704300', 'anna', 'bob', NULL, 'chat', 0, NULL, 'queued: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798207665122);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (1, 'msg_01a2ae8d-0ab3-7457-9c34-acd7183c7e97', '', 'greeting', '6ea61f3fa1adc2b3420549b9f8fe1c62be04c1946605398c0a5ea2baf854c9d0', 'anna', 'bob', NULL, 'chat', 1, NULL, 'acknowledged: Grüße, 日本語 🎉 it''s "100%" \ <b>', '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>"}', NULL, NULL, NULL, NULL, 'anna', 1798224808629);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (2, 'msg_01a2ae8d-0ac1-7683-ab97-37297bdcaaa0', '', NULL, '04eaf816d0d867006da982ff8d7d359dcac01c2eb1ab065c1bf8d9bd53ab2791', 'anna', NULL, 'team', 'chat', 1, NULL, 'delivered: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798224808643);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (3, 'msg_01a2ae8d-0aee-705b-acbe-a881906c45a4', 'todos', 'given:td_01a2ae8d-09ec-71c8-80e6-a89ffb7588dd:bob:', 'f6326147a53c42173d0c2fd20ece2becb0c382e64b7f4fbdf2c74ca00d5245a6', 'postroom', 'bob', NULL, 'task.assign', 1, NULL, 'The todo td_01a2ae8d-09ec-71c8-80e6-a89ffb7588dd in the queue builds is for you
+assigned: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, 'td_01a2ae8d-09ec-71c8-80e6-a89ffb7588dd', NULL, NULL, NULL, 'postroom', 1798224808688);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (4, 'msg_01a2ae8d-0af5-712d-9699-94d1cafc117a', '', NULL, '3ed272b12488de87c1caf73a3e867e3dc85a9d2ffc18b17c1aae960b90f215a7', 'bob', 'anna', NULL, 'chat', 1, 'msg_01a2ae8d-0ab3-7457-9c34-acd7183c7e97', 'reply: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'bob', 1798224808700);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (5, 'msg_01a2ae8d-0b08-75f2-9f57-d1e26d06f58b', '', NULL, '0e703a9d3b8d1dbcc67868bf2fd463b6578681871f584109a7477299782f46d1', 'anna', 'bob', NULL, 'chat', 1, NULL, 'cancelled: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798224808713);
+INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (6, 'msg_01a2ae8d-0b1a-7618-833a-578a17794a69', '', NULL, 'c021b666081eb3674d00295fec82081aaa73e6a5f1cbc9e9ae34985c20704300', 'anna', 'bob', NULL, 'chat', 0, NULL, 'queued: Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, NULL, NULL, NULL, 'anna', 1798224808732);
 
 
 --
@@ -877,15 +878,15 @@ INSERT INTO public.messages OVERRIDING SYSTEM VALUE VALUES (6, 'msg_01a2ad87-73e
 -- Data for Name: plan_steps; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.plan_steps VALUES ('pl_01a2ad87-7433-75ca-b042-eef4ea2eddff', 'held', '2f56ebcc74f6262cc6a984d55bf64222', 'td_01a2ad87-7433-75ca-b042-eef5a4067e17');
-INSERT INTO public.plan_steps VALUES ('pl_01a2ad87-7433-75ca-b042-eef4ea2eddff', 'last', 'ffe1d5ddff375b6bb9b7ce0e5e972b2f', 'td_01a2ad87-7433-75ca-b042-eef6147d7c09');
+INSERT INTO public.plan_steps VALUES ('pl_01a2ae8d-0bf2-7144-8629-267a6fadd7b9', 'held', 'e7201a464a7e7d6f3aceb68ed54c400c', 'td_01a2ae8d-0bf3-76c6-a165-f5cbc49648ff', NULL);
+INSERT INTO public.plan_steps VALUES ('pl_01a2ae8d-0bf2-7144-8629-267a6fadd7b9', 'last', 'ffe1d5ddff375b6bb9b7ce0e5e972b2f', 'td_01a2ae8d-0bf3-76c6-a165-f5cc116b549e', NULL);
 
 
 --
 -- Data for Name: plans; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.plans VALUES ('pl_01a2ad87-7433-75ca-b042-eef4ea2eddff', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', true, '["steps"]', 'admin', 'sample', 'admin', 1798207665212, NULL, true);
+INSERT INTO public.plans VALUES ('pl_01a2ae8d-0bf2-7144-8629-267a6fadd7b9', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', true, '["steps"]', 'admin', 'sample', 'admin', 1798224808957, NULL, true);
 
 
 --
@@ -927,7 +928,7 @@ INSERT INTO public.queues VALUES ('steps', false, NULL, NULL, 5, false, 30, 900,
 -- Data for Name: refusals; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.refusals VALUES ('rf_01a2ad87-740f-760c-ba7d-8700adb27003', 'github', 'there is no x-hub-signature-256 header', 1798207665168, '{"host":"localhost","accept":"*/*","accept-encoding":"gzip, deflate","connection":"keep-alive","user-agent":"postroom/python","authorization":"[redacted]","content-type":"application/json","postroom-agent":"admin","content-length":"17"}', '{"unsigned":true}');
+INSERT INTO public.refusals VALUES ('rf_01a2ae8d-0b73-756c-819d-f4b1fd66929b', 'github', 'there is no x-hub-signature-256 header', 1798224808820, '{"host":"localhost","accept":"*/*","accept-encoding":"gzip, deflate","connection":"keep-alive","user-agent":"postroom/python","authorization":"[redacted]","content-type":"application/json","postroom-agent":"admin","content-length":"17"}', '{"unsigned":true}');
 
 
 --
@@ -952,8 +953,8 @@ INSERT INTO public.refusals VALUES ('rf_01a2ad87-740f-760c-ba7d-8700adb27003', '
 -- Data for Name: reservations; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.reservations VALUES ('rs_01a2ad87-745c-72ec-9409-4d66b54629f3', 'example.com/acme/shop', '*.md', 'admin', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, 1798207665245, 1798211265245);
-INSERT INTO public.reservations VALUES ('rs_01a2ad87-745c-72ec-9409-4d6720cc4195', 'example.com/acme/shop', 'src/**', 'admin', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, 1798207665245, 1798211265245);
+INSERT INTO public.reservations VALUES ('rs_01a2ae8d-0c21-7451-a6fd-3cb15f260633', 'example.com/acme/shop', '*.md', 'admin', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, 1798224808994, 1798228408994);
+INSERT INTO public.reservations VALUES ('rs_01a2ae8d-0c21-7451-a6fd-3cb273ac2ea0', 'example.com/acme/shop', 'src/**', 'admin', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', NULL, NULL, 1798224808994, 1798228408994);
 
 
 --
@@ -985,7 +986,7 @@ INSERT INTO public.runner_costs VALUES ('fixer', 20812, 1, 0, 0, 0, NULL);
 -- Data for Name: runs; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.runs VALUES ('run_01a2ad87-7278-739e-b016-df3952a3bc03', 'fixer', 'fixer', 'td_01a2ad87-7254-77b2-9ce0-203001818ffb', 'ls_01a2ad87-7271-7151-b23d-ca2311803616', 1798207664767, 1798207665163, 'done', 'fixed', 'postroom/td_01a2ad87-7254-77b2-9ce0-203001818ffb', NULL, 'todo:td_01a2ad87-7254-77b2-9ce0-203001818ffb', 'sh', '/tmp/postroom-fixture/shop', '/tmp/postroom-fixture/postgresql/worktrees/4bbc33f8/td_01a2ad87-7254-77b2-9ce0-203001818ffb', 'HEAD', NULL, 'fixed', '0e6f2cd735d74dd472c4b819b09891219e0f74ba', 'c281929e408a00ffb67c592802608c7601810072', true, '[]', NULL, NULL, NULL, 1, '[]', 0, 0, 0, NULL, NULL);
+INSERT INTO public.runs VALUES ('run_01a2ae8d-0a16-71c0-b561-6cf78d66773d', 'fixer', 'fixer', 'td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3', 'ls_01a2ae8d-0a10-7190-b388-766a543c58d1', 1798224808476, 1798224808903, 'done', 'fixed', 'postroom/td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3', NULL, 'todo:td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3', 'sh', '/tmp/postroom-fixture/shop', '/tmp/postroom-fixture/postgresql/worktrees/4bbc33f8/td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3', 'HEAD', NULL, 'fixed', '6281e637b6a85c12453331b329e8f3e455aa54c0', 'd43ed8a2702d235a1afb00fc088bb2488f4ddc40', true, '[]', NULL, NULL, NULL, 1, '[]', 0, 0, 0, NULL, NULL);
 
 
 --
@@ -1022,6 +1023,7 @@ INSERT INTO public.schema_version VALUES (20);
 INSERT INTO public.schema_version VALUES (21);
 INSERT INTO public.schema_version VALUES (22);
 INSERT INTO public.schema_version VALUES (23);
+INSERT INTO public.schema_version VALUES (24);
 
 
 --
@@ -1053,29 +1055,29 @@ INSERT INTO public.subscriptions VALUES ('channel', 'team', 'bob');
 -- Data for Name: todos; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.todos VALUES ('td_01a2ad87-7192-737b-88b4-b4d14aaba023', 'builds', 'pending: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 5, NULL, 'nightly', 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207664695, 1798207664695, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7239-7244-81f0-de885ad7ef1f', 'builds', 'assigned: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, 'bob', NULL, 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207664701, 1798207664701, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7240-74e7-8877-d90c31668eb8', 'builds', 'delayed: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', 1798294064710, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207664710, 1798207664710, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-724e-7594-bebf-208161dba191', 'deploys', 'paused: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207664722, 1798207664722, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-725c-70bb-8b41-0ce3553bd203', 'builds', 'claimed: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'claimed', NULL, 1, 5, 'anna', 'ls_01a2ad87-7286-763b-bc02-20d837468041', 3600, 1798207664775, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207664736, 1798207664775, 1798207664775, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7289-70d7-b25b-40f29412635f', 'builds', 'following: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, 'td_01a2ad87-725c-70bb-8b41-0ce3553bd203', NULL, NULL, NULL, 'admin', 1798207664781, 1798207664781, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7261-729c-a2b4-d51c3bded5e1', 'builds', 'released: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', NULL, 0, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, 'Grüße, 日本語 🎉 it''s "100%" \ <b>', 'admin', 1798207664739, 1798207664805, 1798207664794, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7264-72c8-80f8-cefc9f2b75dc', 'builds', 'retrying: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', 1798211264879, 1, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, 'flaky', 'admin', 1798207664743, 1798207664879, 1798207664867, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7248-71ea-9adb-1e1b55e0f323', 'builds', 'exhausted: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 1, 1, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, 'exhausted', 'broken', 'admin', 1798207664716, 1798207664894, 1798207664890, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-726e-7388-b91b-b15293ec5048', 'builds', 'cancelled: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, 'cancelled', 'cancelled by admin: obsolete', 'admin', 1798207664753, 1798207664927, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7254-77b2-9ce0-203001818ffb', 'automatic', 'run: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'done', NULL, 1, 5, 'fixer', 'ls_01a2ad87-7271-7151-b23d-ca2311803616', 300, NULL, 'heartbeat', DEFAULT, 'host:example:0:/tmp/postroom-fixture/postgresql', NULL, '{"summary":"fixed","branch":"postroom/td_01a2ad87-7254-77b2-9ce0-203001818ffb","session":null}', NULL, NULL, 'admin', 1798207664730, 1798207665159, 1798207664755, 1798207665159, true, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7402-70f3-b2cb-7cf008515752', 'inbox', 'acme/shop#7: The cart is empty', 'issue', 'github', 'ev_01a2ad87-73fe-70c1-a141-6211556534b9', '{"kind":"issues","action":"opened","repository":"acme/shop","number":"#7","title":"The cart is empty","text":"Open /checkout.","url":"https://github.com/acme/shop/issues/7","author":"ann","item":"42","labels":["bug"],"sample":true}', 0, NULL, 'github:acme/shop#7:opened', 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'source:github', 1798207665156, 1798207665156, NULL, NULL, false, NULL, 'github:acme/shop#7', NULL, true, NULL, NULL, false, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7433-75ca-b042-eef5a4067e17', 'steps', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, NULL, 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207665205, 1798207665205, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, true, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7433-75ca-b042-eef6147d7c09', 'steps', 'last', '', NULL, NULL, NULL, 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798207665205, 1798207665205, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, true, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-7273-75f4-9bf1-a91847677e22', 'builds', 'done: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'done', NULL, 1, 5, 'anna', 'ls_01a2ad87-7314-74d3-ba6f-cdd4f652d41b', 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>"}', NULL, NULL, 'admin', 1798207664758, 1798207664923, 1798207664919, 1798207664923, false, NULL, NULL, NULL, true, NULL, NULL, true, NULL);
-INSERT INTO public.todos VALUES ('td_01a2ad87-726a-7652-89a8-712dd2605fb1', 'builds', 'refused: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 1, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, 'refused', 'impossible', 'admin', 1798207664749, 1798207664908, 1798207664905, NULL, false, NULL, NULL, NULL, true, NULL, NULL, true, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-094b-7682-bb19-d7c3ecfb20da', 'builds', 'pending: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 5, NULL, 'nightly', 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808426, 1798224808426, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-09ec-71c8-80e6-a89ffb7588dd', 'builds', 'assigned: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, 'bob', NULL, 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808431, 1798224808431, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-09f0-73e1-af3f-dcbb4b8536a1', 'builds', 'delayed: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', 1798311208435, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808435, 1798224808435, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-09f8-7402-a13b-75fe5e61acfa', 'deploys', 'paused: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808444, 1798224808444, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a00-77a3-afb0-6e585a5ff424', 'builds', 'claimed: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'claimed', NULL, 1, 5, 'anna', 'ls_01a2ae8d-0a22-7469-b452-4c3b1d7937fd', 3600, 1798224808483, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808450, 1798224808483, 1798224808483, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a27-77b1-8e6d-2459bf3df0a9', 'builds', 'following: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, 'td_01a2ae8d-0a00-77a3-afb0-6e585a5ff424', NULL, NULL, NULL, 'admin', 1798224808490, 1798224808490, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a04-743d-82fa-d46a621754d8', 'builds', 'released: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'pending', NULL, 0, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, 'Grüße, 日本語 🎉 it''s "100%" \ <b>', 'admin', 1798224808454, 1798224808503, 1798224808499, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a08-739b-8624-cc67bee2a011', 'builds', 'retrying: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', 1798228408522, 1, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, NULL, 'flaky', 'admin', 1798224808458, 1798224808522, 1798224808517, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-09f4-7339-9686-b7890b17ffc0', 'builds', 'exhausted: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 1, 1, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, 'exhausted', 'broken', 'admin', 1798224808439, 1798224808534, 1798224808531, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a10-7159-b53c-735a146d940b', 'builds', 'cancelled: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, 'cancelled', 'cancelled by admin: obsolete', 'admin', 1798224808466, 1798224808562, NULL, NULL, false, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0b3b-772f-93fa-d22d98fb1be3', 'inbox', 'acme/shop#7: The cart is empty', 'issue', 'github', 'ev_01a2ae8d-0b34-765c-95f4-b17bad1c04d1', '{"kind":"issues","action":"opened","repository":"acme/shop","number":"#7","title":"The cart is empty","text":"Open /checkout.","url":"https://github.com/acme/shop/issues/7","author":"ann","item":"42","labels":["bug"],"sample":true}', 0, NULL, 'github:acme/shop#7:opened', 'pending', NULL, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'source:github', 1798224808764, 1798224808764, NULL, NULL, false, NULL, 'github:acme/shop#7', NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3', 'automatic', 'run: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'done', NULL, 1, 5, 'fixer', 'ls_01a2ae8d-0a10-7190-b388-766a543c58d1', 300, NULL, 'heartbeat', DEFAULT, 'host:example:0:/tmp/postroom-fixture/postgresql', NULL, '{"summary":"fixed","branch":"postroom/td_01a2ae8d-09fc-72ca-82c8-d4077d4f3df3","session":null}', NULL, NULL, 'admin', 1798224808447, 1798224808898, 1798224808466, 1798224808898, true, NULL, NULL, NULL, true, NULL, NULL, false, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0bf3-76c6-a165-f5cbc49648ff', 'steps', 'Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, NULL, 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808949, 1798224808949, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, true, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0bf3-76c6-a165-f5cc116b549e', 'steps', 'last', '', NULL, NULL, NULL, 0, NULL, NULL, 'pending', 253370764800000, 0, 5, NULL, NULL, NULL, NULL, NULL, DEFAULT, NULL, NULL, NULL, NULL, NULL, 'admin', 1798224808949, 1798224808949, NULL, NULL, false, NULL, NULL, 'dependency', true, NULL, NULL, true, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a13-756b-9af5-b05f65e8d31a', 'builds', 'done: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'done', NULL, 1, 5, 'anna', 'ls_01a2ae8d-0a68-74b7-8b95-49f542ae5d19', 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>"}', NULL, NULL, 'admin', 1798224808469, 1798224808556, 1798224808553, 1798224808556, false, NULL, NULL, NULL, true, NULL, NULL, true, NULL);
+INSERT INTO public.todos VALUES ('td_01a2ae8d-0a0c-70f4-a30c-47ac0ccd854e', 'builds', 'refused: Grüße, 日本語 🎉 it''s "100%" \ <b>', '', NULL, NULL, '{"text":"Grüße, 日本語 🎉 it''s \"100%\" \\ <b>\n","numbers":[1152921504606846976,0.1,null]}', 0, NULL, NULL, 'failed', NULL, 1, 5, 'anna', NULL, 3600, NULL, 'heartbeat', DEFAULT, NULL, NULL, NULL, 'refused', 'impossible', 'admin', 1798224808462, 1798224808545, 1798224808542, NULL, false, NULL, NULL, NULL, true, NULL, NULL, true, NULL);
 
 
 --
 -- Data for Name: tokens; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.tokens VALUES ('tk_01a2ad87-73ef-7504-8a26-9d2bc4e08067', 'builder', 'agent', '["builds"]', 'a84af50d440ec1ce2621129773132dc810bebea53dbafb936a3e65c08c66aecd', 1798207665138);
+INSERT INTO public.tokens VALUES ('tk_01a2ae8d-0b24-712a-a656-d847ecf9ccc4', 'builder', 'agent', '["builds"]', '2d81d671803d2061a958a7da1856ffb021ca0adf222a3ea0cfa1fc1c27dfa99d', 1798224808742);
 
 
 --
