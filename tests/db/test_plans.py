@@ -40,3 +40,21 @@ async def test_plans_for_a_small_table_do_not_outlast_a_burst(database_url, monk
     await database.close()
     assert stale > 10_000
     assert fresh < 20
+
+
+@pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
+async def test_the_tick_reads_no_waiting_todo_before_the_table_is_analyzed(database_url):
+    values = {"embedded": False, "gone": ["anna"], "limit": 1000}
+    names = [f"todos.{name}" for name in ("make_available", "release_followers", "renew", "give_back", "expire")]
+
+    async def work(tx):
+        await tx.execute(f"insert into queues (name) values ('q'); {FILL.format(1, 10_000)}")
+        for name in (*names, "todos.remind", "blocking.idle_subjects", "retention.expired"):
+            await tx.run(name, **values)
+            assert await tx.execute(ROWS_READ) == [(0,)], name
+
+    database = await connect(database_url)
+    try:
+        await database.transaction(work, limit_s=60)
+    finally:
+        await database.close()
