@@ -17,6 +17,7 @@ import uvloop
 
 import report
 from load import Connection
+from page_latency import tidy
 from postgres import serve_postgres
 from postroom.client import Client
 from processes import client, serve
@@ -85,15 +86,18 @@ async def measure_claims(folder: Path, server: str | None, *, blocked: int, roun
     """Return the plain rate, and the other cases' ratios to it. Each case has its own daemon and database."""
     rates: defaultdict[str, list[float]] = defaultdict(list)
     async with AsyncExitStack() as stack:
-        admins = {}
+        admins, urls = {}, []
         for case in ("blocked", "plain", "subject"):
-            stack.enter_context(serve(folder / case, POSTROOM_DATABASE=create_database(folder / case, server)))
+            urls.append(create_database(folder / case, server))
+            stack.enter_context(serve(folder / case, POSTROOM_DATABASE=urls[-1]))
             admins[case] = await stack.enter_async_context(client(folder / case, "bench"))
         await block(admins["blocked"], blocked)
         await create(admins["subject"], blocked // 10 + 1, subject="busy")
         [_] = await admins["subject"].claim_next(["work"], limit=2)
         for admin in admins.values():
             await create(admin, BACKLOG)
+        for url in urls if server else ():  # or the ratio depends on when autovacuum removes the set-up's dead rows
+            tidy(url)
         for _ in range(rounds):
             for case, admin in admins.items():
                 count, rate = await take_turn(folder / case)
@@ -155,7 +159,7 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
         f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
         "an empty repository, without fetch or setup. "
         f"{CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
-        "queue. Ratios are medians of interleaved rounds."
+        "queue. PostgreSQL is vacuumed once after the set-up. Ratios are medians of interleaved rounds."
     )
 
 
