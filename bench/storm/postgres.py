@@ -10,6 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+import psutil
 import psycopg
 
 from blackhole import Proxy
@@ -90,7 +91,12 @@ class Postgres:
         control("promote", standby)
 
     def _kill(self) -> None:
-        os.kill(int((self.folders[0] / "postmaster.pid").read_text().split()[0]), signal.SIGKILL)
+        """Kill its backends too. An orphan may wait for a lock for ever, and no new server starts beside it."""
+        server = psutil.Process(int((self.folders[0] / "postmaster.pid").read_text().split()[0]))
+        server.suspend()  # so that it starts no further backend
+        for process in (*server.children(), server):
+            with suppress(psutil.NoSuchProcess):
+                process.kill()
 
     def _ask(self, sql: str) -> Any:
         def ask() -> list[Any]:
