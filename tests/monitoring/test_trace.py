@@ -127,6 +127,9 @@ async def test_a_daemon_that_cannot_store_anything_is_not_ready(post: Post, anna
     async def ready() -> int:
         return (await anna.http.get("/ready", headers={"authorization": ""})).status_code
 
+    ticker = post.app.state.monitor.ticker
+    ticker.parts, last = [], ticker.finished_at  # a tick's small write would still fit, and clear the fault
+    await until(lambda: ticker.finished_at > last)
     assert await ready() == 200
     post.app.state.database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
     with pytest.raises(Unavailable):
