@@ -52,7 +52,15 @@ class Proxy(ThreadingTCPServer):
                     pass
             self.clients.remove(client)
             if client in self.dropped:
-                self.closed.wait()  # the server must not learn that the client has gone
+                self._discard(server)  # the server must not learn that the client has gone
+
+    def _discard(self, server):
+        """Read until the server or the proxy closes. A backend that is blocked in a write cannot shut down."""
+        server.settimeout(0.1)
+        while not self.closed.is_set():
+            with suppress(TimeoutError, ConnectionError):
+                if not server.recv(65536):
+                    return
 
     def _forward(self, client, server):
         ends = {client.fileno(): (client, server), server.fileno(): (server, client)}
