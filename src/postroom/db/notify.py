@@ -13,6 +13,7 @@ from pydantic_core import from_json, to_json
 
 from postroom.db.connections import Connection, connect_options
 from postroom.db.signals import MOST_CHANGES, Change, Signals
+from postroom.db.tasks import stop_tasks
 from postroom.ids import new_id
 
 FLUSH_TIMEOUT_S = 1
@@ -57,9 +58,7 @@ class PostgresSignals(Signals):
         with suppress(TimeoutError):  # the last signals of a short script wake the workers
             async with asyncio.timeout(FLUSH_TIMEOUT_S if self.tasks else 0):
                 await self.all_sent.wait()
-        for task in self.tasks:
-            task.cancel()
-        await asyncio.gather(*self.tasks, return_exceptions=True)
+        await stop_tasks(self.tasks)
 
     async def _send(self) -> None:
         pause_s = sent_at = 0.0

@@ -36,6 +36,7 @@ from postroom.db.engine import (
 )
 from postroom.db.notify import PostgresSignals
 from postroom.db.schema import Importer, import_if_foreign, pending_migrations
+from postroom.db.tasks import stop_tasks
 from postroom.errors import Invalid, PostroomError, Unavailable
 
 T = TypeVar("T")
@@ -210,8 +211,7 @@ class PostgreSQL:
 
     async def close(self) -> None:
         if self.recovery:
-            self.recovery.cancel()
-            await asyncio.wait([self.recovery])
+            await stop_tasks([self.recovery])
         await self.signals.close()
         await self.pool.close()
 
