@@ -21,6 +21,9 @@ def serve(
 ) -> Iterator[subprocess.Popen[bytes]]:
     """Run `postroom serve` on this data folder, and give its process when it listens. It is killed at the end."""
     settings = {"POSTROOM_DATA": str(data), "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", **environment}
+    deadline = time.monotonic() + 5
+    while _listens(data / SOCKET) and time.monotonic() < deadline:
+        time.sleep(0.02)  # a child that a killed daemon had just forked holds its socket until it calls exec
     daemon = subprocess.Popen([python, "-m", "postroom", "serve", *flags], env={**os.environ, **settings})
     try:
         deadline = time.monotonic() + 30
