@@ -4,6 +4,7 @@ import asyncio
 from contextlib import suppress
 
 from postroom.db import tasks
+from postroom.delivery import dispatcher
 
 
 async def test_a_task_that_swallows_a_cancellation_is_stopped(monkeypatch):
@@ -18,3 +19,7 @@ async def test_a_task_that_swallows_a_cancellation_is_stopped(monkeypatch):
     await started.wait()
     await tasks.stop_tasks([task])
     assert task.cancelled()
+
+
+def test_deliveries_keep_their_grace_period():
+    assert tasks.ROUND_S > dispatcher.END_S

@@ -3,8 +3,9 @@
 import asyncio
 from collections.abc import Collection
 
-ROUNDS = 5
-ROUND_S = 2.0
+ROUNDS = 3
+ROUND_S = 6.0
+"""Longer than any task's clean-up, which the next cancellation would interrupt. Deliveries take up to 5 s."""
 
 
 async def stop_tasks(tasks: Collection[asyncio.Task[None]]) -> None:
