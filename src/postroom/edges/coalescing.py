@@ -16,7 +16,7 @@ class CoalescingWriter:
             self.head = data
             asyncio.get_running_loop().call_soon(self._flush)
         else:
-            self.transport.writelines((self.head, data))
+            self.transport.write(self.head + data)
             self.head = b""
 
     def close(self) -> None:
