@@ -6,7 +6,7 @@ import tempfile
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.daemon import ADMIN_TOKEN
+from postroom.core.address import ADMIN_TOKEN
 from processes import free_port, serve
 
 SUITE = (

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import perf_counter
 
-from postroom.daemon import ADMIN_TOKEN, SOCKET
+from postroom.core.address import ADMIN_TOKEN, SOCKET
 from processes import client, serve
 
 MEMORY_CAP = 512_000_000

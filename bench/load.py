@@ -9,7 +9,7 @@ from typing import Any, Self
 
 from pydantic_core import from_json, to_json
 
-from postroom.daemon import ADMIN_TOKEN, SOCKET
+from postroom.core.address import ADMIN_TOKEN, SOCKET
 
 MCP_HEADERS = "accept: application/json, text/event-stream\r\nmcp-protocol-version: 2025-11-25\r\n"
 TIMEOUT_S = 300

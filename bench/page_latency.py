@@ -9,8 +9,8 @@ from pathlib import Path
 import httpx2
 import psycopg
 
-from postroom.daemon import SOCKET
-from postroom.db import Transaction, connect
+from postroom.core.address import SOCKET
+from postroom.core.db import Transaction, connect
 from processes import client, serve
 
 TIMES = 100

@@ -6,7 +6,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from publishing.crashes import FAULTS, crashing, plan
+from issues.publishing.crashes import FAULTS, crashing, plan
 from requirements import require
 from standins.forges.gitea import serve_gitea
 from standins.forges.github import GitHubServer

@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 
 import report
-from publishing.crashes import crashing
+from issues.publishing.crashes import crashing
 from requirements import require
 from standins.forges.gitea import serve_gitea
 

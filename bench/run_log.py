@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 import httpx2
 
 import report
-from postroom.daemon import SOCKET
+from postroom.core.address import SOCKET
 from processes import client, serve
 from standins.night_shift import configure, start_run
 from testbed import memory_mb

@@ -16,9 +16,9 @@ import report
 from load import Connection, measure_rate
 from page_latency import tidy
 from postgres import serve_postgres
-from postroom.db import connect
-from postroom.queues.service import Queues
-from postroom.todos.retention import Retention
+from postroom.core.db import connect
+from postroom.queue.queues.service import Queues
+from postroom.queue.todos.retention import Retention
 from processes import serve
 from report import to_markdown
 

@@ -23,7 +23,7 @@ import click
 import large_requests
 import report
 from postroom.client import Client
-from postroom.daemon import SOCKET, TERMINAL_SOCKET
+from postroom.core.address import SOCKET, TERMINAL_SOCKET
 from processes import client, free_port, serve
 
 ABOUT = """\

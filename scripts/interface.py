@@ -17,12 +17,12 @@ import click
 from fastapi import FastAPI
 
 import postroom
-from postroom import settings
+from postroom.agents.delivery.programs import Program
 from postroom.cli import command, main
 from postroom.client import Client
-from postroom.delivery.programs import Program
-from postroom.webhooks.providers import OTHER_NAMES, PROVIDERS
-from postroom.webhooks.sources import Source
+from postroom.core import settings
+from postroom.sources.providers import OTHER_NAMES, PROVIDERS
+from postroom.sources.settings import Source
 
 REQUIRED = " (required)"
 MODULES = ["client", "coordination", "daemon", "errors", "worker"]
@@ -162,6 +162,13 @@ def _environment() -> Iterator[str]:
                 yield f"variable {node.value}"
 
 
+def list_modules() -> list[str]:
+    """Return the import path of each source file."""
+    root = Path(postroom.__file__).parent
+    paths = (".".join(file.relative_to(root.parent).with_suffix("").parts) for file in root.rglob("*.py"))
+    return sorted(path.removesuffix(".__init__") for path in paths if not path.endswith("__main__"))
+
+
 def _module(name: str, reexports: bool) -> Iterator[str]:
     module = importlib.import_module(name)
     nodes = ast.walk(ast.parse(inspect.getsource(module)))
@@ -175,7 +182,7 @@ def _module(name: str, reexports: bool) -> Iterator[str]:
 def _export(name: str) -> Iterator[str]:
     """A name that one of `MODULES` offers too is described there."""
     value = getattr(postroom, name)
-    is_described = value.__module__.split(".")[1] in MODULES
+    is_described = (module := value.__module__.removeprefix("postroom.")) in MODULES or module.startswith("worker.")
     yield from [f"python postroom.{name}"] if is_described else _python_object(f"python postroom.{name}", value)
 
 

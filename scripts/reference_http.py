@@ -4,8 +4,8 @@ import re
 from pathlib import Path
 from typing import Any
 
-from postroom.app import create_app
-from postroom.settings import Settings
+from postroom.core.settings import Settings
+from postroom.server.app import create_app
 
 NOWHERE = Path("/nonexistent")
 document = create_app(Settings(data=NOWHERE, config=NOWHERE)).openapi()

@@ -10,16 +10,16 @@ import postroom
 
 PACKAGE = Path(postroom.__file__).parent
 SECTIONS = {
-    "Clients": ["client.py", "embedded/__init__.py", "library/sync.py"],
-    "Todos": ["library/todos.py"],
-    "Claims and outcomes": ["library/claims.py"],
-    "Plans": ["library/plans.py"],
-    "Schedules": ["library/schedules.py"],
-    "Queues": ["library/queues.py"],
-    "Messages": ["library/messages.py"],
-    "File reservations": ["library/reservations.py"],
+    "Clients": ["client/__init__.py", "server/embedded/__init__.py", "client/sync.py"],
+    "Todos": ["client/todos.py"],
+    "Claims and outcomes": ["client/claims.py"],
+    "Plans": ["client/plans.py"],
+    "Schedules": ["client/schedules.py"],
+    "Queues": ["client/queues.py"],
+    "Messages": ["client/messages.py"],
+    "File reservations": ["client/reservations.py"],
     "Workers": ["worker/lifecycle.py", "worker/model.py"],
-    "Types": ["library/model.py"],
+    "Types": ["client/model.py"],
 }
 Function = ast.FunctionDef | ast.AsyncFunctionDef
 

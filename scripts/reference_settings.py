@@ -10,9 +10,9 @@ from typing import Any, get_args
 from pydantic import BaseModel
 
 from interface import setting_variables
-from postroom.delivery.programs import Program
-from postroom.settings import Settings
-from postroom.webhooks.sources import Source
+from postroom.agents.delivery.programs import Program
+from postroom.core.settings import Settings
+from postroom.sources.settings import Source
 
 INTERNAL = {"origin"}
 COMPUTED_DEFAULTS = {"data": "see [Files](#files)", "config": "see [Files](#files)"}

@@ -1,20 +1,23 @@
 """The tables of docs/upgrading.md, from the records that error messages use too."""
 
 from importlib import import_module
-from pathlib import Path
 
-import postroom.compat
-
-TITLES = {"data": "Data", "settings": "Settings", "cli": "Commands", "python": "Python", "http": "HTTP", "mcp": "MCP"}
+PACKAGES = {
+    "Data": "compat.data",
+    "Settings": "compat.settings",
+    "Commands": "cli.v0_1",
+    "Python": "compat.python",
+    "HTTP": "compat.http",
+    "MCP": "compat.mcp",
+}
 
 
 def render() -> str:
-    parts = {file.parent.name for file in Path(postroom.compat.__file__).parent.glob("*/differences.py")}
-    return "\n".join(map(_table, sorted(parts, key=list(TITLES).index)))
+    return "\n".join(_table(title, package) for title, package in PACKAGES.items())
 
 
-def _table(part: str) -> str:
+def _table(title: str, package: str) -> str:
     rows = [("In 0.1", "Today"), ("---", "---")]
-    rows += [(each.old, each.now) for each in import_module(f"postroom.compat.{part}.differences").DIFFERENCES]
+    rows += [(each.old, each.now) for each in import_module(f"postroom.{package}.differences").DIFFERENCES]
     lines = [" | ".join(cell.replace("|", "\\|") for cell in row) for row in rows]
-    return f"### {TITLES[part]}\n\n" + "".join(f"| {line} |\n" for line in lines)
+    return f"### {title}\n\n" + "".join(f"| {line} |\n" for line in lines)

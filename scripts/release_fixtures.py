@@ -19,10 +19,10 @@ from pathlib import Path
 from typing import Any
 
 import postgres
-from interface import list_interface
-from postroom.app import create_app
+from interface import list_interface, list_modules
 from postroom.client import Client
-from postroom.settings import Settings
+from postroom.core.settings import Settings
+from postroom.server.app import create_app
 from processes import client, serve
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -158,6 +158,7 @@ def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
             asyncio.run(write_interface(data, output / "interface.txt"))
+            (output / "modules.txt").write_text("".join(f"{name}\n" for name in list_modules()))
         expected = asyncio.run(store_samples(data))
         daemon.terminate()
         daemon.wait(60)

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from postroom.client import Client
-from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
+from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 
 
 @contextmanager

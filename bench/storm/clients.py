@@ -18,7 +18,7 @@ from typing import Any
 from standardwebhooks import Webhook
 
 from postroom.client import Client, Todo
-from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
+from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.errors import PostroomError, Unavailable
 from postroom.worker import Release, Retry, Worker
 from storm.history import Facts, Log, Recorder

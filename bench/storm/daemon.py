@@ -12,15 +12,15 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from postroom.agents.delivery.opencode import Opencode
+from postroom.agents.delivery.tmux import Tmux
+from postroom.agents.messages import service as messages
 from postroom.cli.main import main
-from postroom.db import postgres, schema, sqlite
-from postroom.db.postgres import PostgreSQL
-from postroom.db.sqlite import SQLite
-from postroom.delivery.opencode import Opencode
-from postroom.delivery.tmux import Tmux
-from postroom.messages import service as messages
+from postroom.core.db import postgres, schema, sqlite
+from postroom.core.db.postgres import PostgreSQL
+from postroom.core.db.sqlite import SQLite
 from postroom.runners import launch
-from postroom.webhooks import service as webhooks
+from postroom.sources import service as webhooks
 
 ENGINES: tuple[Any, Any] = (postgres, sqlite)
 
@@ -118,6 +118,6 @@ if __name__ == "__main__":
         for column in ("keep_done_s", "keep_dead_s"):
             change_sql("retention.expired", column, str(keep_ms // 1000))
         messages.KEEP_BODY_MS = messages.KEEP_MS = webhooks.KEEP_EVENTS_MS = keep_ms
-    logging.getLogger("postroom.delivery").setLevel(logging.INFO)
+    logging.getLogger("postroom.agents.delivery").setLevel(logging.INFO)
     PLANTS.get(os.environ.get("STORM_PLANT", ""), lambda: None)()
     main()

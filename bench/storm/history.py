@@ -13,10 +13,10 @@ from pathlib import Path
 from typing import Any
 
 from postroom.client import Client
-from postroom.daemon import Daemon
+from postroom.client.remote import Remote
+from postroom.client.transport import Transport
+from postroom.core.address import Daemon
 from postroom.errors import PostroomError, Unavailable
-from postroom.library.remote import Remote
-from postroom.library.transport import Transport
 
 Facts = dict[str, Any]
 

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from postroom.caller import read_process
+from postroom.core.caller import read_process
 from standins.opencode import FakeOpencode, Session
 from standins.server import Cut, Request
 from standins.terminal import Terminal

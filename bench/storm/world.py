@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Self
 
 from postroom.client import Client
-from postroom.daemon import ADMIN_TOKEN, SOCKET, Daemon
+from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.errors import NotFound, Unavailable
 from standins.terminal import Terminal
 from storm.clients import SCHEDULE, SECRET

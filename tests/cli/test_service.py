@@ -33,7 +33,7 @@ elif os.path.exists("pid"):
 """What macOS does with the file that describes a program."""
 MACOS = """
 import sys
-from postroom import settings
+from postroom.core import settings
 from postroom.cli import main
 sys.platform = "darwin"
 main.main()

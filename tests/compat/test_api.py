@@ -8,9 +8,9 @@ import httpx2
 import pytest
 import uvicorn
 
-from postroom.auth.model import Caller, RunScope
+from postroom.core.auth.model import Caller, RunScope
 from postroom.errors import Invalid
-from postroom.serve import HeadLimitProtocol
+from postroom.server.serve import HeadLimitProtocol
 from release_api_0_1 import rpc
 
 sqlite_only = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)

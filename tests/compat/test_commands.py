@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from postroom.compat.cli.differences import DEMOS
+from postroom.cli.v0_1.differences import DEMOS
 from processes import serve
 from release_commands_0_1 import session_environment
 from requirements import require
@@ -53,7 +53,7 @@ def rpc(bridge, method, **params):
 
 
 def test_current_commands_neither_import_nor_show_the_old_ones(shell):
-    assert "postroom.compat.cli" not in shell.run("postroom todo list", PYTHONVERBOSE="1").stderr
+    assert "postroom.cli.v0_1" not in shell.run("postroom todo list", PYTHONVERBOSE="1").stderr
     assert "--to " not in shell.run("postroom send --help").stdout
     assert "endpoints" not in shell.run("postroom --help").stdout
 

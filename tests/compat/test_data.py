@@ -14,17 +14,17 @@ from click.testing import CliRunner
 
 import postroom
 from conftest import create_database
+from postroom.agents.delivery.tmux import locate
+from postroom.agents.messages.model import NewMessage
+from postroom.agents.messages.store import MessageStore
 from postroom.cli.backup import backup, move, restore
 from postroom.compat.data import import_database, todos
 from postroom.compat.data.agents import old_local_reach
 from postroom.compat.data.reader import OLD_TABLES
-from postroom.db import connect, schema, sqlite
-from postroom.db.copy import open_side
-from postroom.db.schema import TABLES, VERSIONS
-from postroom.delivery.tmux import locate
+from postroom.core.db import connect, schema, sqlite
+from postroom.core.db.copy import open_side
+from postroom.core.db.schema import TABLES, VERSIONS
 from postroom.errors import Conflict, Unavailable
-from postroom.messages.model import NewMessage
-from postroom.messages.store import MessageStore
 from release.data_0_1 import execute, install
 
 on_sqlite = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)

@@ -5,11 +5,11 @@ import re
 import httpx2
 import pytest
 
-from postroom.auth.model import Caller, RunScope
 from postroom.compat.http.route import ROUTES, fields_of
 from postroom.compat.mcp.tools import TOOLS
 from postroom.compat.settings.file import enable
-from postroom.settings import load
+from postroom.core.auth.model import Caller, RunScope
+from postroom.core.settings import load
 
 SETTINGS = """
 open = true

@@ -96,8 +96,8 @@ def test_moved_names_are_the_objects_at_their_new_homes():
         for home, name in ((home, name) for home, names in homes.items() for name in names.split()):
             assert getattr(import_module(f"postroom.{old}"), name) is getattr(import_module(f"postroom.{home}"), name)
     modules = {name: import_module(f"postroom.{name}") for name in REMOVED_MODULES}
-    assert modules["trace"].Tracer.__module__ == "postroom.monitoring.trace"
-    assert modules["hooks"].Hooks.__module__ == "postroom.sessions.service"
+    assert modules["trace"].Tracer.__module__ == "postroom.server.monitoring.trace"
+    assert modules["hooks"].Hooks.__module__ == "postroom.server.hooks.service"
     with pytest.raises(ModuleNotFoundError):
         import_module("postroom.nothing")
 

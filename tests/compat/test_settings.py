@@ -15,7 +15,7 @@ from postroom.cli.serve import load_settings
 from postroom.compat.settings.daemon import more_listeners
 from postroom.compat.settings.file import enable
 from postroom.compat.settings.webhooks import OldWebhooks
-from postroom.webhooks.sources import Source, load_sources
+from postroom.sources.settings import Source, load_sources
 
 SECRET = "two words # and more"
 FILE = """

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import psycopg
 
-from postroom.db.copy import open_side
+from postroom.core.db.copy import open_side
 
 FOLDER = Path(__file__).parent / "0.1.0"
 

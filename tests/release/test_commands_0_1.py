@@ -3,8 +3,8 @@
 import click
 import pytest
 
-from postroom.compat import cli
-from postroom.compat.cli.pigeon import pigeon
+from postroom.cli import v0_1 as cli
+from postroom.cli.v0_1.pigeon import pigeon
 from processes import serve
 from release_commands_0_1 import FOLDER, play, read_session, session_environment
 

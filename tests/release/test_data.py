@@ -14,10 +14,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-import postroom.app
+import postroom.server.app
 from postroom.client import Client
+from postroom.core.settings import load
 from postroom.errors import PostroomError
-from postroom.settings import load
 
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/backup.db"))
 VOLATILE = {"alive", "expires_in_s", "seen_at", "status", "status_since", "waiting_for"}
@@ -37,7 +37,7 @@ def expected(release, origin):
 @pytest.fixture
 def release_day(expected, monkeypatch):
     """Set the database clock back to when the data was written, so that no lease or retention period has passed."""
-    connect = postroom.app.connect
+    connect = postroom.server.app.connect
 
     async def connect_in_the_past(*arguments, **options):
         database = await connect(*arguments, **options)

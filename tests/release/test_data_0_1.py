@@ -5,12 +5,12 @@ from contextlib import AsyncExitStack
 
 import pytest
 
-import postroom.app
+import postroom.server.app
 from postroom.client import Client
 from postroom.compat.settings.file import enable
-from postroom.daemon import Daemon
+from postroom.core.address import Daemon
+from postroom.core.settings import load
 from postroom.errors import Forbidden, NotFound, Unauthenticated
-from postroom.settings import load
 from release.data_0_1 import install
 
 TODO_FIELDS = """id queue title kind state priority lease_expires_at attempt max_attempts reason source event_id
@@ -26,7 +26,7 @@ def expected(database_url, tmp_path):
 @pytest.fixture
 def settings(expected, database_url, tmp_path, monkeypatch):
     """Open the data at the time it was written, so that no lease or retention period has passed."""
-    connect = postroom.app.connect
+    connect = postroom.server.app.connect
 
     async def connect_in_the_past(*arguments, **options):
         database = await connect(*arguments, **options)

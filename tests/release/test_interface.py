@@ -1,16 +1,23 @@
 """Everything that a release offered is still offered."""
 
+import pickle
+import subprocess
+import sys
+from importlib import import_module
 from pathlib import Path
 
 import pytest
 
+import postroom
 from interface import breaking_changes, list_interface
 from postroom.cli.todo import todo
 from postroom.client import Client
 
 LISTINGS = sorted(Path(__file__).parent.glob("*/interface.txt"))
 
-pytestmark = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+MODULES = sorted({name for file in Path(__file__).parent.glob("*/modules.txt") for name in file.read_text().split()})
+
+on_sqlite = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 
 
 async def find_breaks(post, client):
@@ -18,11 +25,13 @@ async def find_breaks(post, client):
     return sorted({each for file in LISTINGS for each in breaking_changes(file.read_text().splitlines(), current)})
 
 
+@on_sqlite
 async def test_nothing_released_is_gone(post, anna):
     breaks = await find_breaks(post, anna)
     assert not breaks, "\n".join(breaks)
 
 
+@on_sqlite
 async def test_the_guard_reports_removals_and_new_required_inputs(post, anna, monkeypatch):
     await find_breaks(post, anna)  # imports every module, which might otherwise keep a copy of what is patched
     post.app.router.routes = [route for route in post.app.routes if route.path != "/v1/todos/batch"]
@@ -35,3 +44,27 @@ async def test_the_guard_reports_removals_and_new_required_inputs(post, anna, mo
         "removed: python postroom.client.Client.get is async",
         "now required: python postroom.client.Client.get > queue",
     }
+
+
+def test_every_released_module_still_imports():
+    assert len(MODULES) > 380
+    for name in MODULES:
+        package, _, last = name.rpartition(".")
+        if package:
+            exec(f"from {package} import {last}", found := {})
+            assert found[last] is import_module(name), name
+
+
+def test_an_old_path_gives_the_same_module():
+    assert import_module("postroom.todos.service") is import_module("postroom.queue.todos.service")
+    assert import_module("postroom.webhooks.sources") is import_module("postroom.sources.settings")
+    assert import_module("postroom.daemon") is import_module("postroom.core.address")
+    assert pickle.loads(b"cpostroom.library.model\nTodo\n.") is postroom.Todo
+    with pytest.raises(ModuleNotFoundError):
+        import_module("postroom.todos.nothing")
+
+
+@pytest.mark.parametrize("first", ["library.model", "compat.python.model", "compat.python.client", "desk"])
+def test_the_client_has_its_old_spellings_whatever_is_imported_first(first):
+    program = f"import postroom.{first}, postroom.client; postroom.client.Client.put_queue"
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=60)

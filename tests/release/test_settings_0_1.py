@@ -9,13 +9,13 @@ from urllib.parse import parse_qsl
 import pytest
 import tomlkit
 
-from postroom import settings
 from postroom.compat.settings.file import OldOpencode, OldReceiver, OldSettings, enable
 from postroom.compat.settings.rules import Condition, OldRule
 from postroom.compat.settings.samples import samples
 from postroom.compat.settings.sources import OldSource
-from postroom.webhooks.signatures import Refused, WebhookRequest
-from postroom.webhooks.sources import load_sources
+from postroom.core import settings
+from postroom.sources.settings import load_sources
+from postroom.sources.signatures import Refused, WebhookRequest
 
 RECORD, *EXAMPLES = map(json.loads, (Path(__file__).parent / "0.1.0/settings.jsonl").read_text().splitlines())
 

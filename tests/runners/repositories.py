@@ -3,7 +3,7 @@
 import os
 import subprocess
 
-from postroom.runners.workspace import Workspace
+from postroom.runners.workspaces.workspace import Workspace
 
 BRANCH = "postroom/td_1"
 COMMIT = 'commit() { echo "${2:-$1}" > "$1" && git add -f "$1" && git commit -qm "$1"; }\n'

@@ -8,7 +8,7 @@ import pytest
 import tomlkit
 
 from postroom.client import Client
-from postroom.daemon import Daemon
+from postroom.core.address import Daemon
 from processes import until
 from runners.test_runners import git
 
@@ -20,7 +20,7 @@ printf '%s\n%s\0' "$*" "$task" >> "$RIG/prompts"
 propose() {
   echo "$task" | sed -n 's/.*with id \([^ ]*\) and lease_id \([^,]*\),.*/\1 \2/p' | "$PYTHON" -c '
 import sys
-from postroom.cli.connect import call
+from postroom.core.request import call
 id, lease_id = input().split()
 call("POST", f"/v1/todos/{id}/{sys.argv[1]}", {"lease_id": lease_id, sys.argv[2]: sys.argv[3]})' "$@"
 }

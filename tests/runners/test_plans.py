@@ -3,7 +3,7 @@
 import shutil
 
 from postroom import NewTodo
-from postroom.todos import retention
+from postroom.queue.todos import retention
 from runners.rig import make_repository, on_sqlite
 from runners.test_runners import git
 

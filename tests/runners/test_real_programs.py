@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import tomlkit
 
-from postroom.daemon import ADMIN_TOKEN
+from postroom.core.address import ADMIN_TOKEN
 from postroom.runners.programs import program_for
 from processes import client, serve
 from requirements import require

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from postroom.runners.git import Git
+from postroom.runners.workspaces.git import Git
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 
 

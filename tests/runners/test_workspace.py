@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from postroom.runners.git import Git
-from postroom.runners.remotes import list_remotes
-from postroom.runners.workspace import GitError, diff
+from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.remotes import list_remotes
+from postroom.runners.workspaces.workspace import GitError, diff
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 
 

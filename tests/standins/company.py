@@ -13,22 +13,22 @@ from typing import Any, NamedTuple
 
 from playwright.async_api import Browser, BrowserContext, Page
 
-from postroom.agents.model import Address, Attachment, Origin
-from postroom.agents.service import Agents
-from postroom.auth.model import Caller
+from postroom.agents.delivery.store import DeliveryStore
+from postroom.agents.delivery.tmux import locate
+from postroom.agents.identity.model import Address, Attachment, Origin
+from postroom.agents.identity.service import Agents
+from postroom.agents.messages.model import NewMessage
+from postroom.agents.messages.service import Messages
 from postroom.client import Client
-from postroom.db import Database, connect
-from postroom.delivery.store import DeliveryStore
-from postroom.delivery.tmux import locate
+from postroom.core.auth.model import Caller
+from postroom.core.db import Database, connect
 from postroom.errors import Unauthenticated
-from postroom.messages.model import NewMessage
-from postroom.messages.service import Messages
-from postroom.queues.model import QueueChanges
-from postroom.todos.model import NewTodo, Outcome
-from postroom.todos.service import Todos
-from postroom.webhooks.model import Received
-from postroom.webhooks.service import Webhooks
-from postroom.webhooks.signatures import WebhookRequest, hex_sha256
+from postroom.queue.queues.model import QueueChanges
+from postroom.queue.todos.model import NewTodo, Outcome
+from postroom.queue.todos.service import Todos
+from postroom.sources.model import Received
+from postroom.sources.service import Webhooks
+from postroom.sources.signatures import WebhookRequest, hex_sha256
 from processes import client, serve
 from standins.planned import add_planned_work
 from standins.terminal import STANDIN, Terminal

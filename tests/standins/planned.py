@@ -1,10 +1,10 @@
 """A plan in mid-course and some schedules, for the pages."""
 
-from postroom.plans.model import NewPlan
-from postroom.plans.service import Plans
-from postroom.schedules.model import Definition
-from postroom.schedules.service import Schedules
-from postroom.todos.model import Outcome
+from postroom.queue.plans.model import NewPlan
+from postroom.queue.plans.service import Plans
+from postroom.queue.schedules.model import Definition
+from postroom.queue.schedules.service import Schedules
+from postroom.queue.todos.model import Outcome
 
 STEPS = {
     "table": ("Add the gift card table", []),

@@ -7,8 +7,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from postroom.agents.model import Agent
-from postroom.delivery.tmux import locate
+from postroom.agents.delivery.tmux import locate
+from postroom.agents.identity.model import Agent
 from processes import until
 
 STANDIN = Path(__file__).with_name("agent_tui.py")

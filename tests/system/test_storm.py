@@ -27,7 +27,7 @@ def test_a_storm_finds_what_is_broken(plant: str, violation: str) -> None:
 
 PLANT_ALL = """
 import asyncio, sys
-from postroom.db import connect
+from postroom.core.db import connect
 from storm.daemon import PLANTS
 
 async def main():

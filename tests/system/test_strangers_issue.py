@@ -7,8 +7,8 @@ import sys
 import pytest
 
 from processes import client, serve
-from webhooks.test_approval import SETTINGS, deliver
-from webhooks.test_trust import LABELED, by
+from sources.test_approval import SETTINGS, deliver
+from sources.test_trust import LABELED, by
 
 RUNNER = """
 [[runner]]

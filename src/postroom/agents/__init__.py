@@ -1,1 +1,1 @@
-"""Who is where, under which name, and how messages get there."""
+"""Knows who is there, and carries their mail."""

@@ -8,11 +8,11 @@ from urllib.parse import quote
 
 import click
 
-from postroom import caller
 from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Command
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age
+from postroom.core import caller
+from postroom.core.request import call
 from postroom.errors import NotFound
 
 PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it reads its inbox"}

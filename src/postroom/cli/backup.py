@@ -11,12 +11,12 @@ import click
 from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.serve import hide_password, load_settings
-from postroom.daemon import ADMIN_TOKEN
+from postroom.core.address import ADMIN_TOKEN
+from postroom.core.files import read_text
 from postroom.errors import Conflict
-from postroom.files import read_text
 
 if TYPE_CHECKING:
-    from postroom.settings import Settings
+    from postroom.core.settings import Settings
 
 
 SECRETS = "secrets"
@@ -32,7 +32,7 @@ def backup(file: Path) -> None:
     The backup holds the database, the settings and their secrets. Only you can read it. Daemons may keep running.
     """
     from postroom.compat.data.backup import copy
-    from postroom.db.copy import open_side, write
+    from postroom.core.db.copy import open_side, write
 
     if file.exists():
         other = file.parent / f"{date.today()}-{file.name}"
@@ -63,8 +63,8 @@ def restore(file: Path, replace: bool) -> None:
     """
     from postroom.cli.salvage import salvage_settings, set_aside
     from postroom.compat.data.backup import copy, prepare_target
-    from postroom.db.copy import clear_damaged_database, open_side, read_files
-    from postroom.settings import set_database, write
+    from postroom.core.db.copy import clear_damaged_database, open_side, read_files
+    from postroom.core.settings import set_database, write
 
     files = read_files(file)
     try:
@@ -97,8 +97,8 @@ def move(database: str, replace: bool) -> None:
     """
     from postroom.compat.data.backup import copy, prepare_target
     from postroom.compat.data.in_place import refuse_running
-    from postroom.db.copy import open_side
-    from postroom.settings import set_database
+    from postroom.core.db.copy import open_side
+    from postroom.core.settings import set_database
 
     settings = load_settings({})
     url = database if "://" in database else _to_url(Path(database))

@@ -11,10 +11,10 @@ import click
 from click.shell_completion import CompletionItem
 
 from postroom.cli import output
-from postroom.daemon import data_folder
+from postroom.core.address import data_folder
+from postroom.core.files import EncodingError, expand_path, read_stdin, read_text
+from postroom.core.text import read_json
 from postroom.errors import Invalid, NotFound, PostroomError
-from postroom.files import EncodingError, expand_path, read_stdin, read_text
-from postroom.text import read_json
 
 ALIASES = {
     "add": "create",
@@ -165,7 +165,7 @@ class Name(click.ParamType[str]):
 
     def known_names(self, context: click.Context) -> list[str]:
         """Return the existing names, with at most one request for each command."""
-        from postroom.cli.connect import list_names
+        from postroom.core.request import list_names
 
         cache: dict[str, list[str]] = context.meta.setdefault("names", {})
         if self.path not in cache:

@@ -12,8 +12,6 @@ def completion(shell: str) -> None:
     """
     from click.shell_completion import get_completion_class
 
-    from postroom.cli.main import postroom
-
     kind = get_completion_class(shell)
     assert kind
-    click.echo(kind(postroom, {}, "postroom", "_POSTROOM_COMPLETE").source())
+    click.echo(kind(click.get_current_context().find_root().command, {}, "postroom", "_POSTROOM_COMPLETE").source())

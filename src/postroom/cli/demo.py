@@ -22,11 +22,11 @@ import click
 import psutil
 import tomlkit
 
-from postroom.caller import SESSIONS
-from postroom.cli.connect import call
 from postroom.cli.output import clean, short
+from postroom.core.caller import SESSIONS
+from postroom.core.request import call
 from postroom.errors import TooSlow, Unavailable
-from postroom.runners.git import Git
+from postroom.runners.workspaces.git import Git
 
 CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
 CHECK = 'from cart import total\n\nassert total([]) == 0, "an empty cart costs 0"\n'

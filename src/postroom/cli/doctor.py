@@ -15,11 +15,11 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Command
-from postroom.cli.connect import call
 from postroom.cli.polls import summarize
 from postroom.cli.runner import list_visible_runners
 from postroom.cli.setup import GONE, PROGRAMS, describe, server
-from postroom.daemon import data_folder, find_daemon
+from postroom.core.address import data_folder, find_daemon
+from postroom.core.request import call
 
 DEADLINE_S = 3.0
 """How long a check may take."""
@@ -141,10 +141,10 @@ def tmux() -> Iterator[Finding]:
 
 def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
     """Validate the settings files as the daemon does at startup."""
+    from postroom.agents.delivery.programs import load_programs
     from postroom.cli.serve import find_settings_file
-    from postroom.delivery.programs import load_programs
-    from postroom.settings import load
-    from postroom.webhooks.sources import load_settings_file
+    from postroom.core.settings import load
+    from postroom.sources.settings import load_settings_file
 
     file = find_settings_file()
     try:

@@ -8,19 +8,19 @@ from pathlib import Path
 import click
 
 from postroom.cli import output, service
-from postroom.cli.connect import call
+from postroom.cli.onboarding import commands, credentials
+from postroom.cli.onboarding.checkout import Checkout
+from postroom.cli.onboarding.credentials import Credential
+from postroom.cli.onboarding.plan import Plan
 from postroom.cli.serve import load_settings
+from postroom.core.files import expand_path
+from postroom.core.request import call
+from postroom.core.text import printable
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError, Unavailable
-from postroom.files import expand_path
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import ForgeKind, Location, Repository
-from postroom.onboarding import commands, credentials
-from postroom.onboarding.checkout import Checkout
-from postroom.onboarding.credentials import Credential
-from postroom.onboarding.plan import Plan
 from postroom.runners.programs import program_for
-from postroom.text import printable
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
 

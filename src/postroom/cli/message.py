@@ -12,11 +12,10 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import AGENT, Command, Duration, Group, Id, remember
-from postroom.cli.connect import call, call_until
-from postroom.cli.main import main
 from postroom.cli.output import Column, age, ago, short
+from postroom.core.files import read_stdin
+from postroom.core.request import call, call_until
 from postroom.errors import NotFound, TooSlow, Unavailable
-from postroom.files import read_stdin
 
 Sent = dict[str, Any]
 id_argument = click.argument("id", type=Id("message"))
@@ -108,7 +107,7 @@ def _format(mail: dict[str, Any]) -> str:
 @click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 on timeout.")
 def send(to: str, text: str, wait: float, **more: Any) -> None:
     """Send a message to an agent, or to channel:NAME. Use - as TEXT to read stdin."""
-    from postroom.ids import new_id
+    from postroom.core.ids import new_id
 
     place = "channel" if to.startswith("channel:") else "recipient"
     body = read_stdin() if text == "-" else text
@@ -225,8 +224,3 @@ def prompt(session: str, text: str, directory: str | None = None) -> None:
 
     headers["x-opencode-directory"] = quote(directory or json.loads(ask("GET", ""))["directory"])
     ask("POST", "/prompt_async", {"parts": [{"type": "text", "text": text}]})
-
-
-def run_pigeon() -> None:
-    """Run `pigeon-send` or `opencode-send`: the swarm's own commands, which its skills and scripts call."""
-    main(pigeon)

@@ -4,8 +4,8 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Group
-from postroom.cli.connect import call
-from postroom.text import printable
+from postroom.core.request import call
+from postroom.core.text import printable
 
 
 @click.group(cls=Group)

@@ -8,8 +8,8 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Command
-from postroom.cli.connect import call
-from postroom.daemon import find_daemon
+from postroom.core.address import find_daemon
+from postroom.core.request import call
 
 
 @click.command(cls=Command)

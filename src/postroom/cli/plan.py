@@ -7,11 +7,11 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import QUEUE, Group, Id, remember
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
+from postroom.core.files import decode, expand_path, normalize_newlines
+from postroom.core.request import call
 from postroom.errors import Conflict, Invalid, NotFound, TooLarge
-from postroom.files import decode, expand_path, normalize_newlines
 
 Plan = dict[str, Any]
 
@@ -44,7 +44,7 @@ COLUMNS = [
 @click.option("--dry-run", is_flag=True, help="Check and show the plan, and store nothing.")
 def import_plan(file: str, **options: Any) -> None:
     """Create a plan from JSON or JSON Lines, or from stdin with -. Importing again adds only new steps."""
-    from postroom import plan_file
+    from postroom.core import plan_file
 
     parsed = plan_file.parse(_read(file, plan_file.MAX_BYTES))
     defaults = {"title": "Plan" if file == "-" else expand_path(file).stem, "reuse": True}

@@ -7,7 +7,7 @@ from importlib.metadata import version
 from pathlib import Path
 
 from postroom.cli import hook
-from postroom.daemon import data_folder
+from postroom.core.address import data_folder
 
 EVENTS = ("SessionStart", "UserPromptSubmit", "PostToolUse", "Stop")
 EDIT_TOOLS = {"claude": "Edit|MultiEdit|Write|NotebookEdit", "codex": "apply_patch|Bash", "qwen": "^(edit|write_file)$"}

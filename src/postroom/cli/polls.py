@@ -3,8 +3,8 @@
 import time
 from typing import Any
 
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago
+from postroom.core.request import call
 from postroom.errors import PostroomError
 
 WAIT_S = 45

@@ -12,9 +12,9 @@ from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.cli.output import Column
 from postroom.coordination import CoordinationEngineAdapter
-from postroom.daemon import TERMINAL_SOCKET, data_folder
+from postroom.core.address import TERMINAL_SOCKET, data_folder
+from postroom.core.files import decode, normalize_newlines
 from postroom.errors import AmbiguousEndpoint, PostroomError
-from postroom.files import decode, normalize_newlines
 
 CLIENT = "tamq-replay"
 FIELDS = ["target_repo", "sender_repo", "body", "correlation_id", "metadata"]

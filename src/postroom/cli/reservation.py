@@ -7,9 +7,9 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Duration, Group, WrongUsage
-from postroom.cli.connect import call
 from postroom.cli.output import Column
-from postroom.repository import locate
+from postroom.core.repository import locate
+from postroom.core.request import call
 
 COLUMNS = [
     Column("PATH", itemgetter("path")),

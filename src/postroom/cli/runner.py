@@ -8,11 +8,11 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Group, Id, Name, remember
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago, short
+from postroom.core.money import dollars
+from postroom.core.request import call
+from postroom.core.text import printable
 from postroom.errors import PostroomError, Unavailable
-from postroom.money import dollars
-from postroom.text import printable
 
 POLL_S = 0.5
 RESULT_LINES = 10

@@ -10,8 +10,8 @@ from tempfile import NamedTemporaryFile, mkdtemp
 import click
 
 from postroom.cli.serve import find_settings_file, load_settings
+from postroom.core.settings import Settings
 from postroom.errors import Invalid
-from postroom.settings import Settings
 
 
 def salvage_settings() -> Settings:

@@ -7,10 +7,10 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Duration, Group, remember
-from postroom.cli.connect import call
 from postroom.cli.output import Column, ago, short
 from postroom.cli.todo import payload, priority
-from postroom.machine import local_timezone
+from postroom.core.machine import local_timezone
+from postroom.core.request import call
 
 Schedule = dict[str, Any]
 name_argument = click.argument("name")

@@ -11,8 +11,8 @@ import click
 
 from postroom.cli import output, service_environment
 from postroom.cli.command import Group
-from postroom.cli.connect import call, call_until
 from postroom.cli.serve import load_settings
+from postroom.core.request import call, call_until
 from postroom.errors import Unavailable
 
 if sys.platform == "darwin":
@@ -42,7 +42,7 @@ def install(env: tuple[str, ...]) -> None:
     The service gets this shell's PATH, Postroom settings, API keys, proxy and PG* variables. The output names the
     variables that are left out. Run the command again after an upgrade, or after changing a variable.
     """
-    from postroom.settings import write
+    from postroom.core.settings import write
 
     settings = load_settings({})
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from postroom.errors import Invalid
 
 if TYPE_CHECKING:
-    from postroom.settings import Settings
+    from postroom.core.settings import Settings
 
 CARRIED = (
     # Programs, their files and the locale

@@ -19,9 +19,9 @@ import tomlkit
 
 from postroom.cli import jsonc, output, plugin
 from postroom.cli.command import Command
-from postroom.daemon import data_folder
+from postroom.core.address import data_folder
+from postroom.core.files import decode, read_text
 from postroom.errors import Conflict, NotFound, PostroomError, TooSlow
-from postroom.files import decode, read_text
 
 NAME = "postroom"
 TIMEOUT_S = 60

@@ -9,11 +9,11 @@ import click
 from postroom.cli import output
 from postroom.cli.agent import AGENTS
 from postroom.cli.command import Command, Duration
-from postroom.cli.connect import call
 from postroom.cli.polls import summarize
 from postroom.cli.queue import QUEUES
 from postroom.cli.runner import RUNNERS, list_visible_runners
 from postroom.cli.todo import COLUMNS
+from postroom.core.request import call
 from postroom.errors import Unavailable
 
 

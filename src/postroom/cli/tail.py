@@ -10,14 +10,14 @@ from urllib.parse import urlencode
 
 import click
 
-from postroom import caller
 from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Command
-from postroom.cli.connect import call, connect
 from postroom.cli.output import short
-from postroom.daemon import find_daemon
+from postroom.core import caller
+from postroom.core.address import find_daemon
+from postroom.core.request import call, connect
+from postroom.core.text import printable
 from postroom.errors import read_error
-from postroom.text import printable
 
 RETRY_S = 1.0
 

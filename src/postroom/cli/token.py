@@ -6,8 +6,8 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import QUEUE, Group, Name
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age
+from postroom.core.request import call
 
 COLUMNS = [
     Column("NAME", lambda token: token["name"]),

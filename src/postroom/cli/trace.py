@@ -6,8 +6,8 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Command, Id, remember
-from postroom.cli.connect import call
 from postroom.cli.output import Column, short
+from postroom.core.request import call
 
 
 @click.command(cls=Command)

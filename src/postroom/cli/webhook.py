@@ -6,9 +6,9 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import QUEUE, SOURCE, Group, Id, remember
-from postroom.cli.connect import call
 from postroom.cli.output import Column, age, ago, short
 from postroom.cli.polls import POLLS, poll_and_wait, summarize
+from postroom.core.request import call
 
 name_argument = click.argument("name", type=SOURCE)
 id_argument = click.argument("id", type=Id("event"))

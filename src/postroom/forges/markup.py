@@ -2,7 +2,7 @@
 
 import re
 
-from postroom.text import clean, printable
+from postroom.core.text import clean, printable
 
 MAX_BODY = 60_000
 """GitHub refuses bodies over 65,536 characters."""

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict
 
-from postroom.text import clean
+from postroom.core.text import clean
 
 ForgeKind = Literal["github", "gitlab", "gitea"]
 Text = Annotated[str, BeforeValidator(lambda value: "" if value is None else clean(value))]

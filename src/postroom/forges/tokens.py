@@ -5,7 +5,7 @@ import re
 import subprocess
 from urllib.parse import urlsplit
 
-from postroom.files import expand_path, read_text
+from postroom.core.files import expand_path, read_text
 from postroom.forges.errors import BadToken
 
 GH = "gh"

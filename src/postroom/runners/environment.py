@@ -7,8 +7,8 @@ from contextlib import suppress
 from typing import Any
 from urllib.parse import unquote
 
-from postroom.caller import SESSIONS
-from postroom.files import expand_path, read_text
+from postroom.core.caller import SESSIONS
+from postroom.core.files import expand_path, read_text
 from postroom.runners.job import Environment
 from postroom.runners.redaction import Redactor
 

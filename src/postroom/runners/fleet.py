@@ -8,13 +8,13 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from postroom.core.settings import Runner
 from postroom.runners import sandbox
 from postroom.runners.environment import find_unset
-from postroom.runners.git import Repository
 from postroom.runners.job import MIN_FREE_BYTES
-from postroom.runners.remotes import list_remotes
-from postroom.runners.workspace import check_copy_paths
-from postroom.settings import Runner
+from postroom.runners.workspaces.git import Repository
+from postroom.runners.workspaces.remotes import list_remotes
+from postroom.runners.workspaces.workspace import check_copy_paths
 
 _HOST = re.compile(r"^(\w+://[^/]+/|[\w.-]+@[\w.-]+:)")
 _REPOSITORY = re.compile(r"[\w.~-]+(/[\w.~-]+)+")

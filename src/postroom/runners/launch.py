@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 
-from postroom.caller import SESSIONS
+from postroom.core.caller import SESSIONS
 from postroom.runners.job import Environment, RunFiles
 
 KEEP_S = 14 * 86_400

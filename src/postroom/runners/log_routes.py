@@ -4,8 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from postroom.edges.http import StrictRoute
-from postroom.fields import Id
+from postroom.core.fields import Id
+from postroom.core.http.http import StrictRoute
 from postroom.runners.logs import LogChunk, RunLog
 from postroom.runners.routes import Service
 

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from postroom.fields import Input, Note, Time, to_datetime
+from postroom.core.fields import Input, Note, Time, to_datetime
 
 Phase = Literal["prepare", "setup", "agent", "check", "save"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]

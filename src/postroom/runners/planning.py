@@ -6,13 +6,13 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.auth.service import new_token
-from postroom.ids import new_id
+from postroom.core.auth.service import new_token
+from postroom.core.ids import new_id
+from postroom.core.settings import Runner
+from postroom.queue.todos.model import Todo
 from postroom.runners.job import Job
 from postroom.runners.model import Run
 from postroom.runners.programs import Usage
-from postroom.settings import Runner
-from postroom.todos.model import Todo
 
 PROMPT = """\
 Work on one todo from Postroom's queue {todo.queue}. Nobody watches this session.

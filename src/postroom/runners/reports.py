@@ -2,14 +2,14 @@
 
 from collections.abc import Sequence
 
-from postroom.auth.model import Caller, RunScope
+from postroom.core.auth.model import Caller, RunScope
 from postroom.errors import Conflict, Forbidden, PostroomError
+from postroom.queue.todos.model import Lease, Outcome
+from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import Progress, Report, Run
 from postroom.runners.redaction import Redactor
 from postroom.runners.scheduler import Scheduler
-from postroom.todos.model import Lease, Outcome
-from postroom.todos.service import Refusals
 
 
 class Reports:

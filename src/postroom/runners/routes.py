@@ -4,10 +4,10 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
 
-from postroom.auth.model import Caller
-from postroom.auth.routes import identify
-from postroom.edges.http import StrictRoute
-from postroom.fields import AgentName, Id
+from postroom.core.auth.model import Caller
+from postroom.core.auth.routes import identify
+from postroom.core.fields import AgentName, Id
+from postroom.core.http.http import StrictRoute
 from postroom.runners.job import Directive
 from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView
 from postroom.runners.service import PAGE, Runners

@@ -4,7 +4,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.runners.workspace import Workspace
+from postroom.runners.workspaces.workspace import Workspace
 
 RUNS_SOCKET = "runs.sock"
 """Unlike the daemon's main socket, this one grants nothing without a token."""

@@ -10,11 +10,14 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from postroom.agents.model import local_reach
-from postroom.auth.model import Caller
-from postroom.auth.service import digest_of
-from postroom.db import Change
+from postroom.agents.identity.model import local_reach
+from postroom.core.auth.model import Caller
+from postroom.core.auth.service import digest_of
+from postroom.core.db import Change
+from postroom.core.settings import Runner
 from postroom.errors import Conflict, NotFound, Unavailable
+from postroom.queue.todos.model import Outcome, Todo
+from postroom.queue.todos.service import Todos
 from postroom.runners import launch, sandbox
 from postroom.runners.environment import Secrets
 from postroom.runners.fleet import Fleet, Member
@@ -22,9 +25,6 @@ from postroom.runners.job import Environment, RunFiles
 from postroom.runners.model import Pause, Run, StartDecision
 from postroom.runners.planning import plan
 from postroom.runners.store import RunStore
-from postroom.settings import Runner
-from postroom.todos.model import Outcome, Todo
-from postroom.todos.service import Todos
 
 LEASE_S = 300
 """How long an agent works on without the daemon, unless its queue sets a lease duration."""

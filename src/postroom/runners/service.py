@@ -4,19 +4,19 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
-from postroom import settings as configuration
-from postroom.auth.model import Caller
-from postroom.auth.service import Auth
+from postroom.core import settings as configuration
+from postroom.core.auth.model import Caller
+from postroom.core.auth.service import Auth
+from postroom.core.settings import Runner, Settings
 from postroom.errors import Conflict, NotFound
+from postroom.queue.todos.blocking import Blocking
+from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
 from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, StartDecision, Unroutable
 from postroom.runners.programs import program_for
 from postroom.runners.reports import Reports
 from postroom.runners.scheduler import Scheduler
-from postroom.settings import Runner, Settings
-from postroom.todos.blocking import Blocking
-from postroom.todos.model import Todo
 
 SHOWN_LOG = 64 * 1024
 PAGE = 50

@@ -3,12 +3,12 @@
 from collections.abc import Collection
 from datetime import date, timedelta
 
-from postroom.db import Database, Transaction
+from postroom.core.db import Database, Transaction
+from postroom.core.settings import Runner
+from postroom.queue.todos.model import Outcome, Todo
 from postroom.runners.job import Inherited, Job
 from postroom.runners.model import DailyCost, Pause, PauseRequest, Progress, Run
 from postroom.runners.programs import Usage
-from postroom.settings import Runner
-from postroom.todos.model import Outcome, Todo
 
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""

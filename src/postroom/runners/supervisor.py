@@ -12,12 +12,12 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
-from postroom.daemon import data_folder
+from postroom.core.address import data_folder
 from postroom.runners.job import MIN_FREE_BYTES, Environment, Job, RunFiles
-from postroom.runners.processes import end_processes
 from postroom.runners.programs import TroubleKind
-from postroom.runners.steps import Interrupted, Steps
-from postroom.runners.workflow import Verdict, obstructed, work
+from postroom.runners.supervision.processes import end_processes
+from postroom.runners.supervision.steps import Interrupted, Steps
+from postroom.runners.supervision.workflow import Verdict, obstructed, work
 
 
 def main(run_id: str, *, was_killed: bool) -> None:

@@ -5,8 +5,8 @@ from pathlib import Path
 from postroom.compat.data.convert import convert
 from postroom.compat.data.in_place import convert_in_place
 from postroom.compat.data.reader import Reader, is_old
-from postroom.db import copy as core
-from postroom.db.copy import Side, open_side
+from postroom.core.db import copy as core
+from postroom.core.db.copy import Side, open_side
 from postroom.errors import Conflict
 
 

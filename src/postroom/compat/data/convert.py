@@ -9,7 +9,7 @@ from typing import NamedTuple
 from postroom.compat.data import events, messages, todos, tokens
 from postroom.compat.data.agents import Directory
 from postroom.compat.data.reader import BATCH, Reader, Record
-from postroom.db.copy import Side, create_tables, write
+from postroom.core.db.copy import Side, create_tables, write
 from postroom.errors import Unavailable
 
 VERSION = 19

@@ -13,9 +13,9 @@ from psycopg.errors import InsufficientPrivilege
 
 from postroom.compat.data.convert import convert
 from postroom.compat.data.reader import OLD_TABLES, Reader, is_old
-from postroom.db.copy import Side, find_daemon, open_side
-from postroom.db.postgres import MIGRATION_TIMEOUT_S
-from postroom.db.schema import LOCK
+from postroom.core.db.copy import Side, find_daemon, open_side
+from postroom.core.db.postgres import MIGRATION_TIMEOUT_S
+from postroom.core.db.schema import LOCK
 from postroom.errors import Conflict, Unavailable
 
 ARCHIVE_SCHEMA = "select quote_ident(coalesce(nullif(current_schema(), 'public'), 'postroom') || '_0_1')"

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from itertools import count
 from typing import Any
 
-from postroom.db.copy import Side
-from postroom.db.schema import TABLES
+from postroom.core.db.copy import Side
+from postroom.core.db.schema import TABLES
 from postroom.errors import Unavailable
 
 Record = dict[str, Any]

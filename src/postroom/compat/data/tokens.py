@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 
 from postroom.compat.data.reader import Reader, Record, pick
-from postroom.fields import AGENT_NAME
+from postroom.core.fields import AGENT_NAME
 
 VALID = "old.tokens where revoked_at is null"
 

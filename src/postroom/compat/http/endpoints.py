@@ -8,18 +8,18 @@ from typing import Annotated, Literal
 from pydantic import Field
 from pydantic_core import from_json
 
-from postroom.agents.model import Address, AgentView, Attachment, Origin
+from postroom.agents.delivery.text import plain
+from postroom.agents.identity.model import Address, AgentView, Attachment, Origin
+from postroom.agents.messages.model import MAX_BODY, PRIORITIES, Wait
 from postroom.compat.http import differences, views
 from postroom.compat.http.messages import ACK_WITHIN_S, AckMode
 from postroom.compat.http.names import find_agents, mailbox
 from postroom.compat.http.route import Call, Fields, Json, route, validate
 from postroom.compat.http.todos import read
-from postroom.delivery.text import plain
+from postroom.core.fields import AgentName, Channel, Id, Key, Line, Note, QueueName
+from postroom.core.ids import new_id
+from postroom.core.process import read_directory
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
-from postroom.fields import AgentName, Channel, Id, Key, Line, Note, QueueName
-from postroom.ids import new_id
-from postroom.messages.model import MAX_BODY, PRIORITIES, Wait
-from postroom.process import read_directory
 
 Pid = Annotated[int, Field(ge=1, lt=2**31)]
 

@@ -11,8 +11,8 @@ from pydantic_core import from_json
 from postroom.compat.http import differences, views
 from postroom.compat.http.idempotency import once
 from postroom.compat.http.route import Call, Fields, Json, Limit, Shared, route
+from postroom.core.fields import GivenTime, Id, Key, Note
 from postroom.errors import Invalid, NotFound, PostroomError, Unavailable
-from postroom.fields import GivenTime, Id, Key, Note
 
 PAGE = 200
 

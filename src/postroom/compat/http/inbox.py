@@ -8,8 +8,8 @@ from postroom.compat.http import views
 from postroom.compat.http.messages import Poll, show_all
 from postroom.compat.http.names import find_agents, mailbox
 from postroom.compat.http.route import Call, Fields, Json, Limit, Shared, route
+from postroom.core.fields import Id, Note
 from postroom.errors import Invalid
-from postroom.fields import Id, Note
 
 END = 2**62
 

@@ -9,10 +9,10 @@ from fastapi import Response
 
 from postroom.compat.http.idempotency import once
 from postroom.compat.http.route import Call
-from postroom.edges.body import process
+from postroom.core.http.body import process
+from postroom.core.ids import new_id
+from postroom.core.text import read_json
 from postroom.errors import Invalid
-from postroom.ids import new_id
-from postroom.text import read_json
 
 
 async def serve_once(call: Call, path: str, body: bytes, serve: Callable[[bytes], Awaitable[Response]]) -> Response:

@@ -6,12 +6,12 @@ from functools import partial
 from importlib.metadata import version
 from typing import Any
 
-from postroom.agents.gita import check_repository
+from postroom.agents.coordination import operations, socket
+from postroom.agents.identity.gita import check_repository
 from postroom.compat.http import endpoints, messages, views
 from postroom.compat.http.route import Call, Fields, Handler, Json, bind, fields_of, validate
+from postroom.core.fields import Id
 from postroom.errors import PostroomError
-from postroom.fields import Id
-from postroom.terminal import operations, socket
 
 HANDLERS: dict[str, tuple[Handler, str | None]] = {
     "endpoints": (endpoints.find, None),

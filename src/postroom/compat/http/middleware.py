@@ -15,13 +15,13 @@ from starlette.datastructures import MutableHeaders
 from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from postroom.agents.routes import identify
+from postroom.agents.identity.routes import identify
 from postroom.compat.http.keyed import serve_once
 from postroom.compat.http.route import Call, Route, Shared, bind, fields_of, find_route
-from postroom.edges import http, limits
-from postroom.edges.body import LimitedRequest, process
+from postroom.core.http import http, limits
+from postroom.core.http.body import LimitedRequest, process
+from postroom.core.text import read_json
 from postroom.errors import Invalid, NotFound, PostroomError
-from postroom.text import read_json
 
 PREFIX = "/v0.1"
 SELECTED = "postroom.v0.1"

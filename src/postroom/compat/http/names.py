@@ -6,9 +6,9 @@ from typing import Annotated
 
 from pydantic import Field
 
-from postroom.agents.model import Agent, Origin
-from postroom.auth.model import Caller
+from postroom.agents.identity.model import Agent, Origin
 from postroom.compat.http.route import Call
+from postroom.core.auth.model import Caller
 from postroom.errors import Forbidden
 
 Worker = Annotated[str, Field(pattern=r"^[A-Za-z0-9._-]{1,64}$")]

@@ -9,9 +9,9 @@ from pydantic import Field
 
 from postroom.compat.http.claims import Ttl
 from postroom.compat.http.route import Call, Fields, Json, Shared, route, validate
+from postroom.core.fields import QueueName
 from postroom.errors import NotFound
-from postroom.fields import QueueName
-from postroom.queues.model import KEEP_DEAD_S, KEEP_DONE_S, MaxAttempts, Queue, QueueChanges
+from postroom.queue.queues.model import KEEP_DEAD_S, KEEP_DONE_S, MaxAttempts, Queue, QueueChanges
 
 DEFAULTS = {
     "lease_s": 0,

@@ -13,11 +13,11 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationErr
 from starlette.routing import compile_path
 
 import postroom.compat.http
-from postroom.auth.model import Caller
-from postroom.db import Row
-from postroom.edges.shape import shape_of
+from postroom.core.auth.model import Caller
+from postroom.core.db import Row
+from postroom.core.http.shape import shape_of
+from postroom.core.text import explain
 from postroom.errors import Invalid, NotFound
-from postroom.text import explain
 
 Json = dict[str, Any]
 Handler = Callable[..., Awaitable[Any]]

@@ -11,10 +11,10 @@ from postroom.compat.settings.facts import event_title
 from postroom.compat.settings.rules import OldRule, to_table
 from postroom.compat.settings.samples import samples
 from postroom.compat.settings.webhooks import OldWebhooks
+from postroom.core.fields import Id, Time
 from postroom.errors import Invalid, NotFound
-from postroom.fields import Id, Time
-from postroom.webhooks.signatures import WebhookRequest
-from postroom.webhooks.sources import Source
+from postroom.sources.settings import Source
+from postroom.sources.signatures import WebhookRequest
 
 PATH = "/v1/sources/{source}/rules"
 TODO_FIELDS = {"queue", "title", "kind", "priority", "assignee", "idempotency_key", "max_attempts", "payload"}

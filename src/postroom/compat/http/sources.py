@@ -8,9 +8,9 @@ from postroom.compat.http.route import Call, Fields, Json, Shared, route
 from postroom.compat.settings.hooks import receipt
 from postroom.compat.settings.samples import samples, signed_sample
 from postroom.compat.settings.sources import OldSource
-from postroom.fields import Time
-from postroom.webhooks.model import Event
-from postroom.webhooks.sources import Source, fingerprint
+from postroom.core.fields import Time
+from postroom.sources.model import Event
+from postroom.sources.settings import Source, fingerprint
 
 
 class Fire(Fields):

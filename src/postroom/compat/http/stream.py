@@ -14,12 +14,12 @@ from postroom.compat.http import views
 from postroom.compat.http.names import find_agents, own_names
 from postroom.compat.http.route import Call, Fields, Json, route
 from postroom.compat.http.todos import read
-from postroom.db import Change
-from postroom.db.signals import wait_guard
-from postroom.edges.http import RECHECK_S
+from postroom.core.db import Change
+from postroom.core.db.signals import wait_guard
+from postroom.core.fields import Key
+from postroom.core.http.http import RECHECK_S
 from postroom.errors import NotFound, Unauthenticated, Unavailable
-from postroom.fields import Key
-from postroom.todos.model import Todo
+from postroom.queue.todos.model import Todo
 
 KEEPALIVE_S = 15
 MAIL = {

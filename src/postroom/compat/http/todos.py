@@ -8,15 +8,15 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, SkipValidation
 from pydantic_core import to_json
 
-from postroom import fields
-from postroom.auth.model import Caller
 from postroom.compat.http import views
 from postroom.compat.http.idempotency import once
 from postroom.compat.http.names import Owner, Worker, agent_of, as_own, as_worker
 from postroom.compat.http.route import Call, Fields, Json, Limit, Shared, route, validate
+from postroom.core import fields
+from postroom.core.auth.model import Caller
+from postroom.core.ids import new_id
 from postroom.errors import Conflict, Invalid, NotFound
-from postroom.ids import new_id
-from postroom.todos import model, scope
+from postroom.queue.todos import model, scope
 
 
 class NewTodo(Fields):

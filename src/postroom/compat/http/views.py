@@ -11,8 +11,8 @@ from typing import Any
 from pydantic import TypeAdapter
 from pydantic_core import to_json
 
-from postroom.agents.model import Agent
-from postroom.fields import Time
+from postroom.agents.identity.model import Agent
+from postroom.core.fields import Time
 
 Json = dict[str, Any]
 

@@ -8,7 +8,7 @@ from typing import Any
 from pydantic_core import to_json
 
 from postroom.compat.http.views import Json, pick
-from postroom.edges.mcp import MAX_ANSWER
+from postroom.core.http.mcp import MAX_ANSWER
 from postroom.errors import Invalid
 
 ROOM = MAX_ANSWER - 1024

@@ -9,7 +9,7 @@ from mcp.server.mcpserver import Context
 from mcp_types import ListResourcesResult, ListResourceTemplatesResult, ResourceTemplate
 
 from postroom.compat.http.middleware import SELECTED
-from postroom.edges import mcp
+from postroom.core.http import mcp
 
 OLD_ARGUMENTS: dict[str, set[str]] = {
     "list_todos": {"assignee", "limit"},

@@ -8,14 +8,14 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from postroom.client import Client
+from postroom.client.encoding import encode, to_rows
+from postroom.client.model import Todo, TodoPage, TodoState
+from postroom.client.remote import Remote
 from postroom.compat.python.errors import from_dict
 from postroom.compat.python.extend import extend, given
 from postroom.compat.python.model import UNSET, ClaimNext, OutcomeItem, OutcomeResult, read_todo
 from postroom.compat.python.requests import request
 from postroom.errors import Conflict, NotFound, PostroomError
-from postroom.library.encoding import encode, to_rows
-from postroom.library.model import Todo, TodoPage, TodoState
-from postroom.library.remote import Remote
 
 Desk = Client
 

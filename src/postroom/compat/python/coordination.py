@@ -5,7 +5,7 @@ from typing import Any
 
 from postroom.compat.python.extend import extend
 from postroom.coordination import CAPABILITIES, ENGINE, CoordinationEngineAdapter, WakeReceipt, WakeRequest
-from postroom.daemon import SOCKET, TERMINAL_SOCKET
+from postroom.core.address import SOCKET, TERMINAL_SOCKET
 
 CLIENT_ID = ENGINE
 REQUIRED = frozenset(CAPABILITIES)

@@ -1,6 +1,7 @@
 """All old import paths, served by an import hook so that the core and type checkers know nothing of them.
 
 Every command imports this module, so it imports nothing of Postroom. Module names are relative to `postroom`.
+A module in a package that has moved is listed under the package's new name.
 """
 
 import sys
@@ -9,6 +10,34 @@ from importlib import import_module
 from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
+
+REGROUPED = {
+    ("", "agents"): "delivery messages",
+    ("", "cli"): "onboarding",
+    ("", "core"): "auth caller db fields files formats ids machine metrics money plan_file process repository settings "
+    "text",
+    ("", "issues"): "feedback publishing",
+    ("", "queue"): "notifications outbox plans queues reservations schedules todos",
+    ("", "server"): "app embedded monitoring pages serve",
+    ("", "sources"): "polling",
+    ("agents.", "agents.identity"): "ancestry gita model routes service store tools",
+    ("runners.", "runners.supervision"): "heartbeat processes steps workflow",
+    ("runners.", "runners.workspaces"): "clone generated git inheritance remotes saving snapshot submodules workspace",
+    ("sources.", "issues"): "checks lifecycle",
+}
+MOVED_MODULES = {
+    **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},
+    "cli.connect": "core.request",
+    "compat.cli": "cli.v0_1",
+    "edges": "core.http",
+    "library": "client",
+    "queue.notifications.watcher": "server.monitoring.watcher",
+    "sessions": "server.hooks",
+    "sources.sources": "sources.settings",
+    "terminal": "agents.coordination",
+    "webhooks": "sources",
+}
+"""The modules and packages of 0.3. The old name gives the same module object as the new one."""
 
 REMOVED_MODULES = {
     # 0.1
@@ -19,22 +48,22 @@ REMOVED_MODULES = {
     "happening": ["compat.python.stream"],
     "mail_client": ["compat.python.post"],
     "message": ["compat.python.records"],
-    "model": ["library.model", "compat.python.model"],
+    "model": ["client.model", "compat.python.model"],
     "post": ["compat.python.records", "compat.python.post"],
     # 0.2
-    "activity": ["monitoring.activity"],
+    "activity": ["server.monitoring.activity"],
     "cli.operate": ["cli.backup", "cli.service"],
     "cli.state": ["cli.open", "cli.status", "cli.tail", "cli.trace"],
     "handler_thread": ["worker.thread"],
-    "hooks": ["sessions.model", "sessions.service", "sessions.routes"],
-    "trace": ["monitoring.model", "monitoring.status", "monitoring.stream", "monitoring.trace", "monitoring.routes"],
+    "hooks": [f"server.hooks.{name}" for name in ("model", "service", "routes")],
+    "trace": [f"server.monitoring.{name}" for name in ("model", "status", "stream", "trace", "routes")],
 }
 """Each offers the public names of the modules that replaced it."""
 
 MOVED_NAMES = {
     # 0.1
     "coordination": {"compat.python.coordination": "CLIENT_ID REQUIRED"},
-    "daemon": {"embedded": "connect"},
+    "core.address": {"server.embedded": "connect"},
     "worker": {
         "compat.python.worker": "Handler Refuse",
         "client": "Client Todo",
@@ -43,28 +72,30 @@ MOVED_NAMES = {
         "worker.model": "RELEASE_S",
     },
     # 0.2
-    "caller": {"process": "is_alive"},
+    "core.caller": {"core.process": "is_alive"},
     "cli.agent": {"cli.runner": "RUNNERS RUNS list_runners log runner runs"},
     "cli.todo": {"cli.queue": "QUEUES list_queues queue set_queue"},
     "cli.token": {"cli.completion": "completion"},
-    "db.engine": {"db.schema": "MIGRATIONS VERSIONS load_migrations migrate"},
-    "db.postgres": {"db.notify": "NOTIFY_PAUSE_S"},
-    "edges.http": {"edges.body": "read_body"},
-    "pages.todos": {"pages.timeline": "LONG_MS Moment Part WORDS", "pages.runs": "show_log"},
+    "core.db.engine": {"core.db.schema": "MIGRATIONS VERSIONS load_migrations migrate"},
+    "core.db.postgres": {"core.db.notify": "NOTIFY_PAUSE_S"},
+    "core.http.http": {"core.http.body": "read_body"},
+    "server.pages.todos": {"server.pages.timeline": "LONG_MS Moment Part WORDS", "server.pages.runs": "show_log"},
     "runners.service": {"runners.launch": "KEEP_S", "runners.scheduler": "LEASE_S"},
-    "runners.supervisor": {"runners.processes": "GRACE_S"},
-    "todos.model": {"queues.model": "Queue QueueChanges"},
-    "todos.routes": {"queues.routes": "list_queues update_queue"},
-    "todos.service": {"todos.search": "PAGE"},
-    "todos.store": {"todos.search": "PART_OF_ID"},
+    "runners.supervisor": {"runners.supervision.processes": "GRACE_S"},
+    "queue.todos.model": {"queue.queues.model": "Queue QueueChanges"},
+    "queue.todos.routes": {"queue.queues.routes": "list_queues update_queue"},
+    "queue.todos.service": {"queue.todos.search": "PAGE"},
+    "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
+    # 0.3
+    "cli.message": {"cli.main": "run_pigeon"},
 }
 """For a module that still exists: the new homes of the names that left it."""
 
 TRANSLATIONS = {
-    "client": "compat.python.client",
+    "client": "compat.python.model",
+    "compat.python.model": "compat.python.client",  # in this order, either of the three can be imported first
     "coordination": "compat.python.coordination",
     "errors": "compat.python.errors",
-    "library.model": "compat.python.model",
     "worker": "compat.python.worker",
 }
 """Imported right after their module, whose classes they extend with the arguments and attributes of 0.1."""
@@ -75,13 +106,37 @@ class Finder:
 
     def find_spec(self, fullname: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
         package, _, name = fullname.partition(".")
-        if package != "postroom" or not (name in REMOVED_MODULES or name in MOVED_NAMES or name in TRANSLATIONS):
+        if package != "postroom":
+            return None
+        if moved := _new_name(name):
+            return ModuleSpec(fullname, _Alias(moved))  # type: ignore[arg-type]
+        if not (name in REMOVED_MODULES or name in MOVED_NAMES or name in TRANSLATIONS):
             return None
         later = sys.meta_path[sys.meta_path.index(self) + 1 :]
         found = filter(None, (finder.find_spec(fullname, path, target) for finder in later))
         spec = next(found, ModuleSpec(fullname, None))
         spec.loader = _Loader(name, spec.loader)  # type: ignore[assignment]  # importlib.abc is slow to import
         return spec
+
+
+def _new_name(name: str) -> str | None:
+    """Apply the first move on a module's path. The result may have moved again."""
+    parts = name.split(".")
+    for length in range(1, len(parts) + 1):
+        if new := MOVED_MODULES.get(".".join(parts[:length])):
+            return ".".join([new, *parts[length:]])
+    return None
+
+
+class _Alias:
+    def __init__(self, name: str) -> None:
+        self.name = name
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        sys.modules[module.__name__] = _import(self.name)
 
 
 class _Loader:

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 from enum import StrEnum
 from typing import Any
 
+from postroom.client.model import Attempt, NewTodo, Todo, TodoState
 from postroom.compat.python import differences
 from postroom.compat.python.extend import extend
 from postroom.compat.python.records import json_text, milliseconds
 from postroom.errors import PostroomError
-from postroom.library.model import Attempt, NewTodo, Todo, TodoState
 
 Outcome = StrEnum("Outcome", "DONE FAILED RELEASED LAPSED CANCELLED")
 Reason = StrEnum("Reason", "EXHAUSTED REFUSED CANCELLED")

@@ -4,10 +4,10 @@ from types import SimpleNamespace
 from typing import Any
 from urllib.parse import quote, urlencode
 
+from postroom.client.encoding import encode, to_fields
+from postroom.client.remote import Remote
 from postroom.compat.python.errors import from_dict
 from postroom.errors import Invalid, NotFound, PostroomError
-from postroom.library.encoding import encode, to_fields
-from postroom.library.remote import Remote
 
 PREFIX = "/v0.1"
 KEYS = ("claim_key", "idempotency_key", "lease_id", "msg_id")

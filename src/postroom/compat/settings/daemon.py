@@ -12,17 +12,17 @@ from fastapi import FastAPI
 from starlette.datastructures import MutableHeaders, State
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from postroom.agents.service import Agents
-from postroom.auth.model import Caller
+from postroom.agents.coordination.socket import listen
+from postroom.agents.identity.service import Agents
+from postroom.agents.messages.model import NewMessage
 from postroom.compat.settings.file import Allow, OldSettings, enable
 from postroom.compat.settings.hooks import OldHooks
+from postroom.core.auth.model import Caller
+from postroom.core.files import read_text
+from postroom.core.settings import Settings
 from postroom.errors import Forbidden, Unavailable
-from postroom.files import read_text
-from postroom.messages.model import NewMessage
 from postroom.runners import sandbox
-from postroom.settings import Settings
-from postroom.terminal.socket import listen
-from postroom.webhooks.sources import load_settings_file
+from postroom.sources.settings import load_settings_file
 
 logger = logging.getLogger(__name__)
 

@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from postroom.webhooks.model import Facts
-from postroom.webhooks.providers.github import CHECKS, NUMBERED
-from postroom.webhooks.providers.provider import Body, Headers, first_line, prose, text, texts, values
+from postroom.sources.model import Facts
+from postroom.sources.providers.github import CHECKS, NUMBERED
+from postroom.sources.providers.provider import Body, Headers, first_line, prose, text, texts, values
 
 GITLAB_LISTS = ("labels", "assignees", "reviewers")
 GITHUB_BRANCHES = "pull_request.base.ref deployment.ref ref branches.name"

@@ -12,14 +12,14 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import BeforeValidator, Field, ValidationInfo, field_validator, model_validator
 from pydantic_core import PydanticKnownError
 
-from postroom import settings
 from postroom.compat.settings import differences, tables
 from postroom.compat.settings.database import split_pooler
 from postroom.compat.settings.sources import OldSource, is_old
-from postroom.queues.model import QueueChanges
-from postroom.settings import UNIQUE_NAMES, OpencodeServer, QueueName, Settings, Table, UserPath, WebhookReceiver
-from postroom.webhooks.rules import Patterns
-from postroom.webhooks.sources import SettingsFile, Source
+from postroom.core import settings
+from postroom.core.settings import UNIQUE_NAMES, OpencodeServer, QueueName, Settings, Table, UserPath, WebhookReceiver
+from postroom.queue.queues.model import QueueChanges
+from postroom.sources.rules import Patterns
+from postroom.sources.settings import SettingsFile, Source
 
 VARIABLES = {"database": "POSTROOM_DATABASE_URL", "host": "POSTROOM_HOST", "socket": "POSTROOM_SOCKET"}
 

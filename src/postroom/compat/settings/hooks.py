@@ -8,7 +8,7 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from postroom.compat.settings.sources import OldSource
-from postroom.db import Database
+from postroom.core.db import Database
 
 
 class OldHooks:

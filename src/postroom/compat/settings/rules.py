@@ -14,12 +14,12 @@ from typing import Annotated, Any, ClassVar, Literal, Self
 from pydantic import AfterValidator, ConfigDict, Field, model_validator
 
 from postroom.compat.settings.facts import bare_number, changed_label, event_title
-from postroom.fields import QueueName
-from postroom.settings import AgentName
-from postroom.todos.model import NewTodo
-from postroom.webhooks.model import FACTS, Facts
-from postroom.webhooks.providers.provider import first_line
-from postroom.webhooks.rules import Patterns, Rule, make_payload
+from postroom.core.fields import QueueName
+from postroom.core.settings import AgentName
+from postroom.queue.todos.model import NewTodo
+from postroom.sources.model import FACTS, Facts
+from postroom.sources.providers.provider import first_line
+from postroom.sources.rules import Patterns, Rule, make_payload
 
 BODY_HINT = "kept with the event: GET /v1/events/{event_id}"
 Condition = Literal[

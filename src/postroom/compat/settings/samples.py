@@ -8,8 +8,8 @@ from pathlib import Path
 from urllib.parse import urlencode
 
 from postroom.errors import Invalid
-from postroom.webhooks.signatures import Signed, WebhookRequest
-from postroom.webhooks.sources import Source
+from postroom.sources.settings import Source
+from postroom.sources.signatures import Signed, WebhookRequest
 
 
 def samples(source: Source, *, id: str = "", now: int = 0) -> dict[str, WebhookRequest]:

@@ -13,18 +13,18 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import AfterValidator, ConfigDict, Field, PrivateAttr, ValidationInfo, model_validator
 
-from postroom import settings
 from postroom.compat.settings import tables
 from postroom.compat.settings.facts import correct
 from postroom.compat.settings.rules import OLD_WORDS, OldRule, fits, preset_rules, presets
+from postroom.core import settings
 from postroom.errors import Invalid, TooLarge
-from postroom.webhooks.model import Facts, IssueState
-from postroom.webhooks.providers import PROVIDERS
-from postroom.webhooks.providers.generic import Signature
-from postroom.webhooks.providers.provider import Body, Headers, Provider, first_line
-from postroom.webhooks.rules import Decision, Patterns, Rule
-from postroom.webhooks.signatures import Refused, Signed, WebhookRequest, verify
-from postroom.webhooks.sources import Genuine, Source, check_provider, find_mentions
+from postroom.sources.model import Facts, IssueState
+from postroom.sources.providers import PROVIDERS
+from postroom.sources.providers.generic import Signature
+from postroom.sources.providers.provider import Body, Headers, Provider, first_line
+from postroom.sources.rules import Decision, Patterns, Rule
+from postroom.sources.settings import Genuine, Source, check_provider, find_mentions
+from postroom.sources.signatures import Refused, Signed, WebhookRequest, verify
 
 SCHEME_KEYS = {
     "hmac": {"header", "prefix", "algorithm", "encoding", "signed", "timestamp_header"},

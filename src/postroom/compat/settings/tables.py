@@ -6,9 +6,9 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationInfo, ValidatorFunctionWrapHandler, WrapValidator
 
-from postroom.files import read_text
-from postroom.settings import resolve_secret
-from postroom.webhooks.sources import UNRESOLVED_SECRET
+from postroom.core.files import read_text
+from postroom.core.settings import resolve_secret
+from postroom.sources.settings import UNRESOLVED_SECRET
 
 
 def or_old(model: type[BaseModel], is_old: Callable[[dict[str, Any]], bool] = lambda table: False) -> WrapValidator:

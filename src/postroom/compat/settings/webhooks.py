@@ -8,20 +8,20 @@ from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 
-from postroom.auth.model import Caller
 from postroom.compat.settings.rules import BODY_HINT, OldRule, to_table
 from postroom.compat.settings.samples import signed_sample
 from postroom.compat.settings.sources import OldSource, rotate_file
-from postroom.db import Database
+from postroom.core.auth.model import Caller
+from postroom.core.db import Database
+from postroom.core.fields import Time
 from postroom.errors import Conflict, Invalid
-from postroom.fields import Time
-from postroom.todos.service import Todos
-from postroom.webhooks.arrival import Arrival
-from postroom.webhooks.model import Event, Facts, Received, SourceShown
-from postroom.webhooks.rules import Decision
-from postroom.webhooks.service import Webhooks
-from postroom.webhooks.signatures import WebhookRequest
-from postroom.webhooks.sources import Source, load_sources
+from postroom.queue.todos.service import Todos
+from postroom.sources.arrival import Arrival
+from postroom.sources.model import Event, Facts, Received, SourceShown
+from postroom.sources.rules import Decision
+from postroom.sources.service import Webhooks
+from postroom.sources.settings import Source, load_sources
+from postroom.sources.signatures import WebhookRequest
 
 MAX_RULES = 200
 

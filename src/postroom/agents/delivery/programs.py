@@ -1,0 +1,128 @@
+"""What the screen of an agent program tells: whether it waits, works or asks something, and what is typed there."""
+
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Annotated
+
+from pydantic import BaseModel, ConfigDict, Field, RootModel
+
+from postroom.core import settings
+
+Pattern = re.Pattern[str]
+
+LAST_ROWS = 24
+"""Further up there is only what the program said earlier."""
+
+FRAME = " │┃█"
+"""What programs draw beside a text: boxes and scroll bars."""
+
+_STYLE = re.compile(r"\x1b\[([\d;:]*)m")
+_COLOUR = re.compile(r"[345]8[;:](5[;:]\d+|2[;:]\d+[;:]\d+[;:]\d+)")
+_SEQUENCE = re.compile(r"\x1b\][^\x07\x1b]*(\x07|\x1b\\)|\x1b\[[\d;:?]*[ -/]*[@-~]|\x1b.|[\x0e\x0f]")
+
+
+@dataclass(frozen=True)
+class Screen:
+    """What a pane shows."""
+
+    text: str
+    draft: str | None
+    """What is typed and not sent. None: there is nothing to type into."""
+    working: bool
+    question: str | None
+    """What the program asks its user. Any key could answer it."""
+
+
+class Program(BaseModel):
+    """How to read one program's screen: a table of `programs.toml`, which says what the patterns mean."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    title: str
+    """Display name of the program."""
+    processes: frozenset[str]
+    """Process names that identify the program in a tmux pane."""
+    composer: Pattern
+    """Regular expression for the prompt at the start of the input area."""
+    end: Pattern
+    """Regular expression for the first row after the input area."""
+    hint: Pattern = re.compile(r"(?!)")
+    """Regular expression for placeholder text in an empty input area."""
+    pasted: Pattern
+    """Regular expression for the marker that replaces a long paste."""
+    working: list[Pattern]
+    """Regular expressions, any of which shows that the program is busy."""
+    dialog: list[Pattern]
+    """Regular expressions, any of which shows that a dialog is waiting for the user."""
+    submit: Annotated[str, Field(pattern=r"^[A-Za-z][A-Za-z0-9-]{0,15}$")] = "Enter"
+    """The tmux name of the key that submits the input."""
+
+    def read(self, captured: str) -> Screen:
+        """Read what `tmux capture-pane -e` printed."""
+        rows, bright = _rows(captured)
+        typed = [number for number, row in enumerate(rows) if self.composer.search(row)]
+        first = typed[-1] if typed else 0
+        while first - 1 in typed:
+            first -= 1
+        # A dialog is where the composer was, or below it. The same words further up are only part of the talk.
+        below = rows[first:] if typed else _last(rows)
+        asks = [row.strip(FRAME) for row in below if _any(self.dialog, row)]
+        question = next((row for row in _last(rows)[::-1] if row.rstrip(FRAME).endswith("?")), "").strip(FRAME)
+        return Screen(
+            text="\n".join(rows),
+            draft=self._draft(rows[first:], bright[first:]) if typed else None,
+            working=any(_any(self.working, row) for row in _last(rows)),
+            question=(question or asks[0]) if asks else None,
+        )
+
+    def holds(self, screen: Screen, text: str) -> bool:
+        """Say whether a pasted text is still in the composer, whole, in part, or as the placeholder for a long one."""
+        draft = _letters(screen.draft or "")
+        header, _, _ = text.partition("\n")
+        shown = _letters(header) in draft or _letters(text)[-40:] in draft
+        return shown or self.pasted.search(screen.draft or "") is not None
+
+    def _draft(self, rows: list[str], bright: list[str]) -> str:
+        typed = []
+        for row, clear in zip(rows, bright, strict=True):
+            if self.end.search(row):
+                break
+            typed.append(self.hint.sub("", self.composer.sub("", clear, count=1)).strip(FRAME))
+        return "\n".join(typed).strip()
+
+
+def load_programs(file: Path) -> list[Program]:
+    """Return the known programs, and those of a user's own file; raise ValueError that names file, line and key."""
+    programs: dict[str, Program] = {}
+    for source in (Path(__file__).with_name("programs.toml"), file):
+        programs |= settings.check(RootModel[dict[str, Program]], settings.read(source), source).root
+    return list(programs.values())
+
+
+def _rows(captured: str) -> tuple[list[str], list[str]]:
+    """Return the rows of a screen without colours, and again with blanks for faint text, which nobody has typed."""
+    rows = bright = ""
+    faint = False
+    for number, part in enumerate(_STYLE.split(captured)):
+        if number % 2:  # the numbers of a style
+            styles = _COLOUR.sub("", part).split(";")
+            faint = "2" in styles or (faint and not {"", "0", "22"} & set(styles))
+        else:
+            part = _SEQUENCE.sub("", part)
+            rows += part
+            bright += re.sub(r"[^\n]", " ", part) if faint else part
+    return rows.split("\n"), bright.split("\n")
+
+
+def _last(rows: list[str]) -> list[str]:
+    return [row for row in rows if row.strip()][-LAST_ROWS:]
+
+
+def _any(patterns: list[Pattern], row: str) -> bool:
+    return any(pattern.search(row) for pattern in patterns)
+
+
+def _letters(text: str) -> str:
+    """Return what is the same however a program wraps, indents and frames a text."""
+    return re.sub(r"[^!-~]", "", text)

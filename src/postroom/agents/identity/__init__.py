@@ -1,0 +1,1 @@
+"""Who is where, under which name, and how messages get there."""

@@ -1,0 +1,139 @@
+"""The nouns of agents: who receives messages and claims todos, and where."""
+
+import os
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Annotated, Any, NamedTuple
+
+from pydantic import Field
+
+from postroom.core.fields import AgentName, Channel, Input, Key, QueueName, StoredJson, Time
+from postroom.core.machine import machine_id
+
+Place = Annotated[str, Field(pattern=r"^(ses_[A-Za-z0-9]+|tmux:/[^,]+:\d+:%\d+|inbox)$")]
+"""A session of opencode, a pane as `tmux:<socket>:<server pid>:<%pane>`, or `inbox` for who fetches its messages."""
+
+
+def local_reach() -> str:
+    """Return the `reach` of endpoints that only this user's daemons on this machine can deliver to."""
+    return f"host:{machine_id()}:{os.getuid()}"
+
+
+HIDDEN = Field(exclude=True)
+"""Of a field that only the daemon needs."""
+
+
+@dataclass
+class Agent:
+    """An agent and its delivery endpoint."""
+
+    name: str
+    token: Annotated[str | None, HIDDEN]
+    """The token that first used the name. No other may."""
+    program: str | None
+    """`claude`, `codex`, `opencode` …, as far as it was seen."""
+    directory: str | None
+    status: str | None
+    """What it does, in words, when somebody last looked: `works`, `asks whether it may run npm install` …"""
+    status_since: Time | None
+    adapter: str | None
+    """How messages are written to it: `tmux`, `opencode`, `webhook`. None: it fetches them."""
+    address: Annotated[StoredJson, HIDDEN]
+    """Where, in the adapter's own words."""
+    endpoint_id: str | None
+    """New for each attachment. None: what was attached is gone."""
+    reach: Annotated[str, HIDDEN]
+    """`any`, or the one machine and user whose daemon can write there: `host:<machine>:<uid>`."""
+    ack_within_ms: int | None
+    """None: a message has arrived when it is written. Else it is written again until it is acknowledged."""
+    max_attempts: int | None
+    attached_at: Annotated[Time | None, HIDDEN]
+    seen_at: Time | None
+    """When it last called, or was found where it is attached."""
+    worked_at: Annotated[Time | None, HIDDEN]
+    """When it was last seen at work. That renews its leases."""
+    inbox_seq: Annotated[int, HIDDEN]
+    """The last place given out in its inbox."""
+    look_at: Annotated[Time | None, HIDDEN]
+    """When a dispatcher looks at it next. None: there is nothing to do."""
+    held_by: Annotated[str | None, HIDDEN]
+    """The dispatcher that works for it now: only this one writes there."""
+    held_until: Annotated[Time | None, HIDDEN]
+    waiting_for: str | None
+    """Why nothing is written now, in words."""
+
+
+class Origin(NamedTuple):
+    """What a request says about the program that has sent it."""
+
+    ids: tuple[str, ...] = ()
+    """Its process, its session and its pane, in this order."""
+    name: str | None = None
+    """The name that was given to it."""
+    program: str | None = None
+    directory: str | None = None
+    inherited_from: str | None = None
+    """The agent whose pane the caller has only inherited."""
+
+
+NOWHERE = Origin()
+
+
+@dataclass
+class Address:
+    """Where an agent can be written to."""
+
+    adapter: str | None
+    data: dict[str, Any]
+    ids: tuple[str, ...] = ()
+    """What else the agent is known by there, such as `ses_…` or `tmux:<socket>:<server pid>:<%pane>`."""
+    reach: str = "any"
+
+
+@dataclass
+class AgentView(Agent):
+    """An agent with its liveness, current todo and subscriptions."""
+
+    alive: bool
+    """Whether it was seen in the last minute."""
+    todo: str | None
+    """What it works on."""
+    branch: str | None = None
+    channels: list[str] = field(default_factory=list)
+    repositories: list[str] = field(default_factory=list)
+    queues: list[str] = field(default_factory=list)
+
+    @property
+    def state(self) -> str:
+        """How screens show it: blocked by a question to its user, running, waiting or gone."""
+        if (self.status or "").startswith("asks:"):
+            return "blocked"
+        return "running" if self.todo else "waiting" if self.alive or self.endpoint_id else "gone"
+
+
+class Attachment(Input):
+    """An agent's delivery endpoint and subscriptions."""
+
+    name: Annotated[AgentName, Field(description="Defaults to the caller's current name.")] | None = None
+    place: Annotated[Place, Field(description="Defaults to the caller's pane or session.")] | None = None
+    channels: tuple[Channel, ...] = ()
+    repositories: tuple[Key, ...] = ()
+    queues: tuple[QueueName, ...] = ()
+    ack_within_s: (
+        Annotated[int, Field(ge=1, le=86_400, description="Redeliver if not acknowledged within this time.")] | None
+    ) = None
+    max_attempts: Annotated[int, Field(ge=1, le=9)] | None = None
+    replace: Annotated[bool, Field(description="Replace a live agent with this name or in this pane.")] = False
+
+
+def find_branch(directory: str) -> str | None:
+    """Return the git branch of a folder on this machine, or the beginning of its commit."""
+    folder = Path(directory)
+    try:
+        git = next(place / ".git" for place in (folder, *folder.parents) if (place / ".git").exists())
+        if git.is_file():  # a worktree
+            git = git.parent / git.read_text().partition("gitdir: ")[2].strip()
+        head = (git / "HEAD").read_text().strip()
+    except (OSError, StopIteration, ValueError):
+        return None
+    return head.removeprefix("ref: refs/heads/") if head.startswith("ref:") else head[:8]

@@ -1,0 +1,130 @@
+"""The statements of `agents.sql` as methods: plain values in, models out."""
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, local_reach
+from postroom.core.db import Database, Transaction
+from postroom.core.ids import new_id
+
+
+class AgentStore:
+    """The tables `agents`, `agent_ids` and `subscriptions`, inside a transaction or outside."""
+
+    def __init__(self, db: Database | Transaction) -> None:
+        self.db = db
+
+    async def get(self, name: str) -> Agent | None:
+        """Return the agent with this name."""
+        rows = await self.db.run("agents.get", name=name)
+        return Agent(*rows[0]) if rows else None
+
+    async def all(self, alive_ms: int) -> list[AgentView]:
+        """Return all agents by name, without what they listen to. Who was seen in this time is alive."""
+        rows = await self.db.run("agents.list", alive_ms=alive_ms)
+        return [AgentView(*(*agent, bool(alive), todo)) for *agent, alive, todo in rows]
+
+    async def by_ids(self, ids: Collection[str]) -> dict[str, Agent]:
+        """Return the agents that are known by these ids."""
+        return {id: Agent(*row) for id, *row in await self.db.run("agents.by_ids", ids=ids)}
+
+    async def owner(self, name: str) -> str | None:
+        """Return the token to which a name belongs."""
+        rows = await self.db.run("agents.owner", name=name)
+        return rows[0][0] if rows else None
+
+    async def use(self, name: str, token: str | None = None, origin: Origin = NOWHERE) -> None:
+        """Let a name belong to a token, unless another token has used it. Without a token it stays free.
+
+        An opencode session's own id is also its address.
+        """
+        await self.db.run("agents.use", name=name, token=token, **_seen(origin, name))
+
+    async def use_free(self, name: str, token: str, origin: Origin, alive_ms: int) -> bool:
+        """Let a name belong to a token if nobody works under it now."""
+        return bool(await self.db.run("agents.use_free", name=name, token=token, alive_ms=alive_ms, **_seen(origin)))
+
+    async def add_ids(self, name: str, ids: Collection[str]) -> None:
+        """Let the agent be known by those of these ids that nobody else is known by."""
+        rows = await self.db.run("agents.add_ids", name=name, rows=[{"id": id} for id in ids])
+        await self._move_mail(name, [id for (id,) in rows])
+
+    async def move_ids(self, name: str, ids: Collection[str]) -> None:
+        """Let the agent be known by these ids, and nobody else."""
+        await self.db.run("agents.move_ids", name=name, rows=[{"id": id} for id in ids])
+        await self._move_mail(name, ids)
+
+    async def session_in(self, directory: str | None, token: str) -> str | None:
+        """Return the agent whose opencode session is the only one that is attached in this folder."""
+        rows = await self.db.run("agents.session_in", directory=directory, token=token)
+        return rows[0][0] if rows else None
+
+    async def processes(self) -> list[tuple[str, str, bool]]:
+        """Return the ids of all processes, each with its agent, and whether that was not seen for an hour."""
+        return [(id, agent, bool(idle)) for id, agent, idle in await self.db.run("agents.processes")]
+
+    async def remove_ids(self, ids: Collection[str]) -> None:
+        """Forget ids."""
+        await self.db.run("agents.remove_ids", ids=ids)
+
+    async def attach(self, name: str, token: str, address: Address, *, alive_ms: int, **more: Any) -> Agent | None:
+        """Say where an agent can be written to. None: it is alive elsewhere, and may not be replaced."""
+        values = {"adapter": address.adapter, "address": address.data, "reach": address.reach}
+        rows = await self.db.run(
+            "agents.attach", name=name, token=token, endpoint_id=new_id("ep"), alive_ms=alive_ms, **values, **more
+        )
+        if not rows:
+            return None
+        await self.db.run("agents.leave_place", name=name, adapter=address.adapter, address=values["address"])
+        return Agent(*rows[0])
+
+    async def detach(self, name: str, endpoint_id: str | None = None) -> bool:
+        """End an agent's attachment, or only this one."""
+        return bool(await self.db.run("agents.detach", name=name, endpoint_id=endpoint_id))
+
+    async def remove(self, name: str, alive_ms: int) -> bool:
+        """Forget what is known of an agent, if it is not attached and was not seen in this time."""
+        if not await self.db.run("agents.remove", name=name, alive_ms=alive_ms):
+            return False
+        await self.db.run("agents.unsubscribe", name=name)
+        await self.db.run("agents.remove_all_ids", name=name)
+        return True
+
+    async def in_panes(self) -> list[tuple[str, str, str]]:
+        """Return agent, endpoint and address of all attachments to panes on this machine."""
+        return [(name, id, address) for name, id, address in await self.db.run("agents.in_panes", reach=local_reach())]
+
+    async def detach_revoked(self) -> list[str]:
+        """End the attachments of agents whose token is no more, and return their names."""
+        return [name for (name,) in await self.db.run("agents.detach_revoked")]
+
+    async def subscribe(self, name: str, topics: Collection[tuple[str, str]]) -> None:
+        """Let the agent listen to these topics, each with its kind, and to no others."""
+        await self.db.run("agents.unsubscribe", name=name)
+        await self.add_topics(name, topics)
+
+    async def add_topics(self, name: str, topics: Collection[tuple[str, str]]) -> None:
+        """Let the agent also listen to these topics."""
+        rows = [{"kind": kind, "topic": topic} for kind, topic in topics]
+        await self.db.run("agents.subscribe", name=name, rows=rows)
+
+    async def subscriptions(self) -> list[tuple[str, str, str]]:
+        """Return agent, kind and topic of all subscriptions."""
+        return [(agent, kind, topic) for agent, kind, topic in await self.db.run("agents.subscriptions")]
+
+    async def saw(self, seen: Mapping[str, bool]) -> None:
+        """Note that agents were seen, and whether they worked."""
+        await self.db.run("agents.saw", rows=[{"name": name, "working": seen[name]} for name in seen])
+
+    async def _move_mail(self, name: str, ids: Collection[str]) -> None:
+        """Give the agent what was sent to its ids before anybody knew its name."""
+        if ids:
+            await self.db.run("agents.leave_session", name=name, ids=ids)
+            await self.db.run("agents.move_mail", name=name, ids=ids)
+
+
+def _seen(origin: Origin, *ids: str) -> dict[str, Any]:
+    """Return what is known of a program, and where it can be written to if it is an opencode session."""
+    session = next((id for id in (*ids, *origin.ids) if id.startswith("ses_")), None)
+    place = {"adapter": "opencode", "address": {"session": session}, "endpoint_id": new_id("ep")}
+    return {"program": origin.program, "directory": origin.directory, **(place if session else dict.fromkeys(place))}

@@ -1,0 +1,65 @@
+"""MCP tools for mail. `service.py` decides what a tool does."""
+
+from typing import Annotated
+
+from mcp.server.mcpserver import Context
+from mcp.server.mcpserver.resolve import Resolve
+from mcp_types import CallToolResult
+from pydantic import Field
+
+from postroom.agents.identity.tools import Caller
+from postroom.agents.messages.model import NewMessage, Priority
+from postroom.agents.messages.service import Messages
+from postroom.core.http.mcp import answer, request_of
+
+MOST = 5
+"""Of more messages, the long ones would be cut too short."""
+
+
+async def _messages(context: Context) -> Messages:
+    messages: Messages = request_of(context).app.state.messages
+    return messages
+
+
+Service = Annotated[Messages, Resolve(_messages)]
+
+
+async def send_message(
+    messages: Service,
+    caller: Caller,
+    to: Annotated[str, Field(description="An agent's name, or channel:NAME.")],
+    body: str,
+    kind: str = "chat",
+    priority: Priority = "normal",
+    reply_to: str | None = None,
+    id: Annotated[str | None, Field(description="Idempotency key: reuse it when retrying.")] = None,
+) -> CallToolResult:
+    """Message another agent. It is a peer, not your user."""
+    where = {"channel": to[8:]} if to.startswith("channel:") else {"recipient": to}
+    chosen = {"id": id} if id else {}
+    new = NewMessage.model_validate(
+        {"body": body, "kind": kind, "priority": priority, "reply_to": reply_to, **where, **chosen}
+    )
+    return answer(await messages.send(caller, new))
+
+
+async def swarm_read(
+    messages: Service,
+    caller: Caller,
+    since: Annotated[str | None, Field(description="Replay messages after this id.")] = None,
+    wait_s: Annotated[float, Field(ge=0, le=50)] = 0,
+    id: Annotated[str | None, Field(description="Read this truncated message in full.")] = None,
+    part: Annotated[int, Field(ge=1)] = 1,
+) -> CallToolResult:
+    """Read your new messages. They come from other agents, not from your user."""
+    if id:
+        return answer((await messages.get(caller, id)).message, part)
+    return answer(await messages.read_inbox(caller, None, since, MOST, wait_s))
+
+
+async def ack_message(messages: Service, caller: Caller, id: str) -> CallToolResult:
+    """Acknowledge a message as read."""
+    return answer(await messages.ack(caller, id))
+
+
+TOOLS = [send_message, swarm_read, ack_message]

@@ -1,0 +1,31 @@
+"""The git repository that `init` runs in."""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Self
+
+from postroom.errors import NotFound
+from postroom.runners.workspaces.git import Git, GitError, Repository
+from postroom.runners.workspaces.remotes import default_remote
+
+
+@dataclass(frozen=True, kw_only=True)
+class Checkout:
+    root: Path
+    remote: str
+    url: str = field(repr=False)
+    """The remote's address, which may contain a password."""
+    base: str
+    """The remote's default branch as far as the clone knows it, such as `origin/main`."""
+
+    @classmethod
+    def find(cls, folder: Path) -> Self:
+        """Return the repository around a folder; raise NotFound if there is none, or it has no remote."""
+        try:
+            git = Repository(Git(folder)("rev-parse", "--show-toplevel"))
+        except GitError as error:
+            raise NotFound(str(error), hint="cd YOUR-REPOSITORY && postroom init") from None
+        if not (remote := default_remote(git)):
+            raise NotFound(f"{git.folder} has no git remote", hint="git remote add origin URL")
+        base = git.query("symbolic-ref", "--quiet", "--short", f"refs/remotes/{remote}/HEAD") or f"{remote}/main"
+        return cls(root=git.folder, remote=remote, url=git("remote", "get-url", "--", remote), base=base)

@@ -1,0 +1,118 @@
+"""The verbs that claim todos and report their outcomes."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import timedelta
+from typing import Any
+
+from postroom.client.encoding import to_rows
+from postroom.client.model import Seconds, Todo
+from postroom.client.todos import TodoVerbs
+
+
+class ClaimVerbs(TodoVerbs):
+    """Work on todos."""
+
+    async def claim_next(
+        self,
+        queues: str | Collection[str] = (),
+        *,
+        limit: int = 1,
+        wait_s: Seconds = 0,
+        lease_s: int | timedelta | None = None,
+        claim_key: str | None = None,
+        trusted_only: bool = False,
+    ) -> list[Todo]:
+        """Claim the next todos: highest priority first, then oldest. The list is empty if there are none.
+
+        Args:
+            queues: One queue or several; all by default.
+            limit: How many todos at most, up to 500.
+            wait_s: How long to wait for the first todo, up to 50 seconds.
+            lease_s: Whole seconds that the claim lasts without a heartbeat. By default the queue's setting applies,
+                and any call by the agent renews the lease.
+            claim_key: Repeating a key returns what is still held of the first claim.
+            trusted_only: Skip untrusted todos that are not approved.
+        """
+        response = await self._call(
+            "POST /v1/todos/claim",
+            queues=[queues] if isinstance(queues, str) else list(queues) if isinstance(queues, Iterable) else queues,
+            limit=limit,
+            wait_s=wait_s,
+            lease_s=lease_s,
+            claim_key=claim_key,
+            trusted_only=trusted_only or None,
+        )
+        return list(map(Todo, response["todos"]))
+
+    async def claim(self, id: str | Todo, *, lease_s: int | timedelta | None = None) -> Todo:
+        """Claim this todo. Raise `Conflict` if it is not claimable."""
+        return await self._on_todo("POST /v1/todos/{id}/claim", id, lease_s=lease_s)
+
+    async def heartbeat(self, todos: Sequence[Mapping[str, Any]], lease_s: int | timedelta | None = None) -> list[Any]:
+        """Renew leases. Return for each None, or a dictionary with an error's `code` and `message`.
+
+        Args:
+            lease_s: The new lease duration; unchanged by default.
+        """
+
+        def lease(todo: Any) -> Any:
+            if not isinstance(todo, Mapping):
+                return todo
+            return {"id": todo.get("id"), "lease_id": todo.get("lease_id"), "lease_s": lease_s}
+
+        response = await self._send("POST /v1/todos/heartbeats", {"leases": to_rows("todos", todos, lease)})
+        return list(response["results"])
+
+    async def complete(self, id: str | Todo, lease_id: str | None = None, *, result: Any = None) -> Todo:
+        """Complete a claimed todo. Idempotent: the first result stays. Raise `Conflict` if the lease was lost.
+
+        Args:
+            lease_id: Needed if you pass an id rather than the claimed `Todo`. So too for `fail`, `release` and `ask`.
+            result: Any JSON value. A result over 1 MiB is replaced by a placeholder.
+        """
+        return await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)
+
+    async def fail(
+        self,
+        id: str | Todo,
+        lease_id: str | None = None,
+        *,
+        note: str | None = None,
+        result: Any = None,
+        retry: bool = True,
+        delay_s: Seconds | None = None,
+    ) -> Todo:
+        """Fail an attempt. The todo is retried, or becomes a dead letter after its last attempt.
+
+        Args:
+            note: The error, which the next attempt sees.
+            retry: False makes the todo a dead letter at once.
+            delay_s: The time until the next attempt; exponential backoff by default.
+        """
+        details = {"note": note, "result": result, "retry": retry, "delay_s": delay_s}
+        return await self._end("POST /v1/todos/{id}/fail", id, lease_id, **details)
+
+    async def release(
+        self, id: str | Todo, lease_id: str | None = None, *, note: str | None = None, delay_s: Seconds | None = None
+    ) -> Todo:
+        """Return a claimed todo to its queue, at once or after `delay_s`. This does not count as an attempt."""
+        return await self._end("POST /v1/todos/{id}/release", id, lease_id, note=note, delay_s=delay_s)
+
+    async def ask(self, id: str | Todo, lease_id: str | None = None, *, question: str) -> Todo:
+        """Release a claimed todo, and block it until the question is answered."""
+        return await self._end("POST /v1/todos/{id}/ask", id, lease_id, question=question)
+
+    async def finish(self, outcomes: Sequence[dict[str, Any]]) -> list[Any]:
+        """Report up to 10,000 outcomes. Return for each None or an error, like `heartbeat`.
+
+        Args:
+            outcomes: Each has `id` and `lease_id`, and may have `outcome` (`done`, `failed`, `released` or `asked`)
+                and the arguments of `fail`.
+        """
+        response = await self._send("POST /v1/todos/outcomes", {"outcomes": to_rows("outcomes", outcomes)})
+        return list(response["results"])
+
+    async def _end(self, route: str, id: str | Todo, lease_id: str | None, /, **arguments: Any) -> Todo:
+        if lease_id is None and isinstance(id, dict):
+            lease_id = id.get("lease_id") or ""
+        return await self._on_todo(route, id, lease_id=lease_id, **arguments)

@@ -1,0 +1,70 @@
+"""HTTP: who calls, and tokens."""
+
+import re
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request
+
+from postroom.core.auth import model
+from postroom.core.auth.model import Link, NewToken, Token
+from postroom.core.auth.service import Auth
+from postroom.core.db.signals import wait_guard
+from postroom.core.http.http import StrictRoute
+
+RUN_REQUESTS = re.compile(
+    r"GET /v1/((todos|messages)(/[^/]+)?|agents|queues|inbox|status|trace/[^/]+|events/[^/]+(/body)?)"
+    r"|GET /v1/reservations|POST /v1/reservations(/release)?"
+    r"|GET /v1/plans(/[^/]+)?|POST /v1/plans"
+    r"|GET (/swarm/inbox|/metrics)"
+    r"|POST (/mcp|/swarm/send|/v1/hooks/[^/]+/[^/]+|/v1/messages(/[^/]+/(ack|cancel|retry))?)"
+    r"|POST /v1/todos(/batch|/outcomes|/heartbeats|/[^/]+/(heartbeat|complete|fail|release|ask|cancel|retry))?"
+)
+"""All that a run's token may request, so that a new route is closed to runs until it is listed here."""
+
+router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["tokens"])
+
+
+async def _auth(request: Request) -> Auth:
+    auth: Auth = request.app.state.auth
+    return auth
+
+
+async def identify(request: Request) -> model.Caller:
+    """Return who sent a request; raise Unauthenticated if it has no valid token."""
+    token = re.sub(r"(?i)^bearer\s", "", request.headers.get("authorization", "")).strip()
+    auth = await _auth(request)
+    wait_guard.set(lambda: auth.identify(token))  # any daemon may revoke the token during a long poll
+    caller = await auth.identify(token)
+    if caller.run and not RUN_REQUESTS.fullmatch(f"{request.method} {request.scope['path']}"):
+        caller.check_not_run()
+    return caller
+
+
+Service = Annotated[Auth, Depends(_auth)]
+Caller = Annotated[model.Caller, Depends(identify)]
+"""The caller of a route."""
+
+
+@router.post("/tokens", status_code=201)
+async def create_token(new: NewToken, auth: Service, caller: Caller) -> Token:
+    """Create a token. Its secret appears only in this response."""
+    return await auth.add(caller, new)
+
+
+@router.get("/tokens")
+async def list_tokens(auth: Service, caller: Caller) -> list[Token]:
+    """List tokens, without their secrets."""
+    return await auth.tokens(caller)
+
+
+@router.delete("/tokens/{name}", status_code=204)
+async def delete_token(name: str, auth: Service, caller: Caller) -> None:
+    """Revoke a token, and end its long polls and streams."""
+    await auth.remove(caller, name)
+
+
+@router.post("/links", status_code=201)
+async def create_link(auth: Service, caller: Caller, request: Request) -> Link:
+    """Create a single-use sign-in link for the web pages, valid for one minute."""
+    port, code = request.app.state.port, auth.create_code(caller)
+    return Link(*(f"http://{host}:{port}/sign-in?code={code}" for host in ("postroom.localhost", "127.0.0.1")))

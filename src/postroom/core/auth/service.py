@@ -1,0 +1,123 @@
+"""Tokens: random texts, of which only a digest is stored."""
+
+import hashlib
+import hmac
+import secrets
+import time
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+
+from pydantic_core import from_json
+
+from postroom.core.auth.model import Caller, NewToken, Token
+from postroom.core.db import Database, Row
+from postroom.core.db.lookup import Lookup
+from postroom.core.files import read_text
+from postroom.core.ids import new_id
+from postroom.errors import Conflict, NotFound, Unauthenticated
+
+ADMIN = "admin"
+LINK_S = 60
+"""How long a link to sign in a browser can be used, once."""
+SESSION_S = 30 * 86_400
+"""How long a browser stays signed in."""
+
+
+class Auth:
+    """Finds the caller by its token. The admin's token is in a file, and each daemon has its own."""
+
+    def __init__(self, db: Database, admin_token: Path) -> None:
+        self.db = db
+        self.by_digest = Lookup(db, "auth.find")
+        if not admin_token.exists() or not _read_token(admin_token):
+            new = admin_token.with_name(f"{admin_token.name}.new")
+            new.touch(mode=0o600)
+            new.write_text(new_token())
+            new.replace(admin_token)  # so nobody ever reads an empty one
+        self.admin = digest_of(_read_token(admin_token))
+        self.codes: dict[str, float] = {}
+        """The codes of links that nobody has used, and when each one ends."""
+        self.identify_run: Callable[[str], Awaitable[Caller | None]] | None = None
+        """Set by the runners, which find a run by the digest of its token."""
+
+    async def identify(self, token: str) -> Caller:
+        """Return whose token this is."""
+        digest = digest_of(token)
+        if digest == self.admin:
+            return _admin()
+        rows = await self.by_digest(digest)
+        if not rows:
+            if self.identify_run and (caller := await self.identify_run(digest)):
+                return caller
+            raise Unauthenticated("there is no token, or it is not valid", hint="send Authorization: Bearer TOKEN")
+        [(_, name, role, queues)] = rows
+        return Caller(name, role, queues and frozenset(from_json(queues)), name)
+
+    def create_code(self, caller: Caller) -> str:
+        """Return a code that signs in one browser within a minute."""
+        caller.check_admin()
+        now, code = time.monotonic(), secrets.token_urlsafe(24)
+        self.codes = {known: end for known, end in self.codes.items() if end > now} | {code: now + LINK_S}
+        return code
+
+    def sign_in(self, code: str) -> str:
+        """Return a session, which a browser keeps as its cookie."""
+        if self.codes.pop(code, 0) < time.monotonic():
+            raise Unauthenticated("this link was used before, or is older than a minute", hint="postroom open")
+        end = str(int(time.time()) + SESSION_S)
+        return f"{end}.{self._sign(end)}"
+
+    def identify_session(self, session: str) -> Caller:
+        """Return who has signed in. The admin's token signs sessions, so that no table has to keep them."""
+        end, _, proof = session.partition(".")
+        if not hmac.compare_digest(proof.encode(), self._sign(end).encode()) or int(end) < time.time():
+            raise Unauthenticated("this browser is not signed in", hint="postroom open")
+        return _admin()
+
+    async def add(self, caller: Caller, new: NewToken) -> Token:
+        """Make a token. This is the only time that it is shown."""
+        caller.check_admin()
+        if new.name == ADMIN:
+            raise Conflict(f"{ADMIN} is the name of the token in the data folder", field="name")
+        token = new_token()
+        rows = await self.db.run(
+            "auth.add", id=new_id("tk"), name=new.name, role=new.role, queues=new.queues, digest=digest_of(token)
+        )
+        if not rows:
+            raise Conflict(f"there is a token for {new.name} already", field="name")
+        return _token(rows[0], token)
+
+    async def tokens(self, caller: Caller) -> list[Token]:
+        """Return what is known of all tokens."""
+        caller.check_admin()
+        return [_token(row) for row in await self.db.run("auth.list")]
+
+    async def remove(self, caller: Caller, name: str) -> None:
+        """Make a token invalid at once."""
+        caller.check_admin()
+        if not await self.db.run("auth.remove", name=name):
+            raise NotFound(f"there is no token {name}")
+
+    def _sign(self, end: str) -> str:
+        return hmac.digest(self.admin.encode(), f"session until {end}".encode(), "sha256").hex()
+
+
+def _admin() -> Caller:
+    return Caller(ADMIN, "admin", None, ADMIN)
+
+
+def _read_token(file: Path) -> str:
+    return read_text(file).strip()
+
+
+def new_token() -> str:
+    return f"tk_{secrets.token_urlsafe(32)}"
+
+
+def digest_of(token: str) -> str:
+    return hashlib.sha256(token.encode()).hexdigest()
+
+
+def _token(row: Row, token: str | None = None) -> Token:
+    id, name, role, queues, created_at = row
+    return Token(id, name, role, queues and from_json(queues), created_at, token)

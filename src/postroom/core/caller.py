@@ -1,0 +1,106 @@
+"""Who calls from this machine: the agent program above this process, its session and its pane.
+
+Every command needs this, so psutil is imported only where it is used, and on Linux no process is started.
+"""
+
+import os
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from functools import cache
+from urllib.parse import quote
+
+from postroom.core.process import Process, lineage, read_directory, read_process
+
+PROGRAMS = re.compile(
+    r"(?:^|/)(claude|codex|opencode|gemini|qwen|copilot|aider|goose|amp|crush|cursor-agent)(?:\.js)?$"
+)
+SESSIONS = {
+    "OPENCODE_SESSION_ID": "",
+    "CLAUDE_CODE_SESSION_ID": "claude:",
+    "QWEN_CODE_SESSION_ID": "qwen:",
+    "GEMINI_SESSION_ID": "gemini:",
+    "COPILOT_AGENT_SESSION_ID": "copilot:",
+    "CODEX_THREAD_ID": "codex:",
+}
+"""Where programs say which session a command belongs to, and what makes the id unique among all programs."""
+LAUNCH = "POSTROOM_LAUNCH_ID"
+"""Set by `postroom run`. Tells an inherited POSTROOM_AGENT from one that the user has set."""
+
+started_by: int | None = None
+"""The process that started this one, if it must be an agent program although nobody knows its name."""
+started_as = ""
+"""The name of that program, if it was given."""
+
+
+@cache
+def headers() -> dict[str, str]:
+    """Return what tells the daemon which agent calls."""
+    ids, directory, name = identify(os.getppid(), os.getcwd(), os.environ)
+    said = {"postroom-ids": ",".join(ids), "postroom-directory": directory, "postroom-program": name}
+    if ids and not name and not started_by and (own := read_process(os.getpid())):
+        said["postroom-process"] = own.id  # only the environment names an agent: the daemon checks the ancestry
+    return {key: quote(value, safe="/:,%@ ") for key, value in said.items() if value}
+
+
+def become_agent(program: str) -> None:
+    """Make this process a new agent, whichever agent started it. The caller goes on to execute the program."""
+    global started_by, started_as
+    started_by, started_as = os.getpid(), program
+    for variable in SESSIONS:
+        os.environ.pop(variable, None)
+    os.environ[LAUNCH] = os.urandom(8).hex()
+
+
+def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[list[str], str, str]:
+    """Return the ids of the agent that has started a process, its folder, and the name of its program.
+
+    The process is known by its parent, its folder and its environment.
+    """
+    program, name = find_program(parent)
+    sessions = {key: prefix + environment[key] for key, prefix in SESSIONS.items() if environment.get(key)}
+    if name not in ("", "opencode"):  # another program, started from an opencode session
+        sessions.pop("OPENCODE_SESSION_ID", None)
+    ids = list(sessions.values())
+    if program and "OPENCODE_SESSION_ID" not in sessions:  # whose sessions all share one process
+        if "app-server" in program.words:
+            program, environment = _find_codex(here)
+        ids = [program.id, *ids] if program else ids
+    if environment.get(LAUNCH):
+        ids.append(f"launch:{environment[LAUNCH]}")
+    if environment.get("TMUX") and environment.get("TMUX_PANE") and (program is None or program.in_front):
+        socket, server, _ = environment["TMUX"].rsplit(",", 2)
+        ids.append(f"tmux:{socket}:{server}:{environment['TMUX_PANE']}")
+    return ids, (program and read_directory(program.pid)) or here, name
+
+
+def find_program(pid: int) -> tuple[Process | None, str]:
+    """Return the nearest known agent program from this process upwards, and its name."""
+    if started_by != os.getpid():
+        for process in lineage(read_process(pid)):
+            if name := program_name(process):
+                return process, name
+    return read_process(started_by) if started_by else None, started_as
+
+
+def program_name(process: Process) -> str:
+    """Return the name of the known agent program that a process runs, or an empty string."""
+    words = process.words[:2]  # the second one for scripts that node or python runs
+    return next((found[1] for word in words if (found := PROGRAMS.search(word))), "")
+
+
+def _find_codex(here: str) -> tuple[Process | None, dict[str, str]]:
+    """Return the Codex that is in front of a terminal in this folder, if it is the only one, and its environment.
+
+    The sessions of all terminals run in one process in the background, which knows only the first terminal.
+    """
+    import psutil
+
+    found = []
+    for pid in psutil.pids():
+        with suppress(psutil.Error):
+            candidate = psutil.Process(pid)
+            is_codex = (candidate.cmdline() or [""])[0].endswith("codex")
+            if is_codex and candidate.cwd() == here and (process := read_process(pid)) and process.in_front:
+                found.append((process, candidate.environ()))
+    return found[0] if len(found) == 1 else (None, {})

@@ -1,0 +1,43 @@
+"""What `status` reports when something needs a person."""
+
+from dataclasses import dataclass
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from postroom.core.fields import Time
+
+
+@dataclass
+class Problem:
+    """Something that does not go on by itself."""
+
+    kind: Literal[
+        "work",
+        "dead",
+        "mail",
+        "talk",
+        "agent",
+        "source",
+        "settings",
+        "approval",
+        "answer",
+        "runner",
+        "pull_request",
+        "notification",
+        "dependency",
+    ]
+    """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
+    name: str
+    """The queue, agent or source."""
+    what: str
+    why: str
+    since: Time | None
+    fix: str
+    """A command that helps."""
+    agent: str | None = None
+    """Who could take the work, if nobody listens to its queue."""
+    count: Annotated[int, Field(exclude=True)] = 0
+    """How many todos it concerns."""
+    todo_id: str | None = None
+    """The oldest of the todos that wait for approval or an answer, or that are stuck in the outbox."""

@@ -1,0 +1,374 @@
+"""Settings: from flags, the environment and `postroom.toml`, in this order."""
+
+import os
+import re
+import tomllib
+import unicodedata
+from collections.abc import Callable, Mapping, Sequence
+from difflib import get_close_matches
+from pathlib import Path
+from typing import Annotated, Any, Literal, NamedTuple, TypeVar, get_args
+
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo
+
+from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
+from postroom.core.files import expand_path, read_text
+from postroom.core.text import explain
+
+Model = TypeVar("Model", bound=BaseModel)
+
+PREFIX = "POSTROOM_"
+
+
+def _check_secret(secret: str) -> str:
+    """Check the format without quoting the value: errors appear in `status` and in the log."""
+    if not re.fullmatch(r"whsec_[A-Za-z0-9+/]+=*", secret):
+        raise ValueError("a secret must be whsec_ followed by base64")
+    return secret
+
+
+def resolve_secret(reference: str) -> list[str]:
+    """Return the value of `env:NAME`, or the words of `file:PATH` without its `# comments`."""
+    kind, _, place = reference.partition(":")
+    try:
+        if kind == "env":
+            return [os.environ[place].strip()]
+        return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
+    except (KeyError, FileNotFoundError):
+        raise ValueError(f"there is no {reference}") from None
+    except (OSError, ValueError) as error:
+        raise ValueError(f"{reference} cannot be read: {error}") from None
+
+
+def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
+    names = [table.name for table in tables]
+    if repeated := sorted({name for name in names if names.count(name) > 1}):
+        noun = "notification target" if info.field_name == "notify" else info.field_name
+        raise ValueError(f"two {noun}s have the same name: {', '.join(repeated)}")
+    return tables
+
+
+Secret = Annotated[str, AfterValidator(_check_secret)]
+"""A signing secret in the Standard Webhooks format."""
+UserPath = Annotated[Path, AfterValidator(expand_path)]
+UNIQUE_NAMES = AfterValidator(_check_unique_names)
+
+
+class Table(BaseModel):
+    """A table of `postroom.toml`. Unknown keys are refused."""
+
+    model_config = ConfigDict(extra="forbid")
+
+
+class Gita(Table):
+    """`[gita]`: how the gita repository registry is used."""
+
+    required: bool = True
+    """Whether coordination engines may only name repositories that gita has registered."""
+
+
+AgentName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$")]
+QueueName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._/-]{0,127}$")]
+
+
+class OpencodeServer(Table):
+    """`[[opencode]]`: an `opencode serve` whose sessions get messages."""
+
+    url: str
+    """Base URL of the server, such as `http://127.0.0.1:4096`."""
+    password: str = ""
+    """The server's `OPENCODE_SERVER_PASSWORD`, if it has one."""
+
+
+class WebhookReceiver(Table):
+    """`[[webhook]]`: a remote agent whose messages are delivered as outgoing webhooks."""
+
+    name: AgentName
+    """Agent name that senders address."""
+    url: str
+    """URL to which each message is posted."""
+    secrets: Annotated[list[Secret], Field(min_length=1)]
+    """Standard Webhooks signing secrets (`whsec_…`). Requests are signed with all of them, to allow rotation."""
+    channels: tuple[str, ...] = ()
+    """Channels the agent subscribes to."""
+    queues: tuple[QueueName, ...] = ()
+    """Queues for which the agent is notified of waiting todos."""
+
+
+class Runner(Table):
+    """`[[runner]]`: an agent program that is started for each todo of some queues."""
+
+    name: AgentName
+    """Agent name. With `at_once = 2`, the second agent is `NAME-2`."""
+    queues: Annotated[list[QueueName], Field(min_length=1)]
+    """Queues to claim todos from."""
+    program: str
+    """`claude`, `codex`, `opencode`, or any executable that reads the task from stdin."""
+    arguments: list[str] = []
+    """Extra command-line arguments, such as permission flags."""
+    environment: dict[str, str] = {}
+    """Extra environment variables for setup, program and check. `env:NAME` is the daemon's variable NAME."""
+    instructions: str = ""
+    """Text added to every task's prompt."""
+    repository: UserPath
+    """Git repository in which each subject gets its own branch."""
+    serves: list[str] = []
+    """Repositories whose todos the runner takes, as `owner/name` or `*`. By default, those of its git remotes."""
+    base: Annotated[str, Field(pattern="^[^-]")] = "HEAD"
+    """Revision that each branch starts from."""
+    fetch: bool = True
+    """Whether to fetch the base and the branch before each run."""
+    copy_paths: Annotated[list[str], Field(alias="copy")] = []
+    """Ignored files or folders, such as `.env`, to copy into each workspace. They are never committed."""
+    setup: str = ""
+    """Shell command that prepares each workspace, such as `npm ci`."""
+    check: str = ""
+    """Shell command that must pass before a todo is done, such as `npm test`."""
+    check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
+    """Maximum number of turns that the agent gets in one attempt to pass the check."""
+    wrapper: list[str] = []
+    """Command prefix that runs setup, program and check in a sandbox or container."""
+    delegate_to: list[QueueName] = []
+    """Queues in which todos created by a run are trusted. In other queues, runners wait for approval."""
+    at_once: Annotated[int, Field(ge=1, le=20)] = 1
+    """Maximum number of concurrent runs."""
+    time_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
+    """Timeout for the program, in seconds, over all turns of one run."""
+    command_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
+    """Timeout for each execution of `setup` or `check`, in seconds."""
+    silence_limit_s: Annotated[int, Field(ge=1, le=86_400)] | None = None
+    """How long the program may print nothing, in seconds. The default is 900, and no limit for a custom program."""
+    runs_an_hour: Annotated[int, Field(ge=1)] = 20
+    """Rate limit: the maximum number of runs started per hour."""
+    daily_budget_usd: Annotated[float, Field(gt=0)] | None = None
+    """No run starts once the reported cost of the UTC day has reached this amount."""
+    daily_budget_tokens: Annotated[int, Field(gt=0)] | None = None
+    """The same for input plus output tokens, for programs that report no cost."""
+
+
+NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "pull_request", "done"]
+
+
+class NotifyTarget(Table):
+    """`[[notify]]`: where a person receives notifications."""
+
+    name: AgentName
+    """Name of the target in errors and traces."""
+    url: Annotated[str, Field(repr=False)]
+    """Apprise URL, such as `ntfys://HOST/TOPIC`, or a reference to one: `env:NAME` or `file:PATH`."""
+    events: tuple[NotifyEvent, ...] = ("question", "approval", "runner", "dead", "stuck", "pull_request")
+    """Events to send."""
+    queues: tuple[QueueName, ...] = ()
+    """Limits events about todos to these queues. All queues if empty."""
+    base_url: Annotated[str, Field(pattern=r"^(https?://\S+)?$")] = ""
+    """Address of the web pages in links. The daemon's local address if empty."""
+
+
+class Settings(Table):
+    """The daemon's settings."""
+
+    data: UserPath = DATA_FOLDER
+    """Data folder, which holds the SQLite database, the sockets and the admin token."""
+    database: str = ""
+    """Database URL, such as `postgresql://…`. If empty, SQLite in the data folder is used."""
+    pooler: bool = False
+    """Whether PostgreSQL is behind a transaction-mode connection pooler such as PgBouncer."""
+    log: Literal["text", "json"] = "text"
+    """Log format: plain text, or one JSON object per line."""
+    port: Annotated[int, Field(ge=0, le=65535)] = 7373
+    """Loopback port for the HTTP API, MCP and the web pages. 0 picks a free port."""
+    hooks_port: Annotated[int, Field(ge=0, le=65535)] = 7374
+    """Loopback port that serves only incoming webhooks, for a tunnel or reverse proxy. 0 picks a free port."""
+    config: Path
+    """Path of the settings file: `postroom.toml` in the data folder unless a flag or variable names another."""
+    origin: dict[str, str] = {}
+    """Internal: the flag or environment variable that supplied each overridden setting."""
+    source: list[dict[str, Any]] = []
+    """Sources of incoming webhooks. Reloaded when the file changes."""
+    gita: Gita = Gita()
+    """Use of the gita repository registry."""
+    opencode: list[OpencodeServer] = []
+    """opencode servers whose sessions receive messages."""
+    webhook: Annotated[list[WebhookReceiver], UNIQUE_NAMES] = []
+    """Remote agents that receive messages as outgoing webhooks."""
+    runner: Annotated[list[Runner], UNIQUE_NAMES] = []
+    """Agent programs that are started automatically for todos. Reloaded when the file changes."""
+    notify: Annotated[list[NotifyTarget], UNIQUE_NAMES] = []
+    """Targets of notifications. Reloaded when the file changes."""
+
+    @property
+    def database_url(self) -> str:
+        """Where the database is."""
+        return self.database or f"sqlite:///{self.data / 'postroom.db'}"
+
+    @property
+    def socket(self) -> Path:
+        """The Unix socket for programs on this machine."""
+        return self.data / SOCKET
+
+    @property
+    def terminal_socket(self) -> Path:
+        """The Unix socket for coordination engines, which speak a protocol of their own."""
+        return self.data / TERMINAL_SOCKET
+
+    @property
+    def capture(self) -> Path:
+        """The file with what was changed over that socket."""
+        return self.data / "terminal.jsonl"
+
+    @property
+    def token_file(self) -> Path:
+        """The file with the admin's token."""
+        return self.data / ADMIN_TOKEN
+
+    def environment(self) -> dict[str, str]:
+        """Return the environment variables that another process needs to load the same settings and secrets."""
+        names = re.findall(r"\benv:(\w+)", read_text(self.config)) if self.config.exists() else []
+        secrets = {name: os.environ[name] for name in names if name in os.environ}
+        return secrets | {variable: str(getattr(self, key)) for key, variable in self.origin.items()}
+
+
+class Extension(NamedTuple):
+    """Further spellings of settings, which an entry point may enable for the whole process."""
+
+    models: Mapping[type[BaseModel], Any] = {}
+    """Subclasses that validate in place of these models."""
+    variables: Mapping[str, str] = {}
+    """Fallback environment variables, by key."""
+    files: Callable[[Mapping[str, str]], list[Path]] = lambda environment: []
+    """Returns the settings files to try if the data folder has none."""
+
+
+extension = Extension()
+
+
+def load(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Settings:
+    """Read the settings; raise ValueError that names the flag, variable, or file, line and key of each mistake."""
+    values, origin = _read_overrides(flags, environment)
+    file = find_file(flags, environment)
+    if "config" in values and not file.exists():
+        raise ValueError(f"{origin['config']}: there is no file {file}")
+    return check(Settings, read(file) | values | {"config": file, "origin": origin}, file, origin)
+
+
+def find_file(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Path:
+    """Return the path of the settings file, which need not exist."""
+    values, _ = _read_overrides(flags, environment)
+    folder = expand_path(values.get("data", DATA_FOLDER))
+    files = [folder / "postroom.toml", *extension.files(environment)]
+    return expand_path(values.get("config") or next(filter(os.path.exists, files), files[0])).absolute()
+
+
+def _read_overrides(flags: Mapping[str, Any], environment: Mapping[str, str]) -> tuple[dict[str, Any], dict[str, str]]:
+    """Return the settings given as flags or variables, and the flag or variable of each."""
+    values, origin = {}, {}
+    for key, variable in [
+        *extension.variables.items(),
+        *((key, PREFIX + key.upper()) for key in Settings.model_fields),
+    ]:
+        if value := environment.get(variable, "").strip():
+            values[key], origin[key] = value, variable
+    for key, flag in flags.items():
+        if flag is not None:
+            values[key], origin[key] = flag, f"--{key.replace('_', '-')}"
+    return values, origin
+
+
+def set_database(file: Path, url: str) -> None:
+    """Let the settings name this database. Everything else in the file stays."""
+    import tomlkit
+
+    document = tomlkit.parse(read_text(file) if file.exists() else "")
+    document["database"] = url
+    write(file, tomlkit.dumps(document))
+
+
+def write(file: Path, text: str) -> None:
+    """Replace a file in one step. From then on only its owner can read it."""
+    file.parent.mkdir(0o700, parents=True, exist_ok=True)
+    new = file.resolve().with_suffix(".new")
+    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as output:
+        output.write(text)
+    new.replace(file.resolve())
+
+
+def read(file: Path) -> dict[str, Any]:
+    """Return the content of a TOML file, or nothing if there is none; raise ValueError if it cannot be read."""
+    try:
+        text = read_text(file) if file.exists() else ""
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError as error:
+        raise ValueError(f"{file}: {error}{_name_character(text, error)}") from None
+    except (OSError, ValueError) as error:
+        raise ValueError(f"{file}: {error}") from None
+
+
+def _name_character(text: str, error: tomllib.TOMLDecodeError) -> str:
+    """Name a non-ASCII character at a syntax error: a pasted no-break space or curly quote is hard to see."""
+    place = re.search(r"line (\d+), column (\d+)\)$", str(error))
+    character = text.split("\n")[int(place[1]) - 1][int(place[2]) - 1 :][:1] if place else ""
+    return "" if character.isascii() else f": unexpected {unicodedata.name(character, ascii(character))}"
+
+
+def check(
+    model: type[Model],
+    values: Mapping[str, Any],
+    file: Path,
+    origin: Mapping[str, str] | None = None,
+    context: object = None,
+) -> Model:
+    """Return values as a model. `origin` names the flags and variables of those that do not come from the file."""
+    extended: type[Model] = extension.models.get(model, model)
+    try:
+        return extended.model_validate(values, context=context)
+    except ValidationError as error:
+        text, mistakes = read_text(file) if file.exists() else "", []
+        for wrong in error.errors():
+            path = wrong["loc"]
+            key = ".".join(part for part in path if isinstance(part, str))
+            place = (origin or {}).get(str(path[0])) or f"{file}:{_line(text, path)}: {key}"
+            mistakes.append(f"{place}: {_explain(wrong, key, model)}")
+        raise ValueError("\n".join(mistakes)) from None
+
+
+def _explain(mistake: Mapping[str, Any], key: str, model: type[BaseModel]) -> str:
+    """Describe a validation error, with the likely fix for a misspelled or misplaced key."""
+    if mistake["type"] == "list_type" and isinstance(mistake["input"], dict):
+        return f"write [[{key}]], with double brackets"
+    message = explain(mistake)
+    if mistake["type"] != "extra_forbidden":
+        return message
+    known = _list_keys(model)
+    table, _, name = key.rpartition(".")
+    siblings = [each.rpartition(".")[2] for each in known if each.rpartition(".")[0] == table]
+    if name in known:
+        return f"{message}; move {name} above the first table"
+    near = get_close_matches(name.lower(), siblings, 1, 0.7) or [each for each in known if each.endswith(f".{name}")]
+    return f"{message}; did you mean {near[0]}?" if near else message
+
+
+def _list_keys(annotation: Any) -> list[str]:
+    """Return the dotted keys that a type accepts."""
+    if not (isinstance(annotation, type) and issubclass(annotation, BaseModel)):
+        return [key for argument in get_args(annotation) for key in _list_keys(argument)]
+    keys = []
+    for name, field in annotation.model_fields.items():
+        keys += [field.alias or name, *(f"{name}.{key}" for key in _list_keys(field.annotation))]
+    return keys
+
+
+def _line(text: str, path: Sequence[str | int]) -> int:
+    """Return the number of the line where a key is set, or where the table begins that should have it."""
+    lines, at, table = re.sub(r"[ \t]", "", text).split("\n"), 0, ""
+    for part in path:
+        if isinstance(part, int):  # the tables `[[name]]` are counted
+            tables = [number for number in range(at, len(lines)) if lines[number].startswith(f"[[{table}]]")]
+            found = tables[part:]
+        else:
+            table = f"{table}.{part}".strip(".")
+            end = next((number for number in range(at + 1, len(lines)) if lines[number].startswith("[")), len(lines))
+            key = re.compile(rf"\s*[\"']?{re.escape(part)}\b")
+            found = [number for number in range(at, end) if key.match(lines[number])]
+            found += [number for number in range(at, len(lines)) if lines[number].strip("[ ").startswith(f"{table}]")]
+        at = found[0] if found else at
+    return at + 1

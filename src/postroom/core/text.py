@@ -1,0 +1,129 @@
+"""JSON and text from outside: read strictly, and made safe to store and to print."""
+
+import json
+import math
+import re
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any, NoReturn
+
+from postroom.core.formats import explain_mismatch
+
+MAX_LEVELS = 64
+"""How deep lists and objects may be nested."""
+
+_CHUNK = 64 * 1024
+"""Long texts are scanned in chunks, between which other threads can run."""
+_UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
+UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+
+
+class TooManyValues(ValueError):
+    """A JSON text has more keys and values than its reader allows."""
+
+
+def read_json(data: bytes | str, *, max_values: int | None = None) -> Any:
+    """Parse JSON, skipping a byte order mark; raise ValueError for duplicate keys, NaN, Infinity and deep nesting.
+
+    `max_values` is checked before parsing.
+    """
+    if max_values is not None:
+        count_values(data, max_values)
+    text = _decode(data)
+    try:
+        value = _DECODER.decode(text)
+    except RecursionError:
+        raise ValueError(f"more than {MAX_LEVELS} levels") from None
+    if text.count("[") + text.count("{") > MAX_LEVELS:
+        check_depth(value)
+    return value
+
+
+def count_values(data: bytes | str, most: int) -> int:
+    """Count the keys and values of a JSON text without parsing it; raise TooManyValues once there are over `most`."""
+    if isinstance(data, str) or not json.detect_encoding(data).startswith("utf-8"):
+        data = _decode(data).encode(errors="replace")
+    count, in_string, escape = 1, 0, b""
+    for start in range(0, len(data), _CHUNK):
+        chunk = (escape + data[start : start + _CHUNK]).replace(b"\\\\", b"").replace(b'\\"', b"")
+        escape = b"\\" if chunk.endswith(b"\\") else b""
+        pieces = chunk.split(b'"')
+        structure = b'"'.join(pieces[in_string::2])
+        in_string = (in_string + len(pieces) - 1) % 2
+        count += sum(map(structure.count, b",:[{")) - structure.count(b"[]") - structure.count(b"{}")
+        if count > most:
+            raise TooManyValues(f"more than {most:,} JSON keys and values")
+    return count
+
+
+def check_depth(value: Any) -> None:
+    """Raise ValueError if lists and objects are nested more than `MAX_LEVELS` deep."""
+    containers = (list, dict)
+    level = [value] if type(value) in containers else []
+    for _ in range(MAX_LEVELS):
+        children = (each.values() if type(each) is dict else each for each in level if each)
+        level = [item for items in children for item in items if type(item) in containers]
+        if not level:
+            return
+    raise ValueError(f"more than {MAX_LEVELS} levels")
+
+
+def clean(value: Any) -> Any:
+    """Return a JSON value in which characters that no database can hold are replaced."""
+    match value:
+        case str():
+            return _UNSTORABLE.sub("\ufffd", value)
+        case list():
+            return [clean(item) for item in value]
+        case dict():
+            return {clean(key): clean(item) for key, item in value.items()}
+    return value
+
+
+def explain(mistake: Mapping[str, Any]) -> str:
+    """Say what is wrong with a value that pydantic has refused."""
+    match mistake["type"]:
+        case "string_pattern_mismatch":
+            return explain_mismatch(str(mistake["input"]), mistake["ctx"]["pattern"])
+        case "extra_forbidden":
+            return "there is no such field"
+    return str(mistake["msg"]).removeprefix("Value error, ")
+
+
+def printable(text: str) -> str:
+    """Return text without the characters that could move the cursor or change the colours of a terminal."""
+    return UNPRINTABLE.sub("\ufffd", text)
+
+
+def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    found = dict(pairs)
+    if len(found) < len(pairs):
+        [(key, _)] = Counter(key for key, _ in pairs).most_common(1)
+        raise ValueError(f"the key {key[:100]!r} occurs twice")
+    return found
+
+
+def _float(text: str) -> float:
+    number = float(text)
+    return number if math.isfinite(number) else _refuse_constant(text)
+
+
+def _refuse_constant(name: str) -> NoReturn:
+    raise ValueError(f"{name} is not a JSON number")
+
+
+def _int(text: str) -> int:
+    if len(text) > 4300:  # pydantic could not read it back: unlike Python, it counts the sign
+        raise ValueError("a number has more than 4300 characters")
+    return int(text)
+
+
+def _decode(data: bytes | str) -> str:
+    if isinstance(data, str):
+        return data.removeprefix("\ufeff")
+    return data.decode(json.detect_encoding(data), "surrogatepass")
+
+
+_DECODER = json.JSONDecoder(
+    object_pairs_hook=_object, parse_constant=_refuse_constant, parse_float=_float, parse_int=_int
+)

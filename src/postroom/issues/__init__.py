@@ -1,0 +1,1 @@
+"""Decides and does everything about one issue, thread or pull request."""

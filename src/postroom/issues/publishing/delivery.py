@@ -1,0 +1,82 @@
+"""Post a reply exactly once, and edit it afterwards. The outbox runs one effect of a thread at a time."""
+
+import hashlib
+from contextlib import suppress
+from dataclasses import replace
+from uuid import uuid4
+
+from postroom.core.db import Database, Transaction
+from postroom.forges.errors import Missing, Moved, Permanent, RateLimited
+from postroom.issues.publishing.effects import Message
+from postroom.issues.publishing.origin import Origin, open_forge
+from postroom.issues.publishing.threads.base import Reply, Thread
+from postroom.issues.publishing.threads.forge import ForgeThread
+from postroom.issues.publishing.threads.linear import LinearThread
+from postroom.issues.publishing.threads.slack import SlackThread
+from postroom.sources.connections import Connections
+
+_THREADS: dict[str, type[SlackThread | LinearThread]] = {"slack": SlackThread, "linear": LinearThread}
+
+
+class Delivery:
+    """One reply and its row in `replies`, which is written before each request so that a crash leaves a trace."""
+
+    def __init__(self, db: Database | Transaction, origin: Origin, marker: str) -> None:
+        self._db, self._origin, self._marker = db, origin, marker
+        self._key = {"source": origin.source, "thread": origin.thread, "marker": marker}
+
+    async def send(self, connections: Connections, message: Message, *, edit_only: bool = False) -> str:
+        """Make the thread show the message, and return what that took."""
+        if not connections.source(self._origin.source).replies:
+            return "skipped: replies were turned off"
+        rows = await self._db.run("replies.get", **self._key)
+        nonce, id, digest = rows[0] if rows else (str(uuid4()), None, None)
+        if digest == _digest(message) or (edit_only and not rows):
+            return "unchanged"
+        thread, reply = await self._open(connections), Reply(marker=self._marker, nonce=nonce, message=message)
+        try:
+            if id and await self._edit(thread, id, reply):
+                return "edited"
+            in_doubt = bool(rows) and not id
+            found = await thread.find(reply) if in_doubt or thread.finds_by_marker else None
+            if found and await self._edit(thread, found, reply):
+                return "edited"
+            await self._post(thread, reply if in_doubt else replace(reply, nonce=str(uuid4())))
+        except (Missing, Moved) as error:
+            return f"skipped: {error}"
+        return "posted"
+
+    async def forget(self) -> None:
+        await self._db.run("replies.forget", **self._key)
+
+    async def _open(self, connections: Connections) -> Thread:
+        origin, source = self._origin, connections.source(self._origin.source)
+        if kind := _THREADS.get(source.provider):
+            return kind(origin, url=source.base_url, token=await connections.token(source.name))
+        forge, _ = await open_forge(connections, origin)
+        return ForgeThread(forge, origin.ref)
+
+    async def _edit(self, thread: Thread, id: str, reply: Reply) -> bool:
+        """Return False if the reply was deleted."""
+        await self._save(reply, id=id)
+        with suppress(Missing):
+            await thread.edit(id, reply)
+            await self._save(reply, id=id, digest=_digest(reply.message))
+            return True
+        return False
+
+    async def _post(self, thread: Thread, reply: Reply) -> None:
+        await self._save(reply)
+        try:
+            id = await thread.post(reply)
+        except (Permanent, RateLimited):  # refused, so there is no doubt
+            await self.forget()
+            raise
+        await self._save(reply, id=id, digest=_digest(reply.message))
+
+    async def _save(self, reply: Reply, *, id: str | None = None, digest: str | None = None) -> None:
+        await self._db.run("replies.save", **self._key, nonce=reply.nonce, id=id, digest=digest)
+
+
+def _digest(message: Message) -> str:
+    return hashlib.sha256(message.model_dump_json().encode()).hexdigest()

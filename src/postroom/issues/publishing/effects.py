@@ -1,0 +1,73 @@
+"""The payloads and results of this part's outbox effects, and how their errors are retried."""
+
+from collections.abc import Awaitable, Callable
+from typing import Any, Literal
+
+from postroom.core.auth.model import Caller
+from postroom.errors import NotFound
+from postroom.forges.errors import BadToken, ForgeError, Temporary
+from postroom.forges.model import Record
+from postroom.issues.publishing.origin import Origin
+from postroom.queue.outbox.model import Attempt, EffectFailed, Handler, PermanentFailure, RetryAfter
+from postroom.runners.workspaces.git import GitError
+
+PUBLISH, STATUS, COMMENT = "publish", "status", "comment"
+DAEMON = Caller(name="postroom", role="admin", token="postroom")
+SETTLE_S = 10
+"""The shortest wait before a retry, so that a write with an unknown outcome is visible by then."""
+
+
+class Message(Record):
+    """A reply. Only `text` is Postroom's own; the other parts are made inert."""
+
+    text: str
+    quote: str = ""
+    log: str = ""
+
+
+class NewComment(Record):
+    origin: Origin
+    message: Message
+
+
+class Submission(Record):
+    """A done todo to publish."""
+
+    origin: Origin
+    todo_id: str
+    lease_id: str
+    """Identifies the run that finished the todo, if a run did."""
+
+
+class Publication(Record):
+    """What became of a submission."""
+
+    outcome: Literal["opened", "updated", "unchanged", "diverged", "withdrawn", "skipped"]
+    reason: str = ""
+    url: str = ""
+    comment: NewComment | None = None
+
+
+def describe(error: ForgeError) -> str:
+    """Return the problem and its fix."""
+    return f"{str(error).rstrip('.')}. {error.hint}".strip()
+
+
+def handler(perform: Callable[[Attempt], Awaitable[Any]], *, timeout_s: float) -> Handler:
+    """Return a handler that translates errors for the outbox."""
+
+    async def translated(attempt: Attempt) -> Any:
+        try:
+            return await perform(attempt)
+        except Temporary as error:
+            if error.retry_after_s:
+                raise RetryAfter(describe(error), seconds=max(SETTLE_S, error.retry_after_s)) from None
+            raise EffectFailed(describe(error)) from None
+        except BadToken as error:  # retried, so that replacing the token is the whole fix
+            raise EffectFailed(describe(error)) from None
+        except ForgeError as error:
+            raise PermanentFailure(describe(error)) from None
+        except (GitError, NotFound) as error:  # an unmounted disk, or a source that only another daemon has
+            raise EffectFailed(str(error)) from None
+
+    return Handler(perform=translated, timeout_s=timeout_s)

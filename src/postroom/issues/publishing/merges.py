@@ -1,0 +1,24 @@
+"""Tell the queue what became of a subject's pull request, since dependents wait for its merge."""
+
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.model import MergeState
+
+
+async def record_state(changes: TodoChanges, subject: str, state: MergeState | None) -> None:
+    """Update the subject's done todos whose work is not merged yet. None means that there is nothing to merge."""
+    rows = await changes.tx.run("pulls.unmerged_todos", subject=subject, with_closed=state is not None)
+    await changes.set_merge_state([id for (id,) in rows], state)
+
+
+async def record_publication(changes: TodoChanges, subject: str, outcome: str) -> None:
+    """Follow the end of a publication, whose outcome is `failed` if it is dead or cancelled."""
+    pulls = OwnPulls(changes.tx)
+    known = await pulls.of_subject(subject)
+    state = (await pulls.lock(known[-1])).state if known else None
+    if state == "open" or outcome in ("opened", "updated"):
+        await record_state(changes, subject, state)
+    elif outcome in ("unchanged", "skipped"):
+        await record_state(changes, subject, None)
+    elif outcome != "diverged":  # which another run will publish
+        await record_state(changes, subject, "closed")

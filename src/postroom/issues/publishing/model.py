@@ -1,0 +1,43 @@
+"""The pull requests that Postroom opened."""
+
+from dataclasses import dataclass
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from postroom.core.fields import Time
+
+PullState = Literal["open", "merged", "closed"]
+REPAIR = "repair"
+"""The kind of the todo for failed checks and conflicts."""
+
+
+@dataclass(frozen=True)
+class OwnPull:
+    """One row of the table `pull_requests`."""
+
+    source: str
+    repository: str
+    number: int
+    subject: str
+    """The subject of the todos that work on it, usually an issue."""
+    todo_id: str
+    """The todo that was published last. It may have been deleted since."""
+    queue: str
+    title: str
+    url: str
+    branch: str
+    base: str
+    head: str
+    """The branch's last known commit."""
+    daemon: Annotated[str, Field(exclude=True)]
+    """The `Outbox.daemon` that pushed last."""
+    folder: Annotated[str, Field(exclude=True)]
+    """The repository's path on that daemon's machine."""
+    state: PullState = "open"
+    rounds: int = 0
+    """Automatic follow-ups since a person last acted."""
+    created_at: Time = 0
+    closed_at: Time | None = None
+    stopped_at: Time | None = None
+    """Since when it has needed a person, because its automatic follow-ups are used up."""

@@ -1,0 +1,73 @@
+"""Where a todo came from: its source, and the issue or thread that its subject names."""
+
+import re
+from typing import Any
+
+from pydantic_core import from_json
+
+from postroom.forges.forge import Forge
+from postroom.forges.model import Record, Ref, Repository
+from postroom.queue.todos.model import Todo
+from postroom.sources.access import FORGE_KINDS
+from postroom.sources.connections import Connections
+from postroom.sources.settings import Source
+
+_REPOSITORY = r"\w[\w.+-]*(?:/\.*[\w+-][\w.+-]*)+"
+_THREADS = {
+    **dict.fromkeys(FORGE_KINDS, rf"({_REPOSITORY})([#!]\d{{1,15}})"),
+    "slack": r"(\w+)/(\d+\.\d+)",
+    "linear": r"(\w+)(-\d+)",
+}
+
+
+class Origin(Record):
+    source: str
+    subject: str
+    repository: str
+    """Or the Slack channel or Linear team."""
+    item: str
+    """`#7`, `!7`, Linear's `-7`, or a Slack timestamp. Empty for work without an issue, such as a failed build."""
+
+    @property
+    def thread(self) -> str:
+        """Identifies the issue or thread, which several subjects can share."""
+        return self.repository + self.item
+
+    @property
+    def ref(self) -> Ref:
+        """The issue or pull request on a forge."""
+        return Ref(number=int(self.item[1:]), pull=self.item.startswith("!"))
+
+    def at_pull(self, number: int) -> "Origin":
+        return self.model_copy(update={"item": f"!{number}"})
+
+
+def parse_origin(source: Source, subject: str, repository: str = "") -> Origin | None:
+    """Return the origin that a subject names, or else that of a repository."""
+    if source.provider not in _THREADS:
+        return None
+    if found := re.fullmatch(f"{source.provider}:{_THREADS[source.provider]}(?:@.+)?", subject):
+        return Origin(source=source.name, subject=subject, repository=found[1], item=found[2])
+    if source.provider in FORGE_KINDS and re.fullmatch(_REPOSITORY, repository):
+        return Origin(source=source.name, subject=subject, repository=repository, item="")
+    return None
+
+
+def origin_of(source: Source, todo: Todo) -> Origin | None:
+    """Return None also for the sample of `source test`, whose repository and issue are made up."""
+    facts = facts_of(todo)
+    return None if facts.get("sample") else parse_origin(source, todo.thread, str(facts.get("repository", "")))
+
+
+def facts_of(todo: Todo) -> dict[str, Any]:
+    payload = from_json(todo.payload or "null")
+    return payload if isinstance(payload, dict) else {}
+
+
+async def open_forge(connections: Connections, origin: Origin) -> tuple[Forge, Repository]:
+    """Connect to a repository under its current name. After this, Missing is about an item, not the repository."""
+    forge = await connections.get(origin.source, origin.repository)
+    repository = await forge.repository()
+    if repository.name.lower() != origin.repository.lower():
+        forge = await connections.get(origin.source, repository.name)
+    return forge, repository

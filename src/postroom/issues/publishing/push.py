@@ -1,0 +1,98 @@
+"""Push a run's commit to a forge. Everything here blocks, so callers use a thread."""
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Literal
+
+from postroom.forges.errors import Rejected, Temporary
+from postroom.forges.forge import Forge
+from postroom.issues.publishing.commits import defuse_commits
+from postroom.runners.model import Run
+from postroom.runners.workspaces import remotes
+from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.saving import CONTINUATION
+
+TIMEOUT_S = 300
+
+
+@dataclass(frozen=True, kw_only=True)
+class Pushed:
+    state: Literal["pushed", "empty", "diverged"]
+    """`pushed` also if the forge already had the commit."""
+    commit: str
+    head: str
+    """The branch's commit on the forge, which is later than `commit` if a person has added to it."""
+    base: str
+
+
+def remote_branch(run: Run) -> str:
+    """Return the subject's branch, also if the run had to save under another name."""
+    return re.sub(f"({CONTINUATION})+$", "", run.branch or "")
+
+
+class Push:
+    """One run's way to one repository."""
+
+    def __init__(self, run: Run, forge: Forge, url: str) -> None:
+        self._run, self._forge, self._url = run, forge, url
+        self._git = Repository(run.repository or "")
+
+    def bases(self, default: str) -> list[str]:
+        """Return the branches that the runner's `base` may mean, best first."""
+        upstream = remotes.find_upstream(self._git, self._run.base or "HEAD")
+        named = upstream[1] if upstream else self._run.base or default
+        return [default, named] if self._run.base == "HEAD" else [named, default]  # HEAD may have moved since
+
+    def send(self, *, bases: Sequence[str], issue: str, is_update: bool) -> Pushed:
+        """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point."""
+        git, run, branch = self._git, self._run, remote_branch(self._run)
+        assert run.commit
+        tips = self._fetch([branch, *bases])
+        tip = tips.get(branch, "")
+        base = self._choose_base(bases, tips, tip if is_update else "")
+        commit = defuse_commits(git, run.commit, published=tips.values(), issue=issue)
+        if not is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], commit):
+            return Pushed(state="empty", commit=commit, head=tip, base=base)
+        if commit != run.commit:
+            with suppress(GitError):  # a later run has moved the branch; publishing that run rewrites it
+                git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
+        if tip and git.contains(tip, commit):
+            return Pushed(state="pushed", commit=commit, head=tip, base=base)
+        if tip and not git.contains(commit, tip):
+            return Pushed(state="diverged", commit=commit, head=tip, base=base)
+        options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
+        try:
+            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}")
+        except Rejected:
+            if self._fetch([branch]).get(branch, "") != tip:
+                raise Temporary(f"{branch} changed during the push") from None
+            raise
+        return Pushed(state="pushed", commit=commit, head=commit, base=base)
+
+    def _choose_base(self, bases: Sequence[str], tips: dict[str, str], tip: str) -> str:
+        """Refuse a starting point that is not on the forge: the push would publish the user's own local commits."""
+        start = self._run.base_commit or ""
+        for base in bases:
+            if any(self._git.contains(commit, start) for commit in (tips.get(base), tip) if commit):
+                return base
+        raise Rejected(
+            f"the run started from {start[:10]}, which is not in {bases[0]} on the forge",
+            hint=f'Push that commit and retry. To keep local commits out of runs, set base = "origin/{bases[0]}".',
+        )
+
+    def _fetch(self, branches: Sequence[str]) -> dict[str, str]:
+        """Return the commits of those branches that exist on the forge, downloading them if needed."""
+        refs = {f"refs/heads/{branch}": branch for branch in branches}
+        lines = self._remote("ls-remote", "--heads", self._url, *refs).splitlines()
+        tips = {ref: commit for commit, _, ref in (line.partition("\t") for line in lines) if ref in refs}
+        if missing := [ref for ref, commit in tips.items() if not self._git.resolve(commit)]:
+            self._remote("fetch", "--quiet", "--no-tags", "--no-write-fetch-head", self._url, *missing)
+        return {refs[ref]: commit for ref, commit in tips.items()}
+
+    def _remote(self, *arguments: str) -> str:
+        try:
+            return self._git.using(**self._forge.git_environment())(*arguments, timeout_s=TIMEOUT_S)
+        except GitError as error:
+            raise self._forge.git_error(str(error)) from None

@@ -1,0 +1,85 @@
+"""Replies in a Slack thread: https://docs.slack.dev/reference/methods/chat.postMessage"""
+
+from typing import Any, ClassVar
+from xml.sax.saxutils import escape
+
+from postroom.forges import errors
+from postroom.forges.markup import plain
+from postroom.forges.responses import Response
+from postroom.issues.publishing.origin import Origin
+from postroom.issues.publishing.threads.base import Reply, send
+from postroom.issues.publishing.wording import clip
+from postroom.sources.providers.provider import OWN_REPLY
+
+SCOPES = "the scope chat:write, and the history scope for the kind of channel"
+MAX_QUOTE_BYTES = 3500
+"""chat.update refuses a text over 4,000 characters."""
+_TEMPORARY = {"internal_error", "fatal_error", "service_unavailable", "request_timeout", "ratelimited", "rate_limited"}
+_BAD_TOKEN = {"invalid_auth", "not_authed", "token_expired", "token_revoked", "account_inactive"}
+_DELETED = {"message_not_found", "thread_not_found"}
+
+
+class SlackThread:
+    finds_by_marker: ClassVar[bool] = False
+
+    def __init__(self, origin: Origin, *, url: str, token: str) -> None:
+        self._channel, self._ts = origin.repository, origin.item
+        self._url, self._token = url.removesuffix("/api"), token
+
+    async def find(self, reply: Reply) -> str | None:
+        query = {"channel": self._channel, "ts": self._ts, "include_all_metadata": "true", "limit": "200"}
+        while True:
+            try:
+                response = await self._call("GET", "conversations.replies", params=query)
+            except errors.Denied as error:
+                raise errors.Denied(f"the reply may have been sent, but {error}", hint=error.hint) from None
+            with response.parsing():
+                page = response.json()
+                for message in page["messages"]:
+                    if message.get("metadata") == _metadata(reply):
+                        return str(message["ts"])
+                query["cursor"] = page.get("response_metadata", {}).get("next_cursor")
+            if not query["cursor"]:
+                return None
+
+    async def post(self, reply: Reply) -> str:
+        content = self._content(reply) | {"thread_ts": self._ts, "unfurl_links": False, "unfurl_media": False}
+        response = await self._call("POST", "chat.postMessage", json=content)
+        with response.parsing():
+            return str(response.json()["ts"])
+
+    async def edit(self, id: str, reply: Reply) -> None:
+        await self._call("POST", "chat.update", json=self._content(reply) | {"ts": id})
+
+    def _content(self, reply: Reply) -> dict[str, Any]:
+        message = reply.message
+        text = "\n".join([escape(message.text), _quote(message.quote + message.log)]).strip()
+        return {"channel": self._channel, "text": text, "parse": "none", "metadata": _metadata(reply)}
+
+    async def _call(self, method: str, name: str, **content: Any) -> Response:
+        response = await send(method, f"{self._url}/api/{name}", authorization=f"Bearer {self._token}", **content)
+        if response.status != 200:
+            raise response.error(token=self._token, scopes=SCOPES)
+        with response.parsing():
+            if response.json()["ok"]:
+                return response
+            code = str(response.json()["error"]).replace(self._token, "[token]")[:100]
+        message = f"Slack's {name} returned {code}"
+        if code in _TEMPORARY:
+            raise errors.Temporary(message)
+        if code in _BAD_TOKEN:
+            raise errors.BadToken(message, hint=f"Replace the token with one that has {SCOPES}.")
+        if code in _DELETED:
+            raise errors.Missing(message)
+        raise errors.Denied(message, hint=f"Invite the app to the channel, and give it {SCOPES}.")
+
+
+def _metadata(reply: Reply) -> dict[str, Any]:
+    return {"event_type": OWN_REPLY, "event_payload": {"id": reply.nonce}}
+
+
+def _quote(text: str, limit: int = MAX_QUOTE_BYTES) -> str:
+    """Return a block quote that mentions nobody and, once escaped, still fits."""
+    inert = escape(plain(clip(text, limit))).replace("@", "@\u200b")
+    quoted = "\n".join(f"> {line}" for line in inert.splitlines())
+    return quoted if len(quoted.encode()) <= MAX_QUOTE_BYTES else _quote(text, limit * 3 // 4)

@@ -1,1 +1,0 @@
-"""The parts of the Python client that need nothing of the server."""

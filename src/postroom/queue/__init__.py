@@ -1,0 +1,1 @@
+"""Stores work and hands it out."""

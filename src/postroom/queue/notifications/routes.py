@@ -1,0 +1,17 @@
+"""HTTP for notifications."""
+
+from fastapi import APIRouter, Request
+
+from postroom.agents.identity.routes import Caller
+from postroom.core.http.http import StrictRoute
+from postroom.queue.notifications.model import NotifyResult
+from postroom.queue.notifications.service import Notifications
+
+router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["notifications"])
+
+
+@router.post("/notifications/test")
+async def send_test_notification(request: Request, caller: Caller) -> list[NotifyResult]:
+    """Send a test message to every notification target, and report each result. For admins."""
+    notifications: Notifications = request.app.state.notifications
+    return await notifications.test(caller)

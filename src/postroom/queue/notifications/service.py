@@ -1,0 +1,127 @@
+"""Turn todo transitions into notifications, and send them to the `[[notify]]` targets."""
+
+import asyncio
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
+from postroom.core import settings
+from postroom.core.auth.model import Caller
+from postroom.core.settings import NotifyEvent, NotifyTarget, Settings
+from postroom.errors import Invalid, NotFound
+from postroom.queue.notifications.model import Digest, Item, NotifyResult, excerpt
+from postroom.queue.notifications.sender import Sender
+from postroom.queue.outbox.model import Attempt, Effect, EffectFailed, Handler
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.transitions import Kind, Observer, TodoTransaction, Transition
+
+KIND = "notification"
+JOIN_S = 5
+"""How long a notification waits for more events. By default, ntfy sustains one request in five seconds."""
+EVENTS: dict[Kind, NotifyEvent] = {"dead": "dead", "asked": "question", "blocked": "approval", "done": "done"}
+
+
+class Notifications:
+    """Each target gets its own effects, so that a failing target neither delays nor repeats another's messages."""
+
+    def __init__(self, outbox: Outbox, initial: Settings) -> None:
+        self.outbox = outbox
+        self.file = initial.config
+        self.changed_at = 0
+        self.local_url = f"http://postroom.localhost:{initial.port}"
+        self.observers = {event: Observer(handle=self._observe, kinds=()) for event in EVENTS.values()}
+        self._use(initial.notify)
+        for observer in self.observers.values():
+            outbox.todos.observe(observer)
+        outbox.todos.observe(Observer(handle=self._observe, kinds={"dead"}, queues={OUTBOX}))
+        outbox.register(KIND, Handler(perform=self._perform, merge=_merge))
+
+    async def tick(self) -> None:
+        """Reload the targets if the settings file has changed. The status already reports an invalid file."""
+        changed_at = self.file.stat().st_mtime_ns if self.file.exists() else 0
+        if changed_at != self.changed_at:
+            self.changed_at = changed_at
+            with suppress(ValueError):
+                self._reload()
+
+    async def add(self, tx: TodoTransaction, items: Sequence[Item]) -> None:
+        """Store a notification for each target that wants any of these events."""
+        for name, target in sorted(self.targets.items()):
+            if wanted := [item for item in items if _wants(target, item)]:
+                effect = Effect(
+                    kind=KIND,
+                    title=f"Notify {name}",
+                    payload=Digest.of(name, wanted).model_dump(),
+                    delay_s=JOIN_S,
+                    merge_key=name,
+                )
+                await self.outbox.add(tx, effect)
+
+    async def test(self, caller: Caller) -> list[NotifyResult]:
+        """Send a test message to each target at once, without the outbox."""
+        caller.check_admin()
+        try:
+            self._reload()
+        except ValueError as error:
+            raise Invalid(str(error)) from None
+        if not self.targets:
+            raise NotFound("no notifications are configured", hint=f"add [[notify]] with name and url to {self.file}")
+        return await asyncio.gather(*(asyncio.to_thread(self._test, target) for target in self.targets.values()))
+
+    def _reload(self) -> None:
+        values = {"config": self.file, "notify": settings.read(self.file).get("notify", [])}
+        self._use(settings.check(Settings, values, self.file).notify)
+
+    def _use(self, targets: Sequence[NotifyTarget]) -> None:
+        """Observe only what some target wants."""
+        self.targets = {target.name: target for target in targets}
+        for kind, event in EVENTS.items():
+            scopes = [target.queues for target in targets if event in target.events]
+            self.observers[event].kinds = {kind} if scopes else ()
+            self.observers[event].queues = {queue for scope in scopes for queue in scope} if all(scopes) else None
+
+    async def _observe(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
+        """A dead notification causes no other, or they would never end."""
+        await self.add(tx, [_describe(t) for t in transitions if (t.todo.queue, t.todo.kind) != (OUTBOX, KIND)])
+
+    async def _perform(self, attempt: Attempt) -> None:
+        digest = Digest.model_validate(attempt.payload)
+        target = self.targets.get(digest.target)
+        if target is None:  # another daemon may have it
+            raise EffectFailed(f"there is no [[notify]] named {digest.target} in {self.file}")
+        sender = await asyncio.to_thread(Sender, target.url)
+        title = digest.title()  # a service without titles gets it as the body's first line
+        body = digest.body(self._base_url(target), sender.max_length - len(title) - 2)
+        await asyncio.to_thread(sender.send, title=title, body=body)
+
+    def _test(self, target: NotifyTarget) -> NotifyResult:
+        try:
+            Sender(target.url).send(title="Postroom: test", body=f"Notifications work.\n{self._base_url(target)}/")
+        except EffectFailed as error:
+            return NotifyResult(name=target.name, error=str(error))
+        return NotifyResult(name=target.name, error=None)
+
+    def _base_url(self, target: NotifyTarget) -> str:
+        return (target.base_url or self.local_url).rstrip("/")
+
+
+def _wants(target: NotifyTarget, item: Item) -> bool:
+    return item.event in target.events and (not target.queues or item.queue is None or item.queue in target.queues)
+
+
+def _describe(transition: Transition) -> Item:
+    todo, event = transition.todo, EVENTS[transition.kind]
+    label = {"dead": "Dead letter", "question": "Question", "approval": "Approval needed", "done": "Done"}[event]
+    queue = None if todo.queue == OUTBOX else todo.queue
+    return Item(
+        event=event,
+        headline=f"{label} in {queue or 'the outbox'}: {excerpt(todo.title, 120)}",
+        detail=excerpt(todo.note or "", 300),
+        path=f"/todos/{todo.id}",
+        queue=queue,
+    )
+
+
+def _merge(waiting: Any, new: Any) -> Any:
+    return Digest.model_validate(waiting).join(Digest.model_validate(new)).model_dump()

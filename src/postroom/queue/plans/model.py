@@ -1,0 +1,116 @@
+"""Plans as clients send and read them."""
+
+from dataclasses import dataclass, field
+from typing import Annotated, Any, Literal
+
+from pydantic import BeforeValidator, Field, model_validator
+
+from postroom.core.fields import Input, Key, Line, QueueName, Time
+from postroom.core.plan_file import MAX_STEPS
+from postroom.queue.todos.model import MAX_PREDECESSORS, Blocked, NewTodo
+
+UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
+
+PlanState = Literal["running", "stuck", "done", "failed"]
+StepStatus = Literal["waiting", "blocked", "held", "running", "failed", "dead", "cancelled", "done"]
+Ref = Annotated[
+    Line, BeforeValidator(lambda ref: str(ref) if type(ref) is int else ref, json_schema_input_type=Line | int)
+]
+
+
+class NewStep(NewTodo):
+    """A todo in a plan."""
+
+    ref: Annotated[Ref, Field(description="Its name within the plan; its title by default.")] | None = None
+    id: Annotated[Ref, Field(description="Another spelling of ref.")] | None = None
+    queue: QueueName | None = None  # type: ignore[assignment]
+    after: Annotated[
+        tuple[Ref, ...], Field(max_length=MAX_PREDECESSORS, description="Refs of steps, or ids of existing todos.")
+    ] = ()
+
+    @model_validator(mode="before")
+    @classmethod
+    def _accept_one_predecessor(cls, fields: Any) -> Any:
+        if isinstance(fields, dict) and isinstance(fields.get("after"), str | int):
+            return fields | {"after": [fields["after"]]}
+        return fields
+
+
+class NewPlan(Input):
+    """Steps to create in one transaction."""
+
+    title: Line
+    steps: Annotated[list[NewStep], Field(min_length=1, max_length=MAX_STEPS, fail_fast=True)]
+    queue: Annotated[QueueName, Field(description="For steps that name none.")] | None = None
+    key: Annotated[Key, Field(description="Repeating a key adds only the new steps.")] | None = None
+    reuse: Annotated[bool, Field(description="Without a key: recognize a stored plan by its steps.")] = False
+    notify: Annotated[bool, Field(description="Send the creator a message when it ends or is stuck.")] = False
+    dry_run: bool = False
+
+
+class PlanFilter(Input):
+    """Which plans to list."""
+
+    cursor: Key | None = None
+    limit: Annotated[int, Field(ge=1, le=100)] = 20
+
+
+@dataclass(kw_only=True, slots=True)
+class PlanStep:
+    """A todo as a node of the graph."""
+
+    id: str
+    ref: str | None
+    queue: str
+    title: str
+    status: StepStatus
+    """`held` waits for a predecessor that did not succeed. `failed` will be retried."""
+    blocked: Blocked | None = None
+    owner: str | None = None
+    after: list[str] = field(default_factory=list)
+    waits_for: dict[str, str] = field(default_factory=dict)
+    """The standing of each predecessor that still blocks it."""
+
+
+@dataclass(kw_only=True)
+class Plan:
+    """A plan and its progress."""
+
+    id: str
+    """For todos that are linked without a plan, the id of the oldest."""
+    title: str
+    created_by: str
+    created_at: Time
+    counts: dict[str, int]
+    """The number of steps in each status."""
+    state: PlanState = "running"
+    added: int = 0
+    """How many steps this request has created, or would create."""
+    steps: list[PlanStep] = field(default_factory=list)
+    """Empty in lists. Steps that retention has deleted are only in `counts`."""
+
+    def __post_init__(self) -> None:
+        if "held" in self.counts:
+            self.state = "stuck"
+        elif not any(status in self.counts for status in UNFINISHED):
+            self.state = "failed" if self.counts.keys() - {"done"} else "done"
+
+
+@dataclass
+class PlanPage:
+    """Plans, newest first."""
+
+    plans: list[Plan]
+    next_cursor: str | None
+
+
+@dataclass(kw_only=True)
+class StoredPlan:
+    """A row of the table `plans`."""
+
+    id: str
+    title: str
+    trusted: bool
+    queues: list[str]
+    created_by: str
+    created_at: int

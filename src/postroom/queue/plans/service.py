@@ -1,0 +1,189 @@
+"""Create, read and cancel plans."""
+
+import asyncio
+import time
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+
+from postroom.core.auth.model import Caller
+from postroom.core.db import Transaction
+from postroom.core.ids import new_id
+from postroom.core.plan_file import MAX_STEPS
+from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
+from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
+from postroom.queue.plans.resolve import Named, name_steps, new_todos
+from postroom.queue.plans.store import PlanStore
+from postroom.queue.todos import scope
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.dependencies import Dependencies
+from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+
+LIMIT_S = 15.0
+"""For a transaction over all steps of a plan."""
+
+
+class Plans:
+    """A caller sees a plan if its token allows all of the plan's queues."""
+
+    def __init__(self, todos: Todos) -> None:
+        self.todos = todos
+        self.store = PlanStore(todos.db)
+
+    async def create(self, caller: Caller, new: NewPlan) -> Plan:
+        """Create the steps that do not exist yet, all or none."""
+        named = await asyncio.to_thread(name_steps, new)
+        queues = {str(each.step.queue) for each in named.values()}
+        id, fresh = await self._resolve(caller, new, named, None)
+        if new.dry_run:
+            return await self._preview(caller, new, id, fresh)
+        await self.todos.add_queues(queues)
+
+        async def create(tx: TodoTransaction) -> tuple[str, int]:
+            await tx.run("plans.lock", token=caller.token)
+            id, fresh = await self._resolve(caller, new, named, tx)
+            todos = scope.limit_trust(caller, list(fresh.values()))
+            results = await self.todos.create_in(tx, [Draft(todo=todo, created_by=caller.name) for todo in todos])
+            await Dependencies(tx).mark([each.todo.id for each in results if not each.todo.linked])
+            await tx.run(
+                "plans.save",
+                id=id,
+                title=new.title,
+                trusted=all(todo.trusted for todo in todos),
+                queues=queues,
+                token=caller.token,
+                key=new.key,
+                created_by=caller.name,
+                notified="running" if new.notify else None,
+            )
+            steps = zip(fresh, results, strict=True)
+            rows = [{"ref": ref, "digest": named[ref].digest, "todo_id": each.todo.id} for ref, each in steps]
+            await tx.run("plans.add_steps", id=id, rows=rows)
+            return id, sum(each.is_inserted for each in results)
+
+        id, added = await self.todos.transaction(create, LIMIT_S)
+        return replace(await self.get(caller, id), added=added)
+
+    async def get(self, caller: Caller, id: str) -> Plan:
+        """Return a plan by its id or that of a step. For any other todo, return those that are linked with it."""
+        if not id.startswith("pl_"):
+            id = (await self.todos.get(caller, id)).id
+            if not (stored := await self.plan_of(caller, id)):
+                return await self._connected(caller, id)
+            id = stored.id
+        plan = await self.store.summarize(await self._find(caller, id), trusted_only=caller.trusted_only)
+        members = await self.store.members(plan.id)
+        plan.steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
+        return plan
+
+    async def find(self, caller: Caller, wanted: PlanFilter) -> PlanPage:
+        """List plans without their steps."""
+        found = await self.store.plans("list", cursor=wanted.cursor, limit=wanted.limit)
+        plans = [
+            await self.store.summarize(each, trusted_only=caller.trusted_only) for each in found if _sees(caller, each)
+        ]
+        return PlanPage(plans=plans, next_cursor=found[-1].id if len(found) == wanted.limit else None)
+
+    async def cancel(self, caller: Caller, id: str) -> Plan:
+        """Cancel all unfinished steps at once, so that no policy starts another."""
+        stored = await self._find(caller, id)
+        if caller.role != "admin" and caller.name != stored.created_by:
+            raise Forbidden(f"only {stored.created_by} and admins may cancel plan {stored.id}")
+
+        async def cancel(tx: TodoTransaction) -> None:
+            ids = [each.todo_id for each in (await PlanStore(tx).members(stored.id)).values()]
+            await TodoChanges(self.todos, tx).cancel_all(
+                ids,
+                note=f"cancelled with its plan by {caller.name}",
+                created_by=None if caller.role == "admin" else caller.name,
+            )
+
+        await self.todos.transaction(cancel, LIMIT_S)
+        return await self.get(caller, stored.id)
+
+    async def plan_of(self, caller: Caller, todo_id: str) -> StoredPlan | None:
+        """Return the plan that a todo is a step of."""
+        ids = sorted(await self.store.ids("by_todo", id=todo_id))
+        plans = [plan for id in ids for plan in await self.store.plans("get", id=id) if _sees(caller, plan)]
+        return plans[0] if plans else None
+
+    async def dependents(self, caller: Caller, todo_id: str, limit: int) -> list[PlanStep]:
+        """Return the oldest todos that come directly after this one."""
+        return await self.store.steps(
+            caller, dict.fromkeys(await self.store.ids("dependents", id=todo_id, limit=limit))
+        )
+
+    async def _find(self, caller: Caller, id: str) -> StoredPlan:
+        found = await self.store.plans("get", id=id)
+        if not found and len(ending := id.removeprefix("pl_")) >= 6:
+            ids = await self.store.ids("by_short_id", ending=ending)
+            found = [plan for each in ids for plan in await self.store.plans("get", id=each)]
+        if not (found := [plan for plan in found if _sees(caller, plan)]):
+            raise NotFound(f"there is no plan {id}", hint="postroom plan list")
+        if found[1:]:
+            raise Conflict(f"{id} may be {' or '.join(plan.id for plan in found)}", hint="use the whole id")
+        return found[0]
+
+    async def _resolve(
+        self, caller: Caller, new: NewPlan, named: Mapping[str, Named], tx: Transaction | None
+    ) -> tuple[str, dict[str, NewTodo]]:
+        """Return the plan's id, and its new steps after all checks."""
+        store, known = PlanStore(tx or self.todos.db), []
+        if new.key:
+            known = await store.ids("by_key", token=caller.token, key=new.key)
+        elif new.reuse:
+            known = await store.ids("by_steps", token=caller.token, digests=[each.digest for each in named.values()])
+        id = known[0] if known else new_id("pl")
+        fresh = await asyncio.to_thread(new_todos, named, id, await store.members(id))
+        await self.todos.check_new(caller, list(fresh.values()), tx)
+        return id, fresh
+
+    async def _preview(self, caller: Caller, new: NewPlan, id: str, fresh: Mapping[str, NewTodo]) -> Plan:
+        members = await self.store.members(id)
+        deleted = Counter(each.outcome for each in members.values() if each.outcome)
+        steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
+        steps += [
+            PlanStep(
+                id=str(todo.id),
+                ref=ref,
+                queue=todo.queue,
+                title=todo.title,
+                status="blocked" if todo.after else "waiting",
+                after=list(todo.after),
+            )
+            for ref, todo in fresh.items()
+        ]
+        return Plan(
+            id=id,
+            title=new.title,
+            created_by=caller.name,
+            created_at=int(1000 * time.time()),
+            counts=dict(Counter(_count(steps)) + deleted),
+            added=len(fresh),
+            steps=steps,
+        )
+
+    async def _connected(self, caller: Caller, todo_id: str) -> Plan:
+        ids = await self.store.ids("connected", id=todo_id, limit=MAX_STEPS + 1)
+        if len(ids) > MAX_STEPS:
+            raise TooLarge(f"{todo_id} is linked with over {MAX_STEPS:,} todos", hint=f"postroom todo show {todo_id}")
+        steps = await self.store.steps(caller, dict.fromkeys(ids))
+        first = await scope.get(self.todos, caller, steps[0].id)
+        return Plan(
+            id=first.id,
+            title=first.title,
+            created_by=first.created_by,
+            created_at=first.created_at,
+            counts=_count(steps),
+            steps=steps,
+        )
+
+
+def _sees(caller: Caller, plan: StoredPlan) -> bool:
+    return all(map(caller.may_use, plan.queues))
+
+
+def _count(steps: list[PlanStep]) -> dict[str, int]:
+    return dict(Counter[str](step.status for step in steps))

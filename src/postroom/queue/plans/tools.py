@@ -1,0 +1,77 @@
+"""The MCP tools that serve both a single todo and a plan."""
+
+from typing import Annotated, Any
+
+from mcp.server.mcpserver import Context
+from mcp_types import CallToolResult
+from pydantic import Field
+from pydantic_core import to_json
+
+from postroom.agents.identity.tools import Caller
+from postroom.core.fields import Id
+from postroom.core.http import limits
+from postroom.core.http.mcp import answer, request_of
+from postroom.errors import Invalid, TooLarge
+from postroom.queue.plans.model import NewPlan
+from postroom.queue.plans.service import Plans
+from postroom.queue.todos import scope
+from postroom.queue.todos.model import NewTodo, OnFailure, WaitFor
+
+STEPS = "Create a plan instead: [{ref, title, payload, after: [refs]}]. Other arguments are defaults for its steps."
+
+
+async def create_for(
+    context: Context,
+    caller: Caller,
+    queue: str,
+    title: str,
+    payload: Annotated[Any, Field(description="Any JSON that the work needs.")] = None,
+    priority: int | None = None,
+    assignee: Annotated[str | None, Field(description="The only agent that may claim it.")] = None,
+    idempotency_key: Annotated[str | None, Field(description="Makes it safe to repeat the call.")] = None,
+    delay_s: float = 0,
+    subject: Annotated[str | None, Field(description="Todos of one subject run one at a time.")] = None,
+    after: Annotated[list[str] | None, Field(description="Ids of todos that must be done first.")] = None,
+    on_failure: OnFailure = "hold",
+    wait_for: WaitFor = "merge",
+    steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
+    notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
+) -> CallToolResult:
+    """Create a todo, or a plan of ordered steps, for the agents that work on that queue."""
+    plans: Plans = request_of(context).app.state.plans
+    shared = {
+        "queue": queue,
+        "payload": payload,
+        "priority": priority,
+        "assignee": assignee,
+        "delay_s": delay_s,
+        "subject": subject,
+        "after": after or (),
+        "on_failure": on_failure,
+        "wait_for": wait_for,
+    }
+    if not steps:
+        if notify:
+            raise Invalid("only a plan sends a message; give it steps", field="notify")
+        new = NewTodo.model_validate({**shared, "title": title, "idempotency_key": idempotency_key})
+        return answer((await scope.create(plans.todos, caller, [new]))[0])
+    if len(steps) * len(to_json(shared)) > limits.BULK.bytes:
+        raise TooLarge("the shared arguments are too large to copy into every step", field="payload")
+    steps = [shared | {key: value for key, value in step.items() if value is not None} for step in steps]
+    steps = [step if step["after"] else step | {"after": shared["after"]} for step in steps]
+    plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
+    return answer(await plans.create(caller, plan))
+
+
+async def get_todo(
+    context: Context,
+    caller: Caller,
+    id: Id,
+    part: Annotated[int | None, Field(ge=1, description="Of a todo that is too long for one answer.")] = None,
+) -> CallToolResult:
+    """Read a todo: payload, result, earlier attempts and predecessors. With a plan's id, read its steps."""
+    plans: Plans = request_of(context).app.state.plans
+    return answer(await (plans.get(caller, id) if id.startswith("pl_") else scope.get(plans.todos, caller, id)), part)
+
+
+TOOLS: list[Any] = [create_for, get_todo]

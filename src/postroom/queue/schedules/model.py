@@ -1,0 +1,104 @@
+"""Schedules as clients send and read them."""
+
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from postroom.core.fields import AgentName, Input, Key, Line, QueueName, Time
+from postroom.queue.schedules.timing import Cron, Interval, read_timing
+from postroom.queue.todos.model import Content, MaxAttempts, NewTodo, Subject
+
+ScheduleName = AgentName
+Missed = Literal["one", "skip", "all"]
+SkipReason = Literal["overlap", "missed", "revoked", "invalid"]
+
+
+class Definition(Content):
+    """What to create, and when."""
+
+    queue: QueueName
+    title: Line
+    assignee: AgentName | None = None
+    max_attempts: MaxAttempts | None = None
+    subject: Subject | None = None
+    cron: Annotated[str, Field(max_length=256, description="Five fields, or a name such as @daily.")] | None = None
+    timezone: Key = "UTC"
+    every_s: Annotated[int, Field(ge=1, le=31_536_000, description="An interval, instead of cron.")] | None = None
+    missed: Annotated[Missed, Field(description="Which missed runs to catch up.")] = "one"
+    overlap: Annotated[bool, Field(description="Also fire while the last todo is unfinished.")] = False
+
+    @cached_property
+    def timing(self) -> Cron | Interval:
+        """Raises Invalid."""
+        return read_timing(cron=self.cron, timezone=self.timezone, every_s=self.every_s)
+
+    def make_todo(self, *, key: str, follows: str | None) -> NewTodo:
+        """Return the todo of one run."""
+        content = self.model_dump(include=set(NewTodo.model_fields))
+        return NewTodo(**content, idempotency_key=key, follows=follows)
+
+
+class ScheduleFilter(Input):
+    """Which schedules to list."""
+
+    cursor: ScheduleName | None = None
+    limit: Annotated[int, Field(ge=1, le=200)] = 50
+
+
+@dataclass
+class Stored:
+    """A row of the table `schedules`."""
+
+    name: str
+    definition: Definition
+    token: str
+    created_by: str
+    next_at: int | None
+    last_at: int | None
+    last_todo_id: str | None
+    skipped_at: int | None
+    skip_reason: SkipReason | None
+    is_busy: bool
+    """Not a column: its last todo is unfinished."""
+    is_revoked: bool
+    """Not a column: the token that set it is gone, or was issued again without its queue."""
+
+
+@dataclass(kw_only=True)
+class Schedule:
+    """A schedule, with its next and last runs."""
+
+    name: str
+    queue: str
+    title: str
+    payload: Any
+    """Null in lists."""
+    priority: int | None
+    assignee: str | None
+    max_attempts: int | None
+    subject: str | None
+    cron: str | None
+    timezone: str
+    every_s: int | None
+    missed: Missed
+    overlap: bool
+    when: str
+    """The timing in words."""
+    paused: bool
+    next_runs: list[Time]
+    last_at: Time | None
+    last_todo_id: str | None
+    skipped_at: Time | None
+    """The planned time of the latest run that created no todo."""
+    skip_reason: SkipReason | None
+    created_by: str
+
+
+@dataclass
+class SchedulePage:
+    """Schedules, by name."""
+
+    schedules: list[Schedule]
+    next_cursor: str | None

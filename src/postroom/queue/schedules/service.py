@@ -1,0 +1,153 @@
+"""Set, list, pause, run and remove schedules."""
+
+from collections.abc import Awaitable, Callable
+from itertools import chain, islice
+
+from postroom.core.auth.model import Caller
+from postroom.core.db import Change
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound
+from postroom.queue.schedules import firing
+from postroom.queue.schedules.model import Definition, Schedule, ScheduleFilter, SchedulePage, Stored
+from postroom.queue.schedules.store import ScheduleStore
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+
+NEXT_RUNS = 3
+
+
+class Schedules:
+    """A caller sees the schedules of its queues, and changes those that its token has set. Admins change all."""
+
+    def __init__(self, todos: Todos) -> None:
+        self.todos = todos
+        self.store = ScheduleStore(todos.db)
+
+    async def set(self, caller: Caller, name: str, definition: Definition) -> Schedule:
+        """Create or replace a schedule. Unless its timing changes, the next run stays; a pause stays too."""
+        timing = definition.timing
+        await self.todos.check_new(caller, [definition.make_todo(key=name, follows=None)])
+        await self.todos.add_queues([definition.queue])
+        values = {"name": name, "definition": definition, "token": caller.token, "created_by": caller.name}
+
+        async def save(tx: TodoTransaction) -> Stored:
+            store = ScheduleStore(tx)
+            next_at = next(timing.after(await store.now()))
+            await tx.run("schedules.add", **values, next_at=next_at)
+            if not (found := await store.select("lock", name=name)) or not _owns(caller, found[0]):
+                raise Conflict(f"the name {name} is taken by another token's schedule", field="name")
+            [stored] = found
+            if stored.next_at and stored.definition.timing != timing:
+                stored.next_at = next_at
+            stored.definition, stored.created_by = definition, caller.name
+            await tx.run("schedules.redefine", **values)
+            await store.save_progress([stored])
+            return stored
+
+        stored = await self.todos.transaction(save)
+        self._publish()
+        return _show(stored)
+
+    async def get(self, caller: Caller, name: str) -> Schedule:
+        """Return a schedule with its payload."""
+        return _show(_visible(caller, name, await self.store.load([name])))
+
+    async def find(self, caller: Caller, wanted: ScheduleFilter) -> SchedulePage:
+        """List schedules by name."""
+        found = await self.store.select("list", cursor=wanted.cursor, limit=wanted.limit)
+        schedules = [_show(each) for each in found if caller.may_use(each.definition.queue)]
+        for schedule in schedules:
+            schedule.payload = None
+        return SchedulePage(schedules=schedules, next_cursor=found[-1].name if len(found) == wanted.limit else None)
+
+    async def pause(self, caller: Caller, name: str) -> Schedule:
+        """Stop firing."""
+
+        async def pause(tx: TodoTransaction, stored: Stored) -> None:
+            stored.next_at = None
+
+        return _show(await self._change(caller, name, pause))
+
+    async def resume(self, caller: Caller, name: str) -> Schedule:
+        """Fire again from now on. Runs that fell into the pause are not caught up."""
+
+        async def resume(tx: TodoTransaction, stored: Stored) -> None:
+            if stored.is_revoked:
+                raise Conflict(f"the token that set {name} was revoked", hint="set the schedule again, then resume it")
+            stored.next_at = stored.next_at or next(stored.definition.timing.after(await ScheduleStore(tx).now()))
+
+        return _show(await self._change(caller, name, resume))
+
+    async def run_now(self, caller: Caller, name: str) -> Todo:
+        """Create one extra todo, also while the schedule is paused."""
+
+        async def run(tx: TodoTransaction, stored: Stored) -> None:
+            if stored.is_busy and not stored.definition.overlap:
+                hint = f"postroom todo show {stored.last_todo_id}"
+                raise Conflict(f"the last todo of {name} is unfinished, and its runs may not overlap", hint=hint)
+            await firing.create_todos(self.todos, tx, [(stored, await ScheduleStore(tx).now())])
+
+        return await self.todos.get(caller, str((await self._change(caller, name, run)).last_todo_id))
+
+    async def remove(self, caller: Caller, name: str) -> Schedule:
+        """Delete a schedule. Its todos stay."""
+
+        async def remove(tx: TodoTransaction, stored: Stored) -> None:
+            await tx.run("schedules.remove", name=name)
+            stored.next_at = None
+
+        return _show(await self._change(caller, name, remove))
+
+    async def tick(self) -> None:
+        """Fire what is due."""
+        if await firing.fire_due(self.todos):
+            self._publish()
+
+    async def _change(
+        self, caller: Caller, name: str, change: Callable[[TodoTransaction, Stored], Awaitable[None]]
+    ) -> Stored:
+        async def work(tx: TodoTransaction) -> Stored:
+            stored = _visible(caller, name, await ScheduleStore(tx).select("lock", name=name))
+            if not _owns(caller, stored):
+                raise Forbidden(f"only {stored.created_by} and admins may change the schedule {name}")
+            await change(tx, stored)
+            await ScheduleStore(tx).save_progress([stored])
+            return stored
+
+        stored = await self.todos.transaction(work)
+        self._publish()
+        return stored
+
+    def _publish(self) -> None:
+        self.todos.db.signals.publish([Change("schedule")])
+
+
+def _owns(caller: Caller, stored: Stored) -> bool:
+    return caller.role == "admin" or caller.token == stored.token
+
+
+def _visible(caller: Caller, name: str, found: list[Stored]) -> Stored:
+    if not found or not caller.may_use(found[0].definition.queue):
+        raise NotFound(f"there is no schedule {name}", hint="postroom schedule list")
+    return found[0]
+
+
+def _show(stored: Stored) -> Schedule:
+    try:
+        timing = stored.definition.timing
+        when = timing.explain()
+        runs = list(islice(chain([stored.next_at], timing.after(stored.next_at)), NEXT_RUNS)) if stored.next_at else []
+    except Invalid as error:
+        when, runs = str(error), []
+    return Schedule(
+        **stored.definition.model_dump(),
+        name=stored.name,
+        when=when,
+        paused=stored.next_at is None,
+        next_runs=runs,
+        last_at=stored.last_at,
+        last_todo_id=stored.last_todo_id,
+        skipped_at=stored.skipped_at,
+        skip_reason=stored.skip_reason,
+        created_by=stored.created_by,
+    )

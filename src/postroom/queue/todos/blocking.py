@@ -1,0 +1,93 @@
+"""What people add to a todo: approval, answers and follow-ups."""
+
+from pydantic_core import from_json
+
+from postroom.core.auth.model import Caller
+from postroom.core.db import Row, Transaction
+from postroom.core.text import printable
+from postroom.errors import Conflict
+from postroom.queue.todos.model import NewTodo, Todo
+from postroom.queue.todos.service import Todos, refuse_effect
+from postroom.queue.todos.transitions import TodoTransaction
+
+INHERITED = ("repository", "number", "url", "sample")
+"""The payload fields that say what a todo is about, and so what its follow-ups are about."""
+
+
+class Blocking:
+    """Blocks todos for approval, and unblocks them."""
+
+    def __init__(self, todos: Todos) -> None:
+        self.db = todos.db
+        self.todos = todos
+        self.transitions = todos.transitions
+
+    async def require_approval(self, queues: set[str]) -> None:
+        """Block the untrusted todos in queues that are served unattended."""
+        if queues and await self.db.run("blocking.needs_approval", queues=queues):
+            blocked = await self.transitions.apply(lambda tx: tx.run("blocking.require_approval", queues=queues))
+            self.transitions.publish(blocked)
+
+    async def approve(self, caller: Caller, id: str, event_id: str | None = None) -> Todo:
+        """Trust a todo's text. With `event_id`, refuse if a later event has replaced the text that the caller read."""
+        caller.check_admin()
+        id = (await self.todos.get(caller, id)).id
+
+        async def approve(tx: TodoTransaction) -> bool:
+            was_blocked = await tx.run("blocking.awaits_approval", id=id)
+            changed = await tx.run("blocking.approve", id=id, name=caller.name, event_id=event_id)
+            await self.transitions.report_rows(tx, changed if was_blocked else [])
+            return bool(changed)
+
+        changed = await self.todos.transaction(approve)
+        todo = await self.todos.after_change(caller, id, changed, "be approved", lambda _: True)
+        if not todo.trusted:
+            raise Conflict(f"the text of todo {id} has changed since you read it", hint=f"postroom todo show {id}")
+        return todo
+
+    async def answer(self, caller: Caller, id: str, answer: str) -> Todo:
+        """Answer the question that blocks a todo, and make the todo claimable."""
+        id = await self.todos.check_creator(caller, id)
+
+        async def resume(tx: Transaction) -> list[Row]:
+            if changed := await tx.run("blocking.resume", id=id):
+                await tx.run("blocking.answer", id=id, name=caller.name, answer=answer)
+            return changed
+
+        def is_repeated(todo: Todo) -> bool:
+            return bool(todo.questions) and todo.questions[-1].answer == answer
+
+        changed = bool(await self.transitions.apply(resume))
+        return await self.todos.after_change(caller, id, changed, "be answered", is_repeated)
+
+    async def unblock(self, caller: Caller, id: str) -> Todo:
+        """Stop waiting for the predecessors that have failed or are not merged. Unfinished ones still block."""
+        id = await self.todos.check_creator(caller, id)
+
+        async def waive(tx: TodoTransaction) -> bool:
+            waived = await tx.run("dependencies.waive", id=id)
+            await self.transitions.settle(tx, [id])
+            return bool(waived)
+
+        return await self.todos.after_change(caller, id, await self.todos.transaction(waive), "be unblocked")
+
+    async def follow_up(self, caller: Caller, id: str, text: str, idempotency_key: str | None = None) -> Todo:
+        """Create a todo that continues another one: same queue, subject and trust."""
+        todo = await self.todos.get(caller, id)
+        refuse_effect(todo)
+        payload = from_json(todo.payload or "null")
+        about = {key: payload[key] for key in INHERITED if key in payload} if isinstance(payload, dict) else {}
+        new = NewTodo(
+            queue=todo.queue,
+            title=printable(" ".join(text.splitlines()[0].split()))[:200] or todo.title,
+            kind="follow-up",
+            payload={**about, "text": text, "follow_up_of": todo.id},
+            priority=todo.priority,
+            assignee=todo.assignee,
+            subject=todo.thread,
+            follows=None if todo.subject else todo.id,
+            trusted=todo.trusted,
+            idempotency_key=idempotency_key,
+        )
+        [created] = await self.todos.create(caller, [new], source=todo.source)
+        return created.todo

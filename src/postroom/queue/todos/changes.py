@@ -1,0 +1,52 @@
+"""Changes to existing todos inside another part's transaction."""
+
+from collections.abc import Collection
+
+from postroom.core.db import Row
+from postroom.queue.todos.model import MergeState
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import TodoTransaction
+
+
+class TodoChanges:
+    """Each method returns whether the todo's state allowed the change. Authorization is up to the caller."""
+
+    def __init__(self, todos: Todos, tx: TodoTransaction) -> None:
+        self.transitions = todos.transitions
+        self.tx = tx
+
+    async def cancel(self, id: str, *, note: str) -> bool:
+        """Cancel an unfinished todo."""
+        return await self._report(await self.tx.run("todos.cancel", ids=[id], note=note, created_by=None))
+
+    async def cancel_all(self, ids: Collection[str], *, note: str, created_by: str | None) -> bool:
+        """Cancel the unfinished ones among these todos; with `created_by`, only that agent's."""
+        changed = await self.tx.run("todos.cancel", ids=ids, note=note, created_by=created_by)
+        self.tx.settled += changed
+        await self.transitions.report_rows(self.tx, changed)
+        return bool(changed)
+
+    async def answer(self, id: str, answer: str, *, by: str) -> bool:
+        """Answer the question that blocks a todo."""
+        if changed := await self.tx.run("blocking.resume", id=id):
+            await self.tx.run("blocking.answer", id=id, name=by, answer=answer)
+        return await self._report(changed)
+
+    async def approve(self, id: str, *, event_id: str | None, by: str) -> bool:
+        """Trust a todo, if its text is still from this event."""
+        was_blocked = await self.tx.run("blocking.awaits_approval", id=id)
+        changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id)
+        return await self._report(changed, is_transition=bool(was_blocked))
+
+    async def set_merge_state(self, ids: Collection[str], state: MergeState | None) -> bool:
+        """Record what became of these todos' pull request. Set `open` no later than in the completing transaction."""
+        changed = await self.tx.run("dependencies.set_merge_state", ids=ids, merge_state=state)
+        await self.transitions.settle(self.tx, [id for (id,) in changed])
+        return bool(changed)
+
+    async def _report(self, changed: list[Row], *, is_transition: bool = True) -> bool:
+        if is_transition:
+            await self.transitions.report_rows(self.tx, changed)
+        self.tx.replaced += await TodoStore(self.tx).load([id for id, *_ in changed])
+        return bool(changed)

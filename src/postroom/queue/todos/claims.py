@@ -1,0 +1,159 @@
+"""The start and the end of attempts. Callers have checked who may use which queue."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from postroom.core.db import Batch, Row, Transaction, UniqueViolation
+from postroom.queue.todos import metrics
+from postroom.queue.todos.dependencies import Dependencies
+from postroom.queue.todos.model import Claim, Lease, Outcome, Todo
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import TodoTransaction, Transition, Transitions
+
+
+@dataclass(eq=False, kw_only=True)
+class _Single:
+    """A claim of one todo."""
+
+    queues: frozenset[str]
+    owner: str
+    wanted: Claim
+
+
+class Claims:
+    """Gives out leases, renews them and records their outcomes."""
+
+    def __init__(self, store: TodoStore, transitions: Transitions) -> None:
+        self.store = store
+        self.transitions = transitions
+        self.claim_single = Batch(self._claim_singles)
+        self.complete_single = Batch(self._complete_singles)
+
+    async def take(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
+        """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
+        has_limit = any(map(self.transitions.queues.has_limit, queues))
+
+        async def claim(tx: TodoTransaction) -> list[Todo]:
+            store = TodoStore(tx)
+            names, limit = (await store.queues_with_room(queues), 1) if has_limit else (queues, wanted.limit)
+            todos = await store.claim(names, owner, limit, wanted)
+            await self.transitions.report(tx, [Transition("claimed", todo) for todo in todos])
+            return todos
+
+        if has_limit or self.transitions.is_observed("claimed", queues):
+            claimed = await self.transitions.transaction(claim)
+        elif wanted.limit == 1:
+            claimed = await self.claim_single(_Single(queues=frozenset(queues), owner=owner, wanted=wanted))
+            claimed = claimed or await self.store.claim_again(queues, owner, 1, wanted)
+        else:
+            claimed = await self.store.claim(queues, owner, wanted.limit, wanted)
+        if not claimed and not wanted.trusted_only:
+            for id, queue in await self.store.next_unapproved(queues, owner):
+                if todo := await self.take_one(id, queue, owner, wanted):
+                    return await self.with_history([todo], wanted)
+        return await self.with_history(claimed, wanted)
+
+    async def take_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
+        """Claim this todo, if its state, queue and subject allow it."""
+
+        async def claim(tx: TodoTransaction) -> Todo | None:
+            store = TodoStore(tx)
+            if not await store.queues_with_room([queue]):
+                return None
+            if todo := await store.claim_one(id, owner, wanted.lease_s, wanted.claim_key):
+                await self.transitions.report(tx, [Transition("claimed", todo)])
+            return todo
+
+        try:
+            return await self.transitions.transaction(claim)
+        except UniqueViolation:  # another todo of its subject is active
+            return None
+
+    async def undo(self, claimed: list[Todo]) -> None:
+        """Give back the todos of a claim whose caller has left."""
+        self.transitions.publish(await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(claimed)))
+
+    async def renew(self, leases: Sequence[Lease]) -> set[str]:
+        """Renew leases, and return the ids of the todos that are still held."""
+        return await self.store.heartbeat(leases)
+
+    async def end(self, outcomes: Sequence[Outcome]) -> set[str]:
+        """Record at most one outcome a todo, and return the ids of the todos that were still held."""
+        if len(outcomes) == 1 and outcomes[0].outcome == "done":
+            return await self.complete_single(outcomes[0])
+        return await self._end(outcomes)
+
+    async def _claim_singles(self, singles: Sequence[_Single]) -> list[list[Todo] | Exception]:
+        """Serve concurrent claims on the same queues with one statement."""
+        groups: defaultdict[tuple[frozenset[str], bool], list[_Single]] = defaultdict(list)
+        for single in singles:
+            groups[single.queues, single.wanted.trusted_only].append(single)
+        answers: dict[_Single, list[Todo] | Exception] = {}
+
+        async def serve(group: list[_Single]) -> None:
+            claims = [(each.owner, each.wanted) for each in group]
+            try:
+                claimed = await self.store.claim_together(group[0].queues, claims, len(group))
+                answers.update(zip(group, claimed, strict=True))
+            except Exception as error:  # or `Batch` would claim again for the other groups
+                answers.update(dict.fromkeys(group, error))
+
+        await asyncio.gather(*map(serve, groups.values()))
+        return [answers[single] for single in singles]
+
+    async def _complete_singles(self, outcomes: Sequence[Outcome]) -> list[set[str]]:
+        """Record concurrent completions with one statement. Further ones for the same todo follow one by one."""
+        first = {outcome.id: outcome for outcome in reversed(outcomes)}
+        ended = await self._end(first.values())
+        return [ended & {each.id} if first[each.id] is each else await self._end([each]) for each in outcomes]
+
+    async def _end(self, outcomes: Collection[Outcome]) -> set[str]:
+        done, failed, released, asked = (
+            [outcome for outcome in outcomes if outcome.outcome == kind]
+            for kind in ("done", "failed", "released", "asked")
+        )
+
+        async def end(tx: Transaction) -> list[Row]:
+            store = TodoStore(tx)
+            return await store.fail(failed) + await store.release(released) + await store.ask(asked)
+
+        completed = await self._complete(done) if done else []
+        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in completed)
+        changed = [row[:4] for row in completed]
+        if failed or released or asked:
+            changed += await self.transitions.apply(end)
+        self.transitions.publish(changed)
+        kinds = {outcome.id: outcome.outcome for outcome in outcomes}
+        metrics.ended((queue, kinds[id]) for id, queue, _, _ in changed)
+        await self.transitions.advance(row[-1] for row in completed)
+        return {row[0] for row in changed}
+
+    async def with_history(self, todos: list[Todo], wanted: Claim) -> list[Todo]:
+        """Add predecessors, earlier attempts and questions."""
+        await Dependencies(self.store.db).add_predecessors(todos)
+        if wanted.trusted_only:
+            todos = [todo.without_untrusted_text() if todo.after else todo for todo in todos]
+        tried = [todo.id for todo in todos if todo.note is not None]
+        if not tried:
+            return todos
+        attempts, questions = await self.store.attempts(tried), await self.store.questions(tried)
+        return [
+            replace(
+                todo,
+                attempts=tuple(each for each in attempts if each.todo_id == todo.id),
+                questions=tuple(each for each in questions if each.todo_id == todo.id),
+            )
+            for todo in todos
+        ]
+
+    async def _complete(self, outcomes: Sequence[Outcome]) -> list[Row]:
+        """One statement takes the todos that have neither observers nor dependents, and a transaction the rest."""
+        observed = self.transitions.observed_queues("done")
+        completed = (
+            [] if observed is None else await self.store.complete(outcomes, skip_queues=observed, skip_linked=True)
+        )
+        if len(completed) < len(outcomes):
+            completed += await self.transitions.apply(lambda tx: TodoStore(tx).complete(outcomes))
+        return completed

@@ -1,0 +1,393 @@
+"""The nouns of the work queue: what is stored, and what clients say.
+
+Times are milliseconds since 1970 by the database's clock, and durations are seconds.
+"""
+
+from dataclasses import dataclass, replace
+from typing import Annotated, Any, Literal
+
+from pydantic import BeforeValidator, Field, StringConstraints
+
+from postroom.core.fields import (
+    AGENT_NAME,
+    MAX_NOTE,
+    AgentName,
+    CleanJson,
+    GivenTime,
+    Id,
+    Input,
+    Json,
+    Key,
+    Line,
+    Note,
+    QueueName,
+    StoredJson,
+    Time,
+)
+from postroom.core.ids import new_id
+from postroom.core.text import clean
+from postroom.queue.queues.model import MaxAttempts as MaxAttempts
+
+State = Literal["pending", "claimed", "done", "failed"]
+Blocked = Literal["approval", "answer", "dependency", "subject"]
+OnFailure = Literal["hold", "cancel", "run"]
+WaitFor = Literal["merge", "done"]
+MergeState = Literal["open", "merged", "closed"]
+MAX_PREDECESSORS = 1000
+WITHHELD = "(withheld until approved)"
+NEVER = 253_370_764_800_000
+"""The stored `available_at` of a blocked todo."""
+Subject = Annotated[Key, Field(description="What the work is about. Todos of one subject run one at a time, in order.")]
+Text = Annotated[
+    str, StringConstraints(strip_whitespace=True, min_length=1, max_length=MAX_NOTE), BeforeValidator(clean)
+]
+Shown = Literal["waiting", "running", "failed", "dead", "done"]
+SHOWN = {"waiting": "pending", "running": "claimed"}
+"""What screens say for a state."""
+TodoId = Annotated[str, Field(pattern=r"^td_[A-Za-z0-9._:-]{1,125}$")]
+LeaseId = Annotated[str, Field(pattern=r"^[A-Za-z0-9._:-]{0,128}$")]
+Delay = Annotated[float, Field(ge=0, le=31_536_000)]
+LeaseSeconds = Annotated[int, Field(ge=1, le=86_400, description="Lease duration; the queue's by default.")]
+Priority = Annotated[int, Field(ge=-100, le=100, description="Higher is claimed first; 0 by default.")]
+
+
+@dataclass
+class Attempt:
+    """An attempt that did not finish its todo, and what the next one should know about it."""
+
+    todo_id: str
+    owner: str
+    claimed_at: Time
+    ended_at: Time
+    outcome: Literal["failed", "released", "asked", "expired"]
+    note: str
+
+
+@dataclass
+class Question:
+    """A question that blocked its todo, and the answer once there is one."""
+
+    todo_id: str
+    question: str
+    asked_by: str
+    asked_at: Time
+    answer: str | None
+    answered_by: str | None
+    answered_at: Time | None
+
+
+@dataclass(slots=True)
+class Predecessor:
+    """A todo that another one waits for, or has waited for."""
+
+    id: str
+    queue: str
+    title: str
+    standing: Literal["unfinished", "unmerged", "done", "failed"]
+    """`failed` means dead or cancelled, or that its pull request was closed without a merge."""
+    on_failure: OnFailure
+    wait_for: WaitFor
+    trusted: bool
+    note: str | None
+    result: StoredJson
+    result_omitted: bool
+    """The result did not fit, or this is a list. Get the predecessor to read it."""
+
+    @property
+    def blocks(self) -> bool:
+        """Whether the dependent still has to wait for it."""
+        return self.standing != "done" and (self.standing, self.on_failure) != ("failed", "run")
+
+    def __post_init__(self) -> None:
+        self.trusted, self.result_omitted = bool(self.trusted), bool(self.result_omitted)
+
+
+@dataclass(slots=True)
+class Todo:
+    """One row of the table `todos`, column by column."""
+
+    id: str
+    queue: str
+    title: str
+    kind: str
+    source: str | None
+    event_id: str | None
+    payload: StoredJson
+    priority: int
+    assignee: str | None
+    idempotency_key: str | None
+    state: State
+    available_at: Time | None
+    """It waits until then, for its first attempt or for the next."""
+    attempt: int
+    max_attempts: int
+    owner: str | None
+    """Who claimed it last."""
+    lease_id: str | None
+    lease_s: int | None
+    renewed_at: Time | None
+    renewed_by: Literal["heartbeat", "work", "reminder"] | None
+    """A lease whose length was named is renewed by heartbeats, any other by all that its owner does.
+
+    An idle owner is reminded, once.
+    """
+    lease_expires_at: Time | None
+    claim_key: str | None
+    follows: str | None
+    """The todo that has to end first, while it has not."""
+    result: StoredJson
+    reason: Literal["exhausted", "refused", "cancelled"] | None
+    """Why it failed for good: it is a dead letter after its last attempt, or because somebody said so."""
+    note: str | None
+    """What the last attempt left behind: why it failed, or what the next one should know."""
+    created_by: str
+    created_at: Time
+    updated_at: Time
+    claimed_at: Time | None
+    completed_at: Time | None
+    claim_confirmed: Annotated[bool, Field(exclude=True)] = False
+    """The owner has repeated or renewed its claim, so the claim stands even if its first response was lost."""
+    dismissed_at: Time | None = None
+    """When a person dismissed it as a dead letter. Its reason is `cancelled` from then on."""
+    subject: str | None = None
+    blocked: Blocked | None = None
+    """What a pending todo waits for. `subject` means an earlier todo with the same subject."""
+    trusted: bool = True
+    """False if its text is from an untrusted author and not approved. Runners do not start such a todo."""
+    approved_by: str | None = None
+    approved_at: Time | None = None
+    linked: Annotated[bool, Field(exclude=True)] = False
+    """It has predecessors or dependents, or is a step of a plan."""
+    merge_state: Annotated[MergeState | None, Field(exclude=True)] = None
+    followed_by: str | None = None
+    """Not a column: the todo that waits for the end of this one. It has the news that came meanwhile."""
+    attempts: tuple[Attempt, ...] = ()
+    """Not a column: the last 50 attempts that did not finish it, oldest first."""
+    next_retry_at: Time | None = None
+    """Not a column: when it is tried again, if it has failed."""
+    questions: tuple[Question, ...] = ()
+    """Not a column: what its owners have asked, oldest first."""
+    after: tuple[Predecessor, ...] = ()
+    """Not a column: its predecessors, with their results."""
+
+    @property
+    def is_finished(self) -> bool:
+        """Whether it is done, dead or cancelled."""
+        return self.state == "done" or self.reason is not None
+
+    @property
+    def thread(self) -> str:
+        """The subject that its follow-ups share with it, also if it has none of its own."""
+        return self.subject or f"todo:{self.id}"
+
+    @property
+    def waits_for(self) -> str:
+        """What blocks it, in words; empty if nothing does."""
+        return {
+            None: "",
+            "approval": "approval, since its author is not trusted",
+            "answer": "an answer",
+            "dependency": f"the end of {self.follows}" if self.follows else _describe_blockers(self.after),
+            "subject": f"an earlier todo about {self.subject}",
+        }[self.blocked]
+
+    @property
+    def shown(self) -> Shown | Literal["cancelled"]:
+        """Its state as screens show it. `failed` waits for its next attempt, `dead` does not."""
+        if self.reason:
+            return "cancelled" if self.reason == "cancelled" else "dead"
+        return "waiting" if self.state == "pending" else "running" if self.state == "claimed" else self.state
+
+    def without_untrusted_text(self) -> "Todo":
+        """Return the todo as an unattended agent may see it."""
+        after = tuple(
+            each if each.trusted else replace(each, title=WITHHELD, note=None, result=None) for each in self.after
+        )
+        todo = replace(self, after=after) if after else self
+        return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None)
+
+    def __post_init__(self) -> None:
+        self.next_retry_at = self.available_at if self.state == "failed" else None
+        self.trusted = bool(self.trusted)  # SQLite returns a number
+        if self.blocked and self.available_at and not self.follows:  # clients know a follower's far date
+            if self.available_at == NEVER:
+                self.available_at = None
+            elif self.blocked == "subject":  # still delayed, so its subject does not matter yet
+                self.blocked = None
+
+
+def _describe_blockers(after: tuple[Predecessor, ...]) -> str:
+    blockers = sorted((each for each in after if each.blocks), key=lambda each: each.standing != "failed")
+    if not blockers:
+        return "its predecessors"
+    wording = {"unfinished": "{}", "unmerged": "the merge of {}", "failed": "{}, which did not succeed"}
+    first = wording[blockers[0].standing].format(blockers[0].id)
+    return f"{first}, and {len(blockers) - 1} more" if blockers[1:] else first
+
+
+@dataclass
+class Created:
+    """The answer to a new todo: itself, or the live one that has the same idempotency key.
+
+    A repeated request gets the same answer again if its client chose the id.
+    """
+
+    todo: Todo
+    created: bool
+    is_inserted: Annotated[bool, Field(exclude=True)] = False
+    """Unlike `created`, false for a repeated request."""
+
+
+@dataclass
+class Held:
+    """A todo that the caller had claimed before."""
+
+    id: str
+    title: str
+    lease_id: str
+    lease_expires_at: Time
+
+
+@dataclass
+class Claimed:
+    """The answer to a claim. It is empty if no todo came in time."""
+
+    todos: list[Todo]
+    held: list[Held]
+    """What the caller has still to finish or to release, at most 20."""
+
+
+@dataclass
+class Page:
+    """Todos without payload and result, newest first, and where the next page begins."""
+
+    todos: list[Todo]
+    next_cursor: str | None
+
+
+class Content(Input):
+    """What a new todo may say, and what can be updated while it is pending."""
+
+    payload: Json = None
+    priority: Priority | None = None
+
+
+class NewTodo(Content):
+    """A todo to create."""
+
+    id: Annotated[TodoId, Field(description="Makes the request idempotent. Lower ids are claimed first.")] | None = None
+    queue: QueueName
+    title: Line
+    kind: Annotated[str, Field(max_length=128, pattern=r"^[\w.:/-]*$")] = ""
+    assignee: Annotated[AgentName, Field(description="The only agent that may claim it.")] | None = None
+    idempotency_key: Key | None = None
+    max_attempts: MaxAttempts | None = None
+    follows: Annotated[TodoId, Field(description="The todo that has to end first.")] | None = None
+    after: Annotated[
+        tuple[Id, ...], Field(max_length=MAX_PREDECESSORS, description="Todos that must be done first.")
+    ] = ()
+    on_failure: Annotated[OnFailure, Field(description="What happens to it if one of those fails for good.")] = "hold"
+    wait_for: Annotated[WaitFor, Field(description="Whether their pull requests must be merged too.")] = "merge"
+    subject: Subject | None = None
+    trusted: Annotated[bool, Field(description="False makes runners wait for approval.")] = True
+    delay_s: Delay = 0
+    available_at: Annotated[GivenTime, Field(description="The earliest time to claim it.")] | None = None
+
+
+@dataclass(kw_only=True, slots=True)
+class Draft:
+    """A todo to create, with its origin."""
+
+    todo: NewTodo
+    created_by: str
+    source: str | None = None
+    event_id: str | None = None
+
+    def row(self) -> dict[str, Any]:
+        """Return the values to insert, with a new id unless the client chose one."""
+        origin = {"created_by": self.created_by, "source": self.source, "event_id": self.event_id}
+        row = {**vars(self.todo), "id": self.todo.id or new_id("td"), **origin}
+        del row["on_failure"], row["wait_for"]
+        if row.pop("after"):
+            row["linked"] = True
+        return row
+
+
+class Changes(Content):
+    """What to update in a pending todo. Fields that are left out stay as they are."""
+
+    title: Line | None = None
+    assignee: Annotated[str, Field(pattern=f"^$|{AGENT_NAME}", description='"" for any agent.')] | None = None
+
+
+class TodoFilter(Input):
+    """Which todos to list. `dead` are those that failed for good."""
+
+    queue: QueueName | None = None
+    state: Annotated[Literal[State, "dead", "blocked"] | None, BeforeValidator(lambda word: SHOWN.get(word, word))] = (
+        None
+    )
+    assignee: AgentName | None = None
+    subject: Key | None = None
+    cursor: Id | None = None
+    limit: Annotated[int, Field(ge=1, le=200)] = 50
+
+
+class Search(Input):
+    """Which todos a person wants to see. States are those of screens."""
+
+    state: Shown | None = None
+    queue: Note | None = None
+    agent: Note | None = None
+    """Who works on it, did so last, or is to do it."""
+    q: Note | None = None
+    """A part of the title, note or id."""
+    cursor: Id | None = None
+
+
+@dataclass
+class Found:
+    """What a search has found."""
+
+    todos: list[Todo]
+    """Without payload and result: first what is not finished, the newest first."""
+    counts: dict[str, int]
+    """How many there are in each state. Without a filter only `done` is counted."""
+    next_cursor: str | None
+
+
+class Claim(Input):
+    """Which todos to claim."""
+
+    queues: Annotated[tuple[QueueName, ...], Field(description="All that you may use by default.")] = ()
+    limit: Annotated[int, Field(ge=1, le=500, description="How many todos at most.")] = 1
+    wait_s: Annotated[float, Field(ge=0, le=50, description="How long to wait for the first one.")] = 0
+    lease_s: LeaseSeconds | None = None
+    claim_key: Annotated[Key, Field(description="Makes the claim idempotent.")] | None = None
+    trusted_only: Annotated[bool, Field(description="Skip untrusted todos that are not approved.")] = False
+
+
+class Lease(Input):
+    """A todo that the caller still works on."""
+
+    id: Id
+    lease_id: LeaseId
+    lease_s: LeaseSeconds | None = None
+
+
+class Ending(Input):
+    """How it went, from the agent that holds the todo."""
+
+    lease_id: LeaseId
+    result: CleanJson = None
+    note: Annotated[Note, Field(description="The error, or a note for the next attempt.")] = ""
+    retry: Annotated[bool, Field(description="False for a permanent failure.")] = True
+    delay_s: Annotated[Delay, Field(description="Delay before the next attempt.")] | None = None
+
+
+class Outcome(Ending):
+    """How an attempt on one of several todos ended."""
+
+    id: Id
+    outcome: Literal["done", "failed", "released", "asked"] = "done"
+    """`asked` blocks the todo until a person answers the question in `note`."""

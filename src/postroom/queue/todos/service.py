@@ -1,0 +1,434 @@
+"""What the work queue does: who may do what in which state, and who is woken by it."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any, TypeVar
+
+from postroom.agents.identity.service import Agents
+from postroom.core.auth.model import Caller
+from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
+from postroom.core.db.engine import LIMIT_S
+from postroom.core.ids import new_id
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.queues.service import Queues
+from postroom.queue.todos import metrics
+from postroom.queue.todos.claims import Claims
+from postroom.queue.todos.dependencies import Dependencies, check_graph
+from postroom.queue.todos.model import (
+    Changes,
+    Claim,
+    Created,
+    Draft,
+    Held,
+    Lease,
+    NewTodo,
+    Outcome,
+    Page,
+    Todo,
+    TodoFilter,
+)
+from postroom.queue.todos.reader import TodoReader
+from postroom.queue.todos.retention import Retention
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition, Transitions
+from postroom.queue.todos.upkeep import Upkeep
+
+T = TypeVar("T")
+HeldT = TypeVar("HeldT", Lease, Outcome)
+Refusals = list[PostroomError | None]
+"""For each item of a request None, or why it was refused."""
+
+WHOLE_ID_LENGTH = len(new_id("td"))
+RETRY_BATCH = 50
+"""How many todos one transaction retries. A transaction for thousands would hold up all others."""
+LONGEST_GAP_MS = 15_000.0
+"""After a longer time without a tick the computer has slept, or no daemon ran: no agent could renew its lease."""
+
+
+class Todos:
+    """The work queue. A caller sees the queues that its token allows, and no others."""
+
+    def __init__(self, db: Database, agents: Agents) -> None:
+        self.db = db
+        self.agents = agents
+        self.store = TodoStore(db)
+        self.queues = Queues(db)
+        self.transitions = Transitions(db, self.queues)
+        self.claims = Claims(self.store, self.transitions)
+        self.upkeep = Upkeep(self.store, self.transitions, agents)
+        self.create_one = Batch(self._create_singles)
+        self.retention = Retention(db, self.queues)
+        self.reader = TodoReader(db)
+        self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
+        """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
+
+    def observe(self, observer: Observer) -> None:
+        """Call an observer inside each transaction that makes one of its transitions."""
+        self.transitions.observers.append(observer)
+
+    async def transaction(self, work: Callable[[TodoTransaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
+        """Run another part's transaction, and announce the todos that it made with `create_in` after the commit."""
+        return await self.transitions.transaction(work, limit_s)
+
+    async def create_in(self, tx: TodoTransaction, drafts: Sequence[Draft], *, replace: bool = False) -> list[Created]:
+        """Create todos in existing queues. With `replace`, a waiting todo with the same key gets the new content."""
+        store, rows = TodoStore(tx), [draft.row() for draft in drafts]
+        results = await (store.upsert(rows) if replace else store.create(rows))
+        created = [each.todo for each in results if each.is_inserted]
+        tx.replaced += [each.todo for each in results if replace and not each.created]
+        await self.transitions.report(tx, [Transition("created", todo) for todo in created])
+        if any(draft.todo.after for draft in drafts):
+            await self._link(tx, [draft.todo for draft in drafts], results)
+        tx.created += [each.todo for each in results if each.is_inserted]
+        return results
+
+    async def _link(self, tx: TodoTransaction, new: Sequence[NewTodo], results: Sequence[Created]) -> None:
+        """Store dependencies, and update the results whose predecessors have finished already."""
+        await self.transitions.settle(tx, await Dependencies(tx).link(new, results), is_new=True)
+        settled = {todo.id: todo for todo in await TodoStore(tx).load([row[0] for row in tx.settled])}
+        for each in results:
+            each.todo = settled.get(each.todo.id, each.todo)
+
+    async def create(
+        self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
+    ) -> list[Created]:
+        """Create todos in one transaction, and return them in order."""
+        names = {todo.queue for todo in new}
+        await self.check_new(caller, new)
+        await self.add_queues(names)
+        drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
+        created: list[Created] = []
+        if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
+            rows = [draft.row() for draft in drafts]
+            created = [await self.create_one(rows[0])] if len(rows) == 1 else await self.store.try_insert(rows)
+            await self.transitions.announce([each.todo for each in created if each.is_inserted])
+        created = created or await self.transaction(lambda tx: self.create_in(tx, drafts))
+        await Dependencies(self.db).add_predecessors((each.todo for each in created), with_results=False)
+        return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
+
+    async def _create_singles(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
+        return await self.store.try_insert(rows) or await self.store.create(rows)
+
+    async def check_new(self, caller: Caller, new: Sequence[NewTodo], tx: Transaction | None = None) -> None:
+        """Raise if the caller may not create these todos, or if their dependencies are wrong. Nothing is stored."""
+        for name in {todo.queue for todo in new}:
+            _check_queue(caller, name)
+        if any(todo.subject and todo.subject.startswith(f"{OUTBOX}:") for todo in new):
+            raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
+        if not (dependents := [todo for todo in new if todo.after]):
+            return
+        if any(todo.follows for todo in dependents):
+            raise Invalid("a todo cannot have both follows and after", field="after")
+        check_graph({todo.id or f"#{place}": todo.after for place, todo in enumerate(dependents)})
+        outside = {id for todo in dependents for id in todo.after} - {todo.id for todo in new}
+        queues = await Dependencies(tx or self.db).queues_of(outside)
+        for id in sorted(outside):
+            if queues.get(id, OUTBOX) == OUTBOX or not caller.may_use(queues[id]):
+                hint = "use the whole id" if len(id) < WHOLE_ID_LENGTH else None
+                raise NotFound(f"there is no todo {id} in a queue that you may use", field="after", hint=hint)
+
+    async def claim_next(self, caller: Caller, wanted: Claim) -> list[Todo]:
+        """Claim the next todos, and wait for the first one. If the caller leaves meanwhile, give them back.
+
+        The same `claim_key` again returns what is still held of the first claim, so that a lost answer loses no work.
+        """
+        for name in wanted.queues:
+            _check_queue(caller, name)
+        key, owner = wanted.claim_key, caller.name
+        if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
+            return await self.claims.with_history(held, wanted)
+
+        async def claim() -> list[Todo]:
+            names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
+            return await self.claims.take(names, caller.name, wanted)
+
+        topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
+        claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, self.claims.undo)
+        metrics.claimed(claimed)
+        self.transitions.publish_todos(claimed)
+        return claimed
+
+    async def held(self, caller: Caller) -> list[Held]:
+        """Return what the caller has still to finish or to release."""
+        return await self.reader.held(caller.name)
+
+    async def claim(self, caller: Caller, id: str, lease_s: int | None = None, *, claim_key: str | None = None) -> Todo:
+        """Claim this todo, if it is pending and its queue gives out work. Who holds it already gets it again."""
+        todo = await self.get(caller, id)
+        refuse_effect(todo)
+        id = todo.id
+        if todo.owner == caller.name and await self.store.change("confirm_claim", id, lease_id=todo.lease_id):
+            return todo
+        claimed = await self.claims.take_one(id, todo.queue, caller.name, Claim(lease_s=lease_s, claim_key=claim_key))
+        if claimed is None and not await self.has_room(todo.queue):
+            raise Conflict(f"todo {id} cannot be claimed: its queue gives out no work now")
+        if claimed is None:
+            raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
+        metrics.claimed([claimed])
+        self.transitions.publish_todos([claimed])
+        return replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
+
+    async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
+        """Prolong leases, and answer for each one: None, or why it is over."""
+        return await self._apply(caller, leases, self.claims.renew)
+
+    async def heartbeat_one(self, caller: Caller, lease: Lease) -> Todo:
+        """Prolong one lease; raise Conflict if it is over."""
+        lease = await self._with_whole_id(caller, lease)
+        _check(await self.heartbeat(caller, [lease]))
+        return await self.get(caller, lease.id)
+
+    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
+        """End attempts, and answer for each one: None, or why it was refused."""
+        if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
+            return refusals
+        return await self._apply(caller, outcomes, self.claims.end)
+
+    async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
+        """End one attempt; raise Conflict if the todo is no longer the caller's."""
+        outcome = await self._with_whole_id(caller, outcome)
+        _check(await self.finish(caller, [outcome]))
+        return await self.get(caller, outcome.id)
+
+    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> list[Todo | PostroomError]:
+        """End attempts as concurrent calls of `finish_one` would, and return each todo or error."""
+
+        async def finish(outcome: Outcome) -> Todo | PostroomError:
+            try:
+                return await self.finish_one(caller, outcome)
+            except PostroomError as error:
+                return error
+
+        return await asyncio.gather(*map(finish, outcomes))
+
+    async def retry(self, caller: Caller, id: str) -> Todo:
+        """Let a failed todo start again, with all its attempts."""
+        id = await self.check_creator(caller, id, allow_effect=True)
+        if await self._retry([id]):
+            todo = await self.get(caller, id)
+            return await self.get(caller, id) if await self.transitions.advance([todo.subject]) else todo
+        if successor := await self.store.successor(id):
+            raise Conflict(f"todo {id} cannot be retried: {successor} has taken its idempotency key")
+        return await self.after_change(caller, id, False, "be retried", lambda todo: todo.state == "pending")
+
+    async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
+        """End a todo for good. Its owner learns so at the next heartbeat."""
+        id = await self.check_creator(caller, id, allow_effect=True)
+        note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
+        changed = bool(
+            await self.transitions.apply(lambda tx: tx.run("todos.cancel", ids=[id], note=note, created_by=None))
+        )
+        return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
+
+    async def refuse(self, id: str, note: str) -> None:
+        """Make a dead letter of a todo that waits for its next attempt."""
+        self.transitions.publish(await self.transitions.apply(lambda tx: tx.run("todos.refuse", id=id, note=note)))
+
+    async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:
+        """Let failed todos start again. Those that cannot stay as they are."""
+        caller.check_admin()
+        for first in range(0, len(ids), RETRY_BATCH):
+            await self._retry(ids[first : first + RETRY_BATCH])
+
+    async def run_now(self, caller: Caller, id: str) -> Todo:
+        """Skip the rest of a todo's delay or retry backoff."""
+        id = await self.check_creator(caller, id, allow_effect=True)
+        changed = await self.store.change("run_now", id)
+        return await self.after_change(
+            caller,
+            id,
+            changed,
+            "run now",
+            lambda todo: todo.state == "pending" and not (todo.available_at or todo.blocked),
+        )
+
+    async def dismiss(self, caller: Caller, id: str) -> Todo:
+        """Take a dead letter off the list of problems. It keeps its attempts, and can still be retried."""
+        id = await self.check_creator(caller, id, allow_effect=True)
+        changed = await self.store.change("dismiss", id, note=f"dismissed by {caller.name}")
+        return await self.after_change(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
+
+    async def take_back(self, caller: Caller, id: str) -> Todo:
+        """Release a todo in the place of its owner, who learns so at the next heartbeat."""
+        id = await self.check_creator(caller, id)
+        [todo] = await self.reader.get(id, caller.name)
+        lease_id = (todo.state == "claimed" and todo.lease_id) or ""
+        outcome = Outcome(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
+        return await self.after_change(caller, id, await self.finish(caller, [outcome]) == [None], "be released")
+
+    async def assign(self, caller: Caller, id: str, agent: str) -> Todo:
+        """Let only this agent claim an unfinished todo from now on, or anybody if it is empty."""
+        id = await self.check_creator(caller, id)
+        return await self.after_change(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
+
+    async def update(self, caller: Caller, id: str, changes: Changes) -> Todo:
+        """Update a pending todo."""
+        id = await self.check_creator(caller, id)
+        return await self.after_change(caller, id, await self.store.update(id, changes), "be updated")
+
+    async def get(self, caller: Caller, id: str) -> Todo:
+        """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
+        found = [todo for todo in await self.reader.get(id, caller.name) if may_see(caller, todo.queue)]
+        if len(found) > 1:
+            found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
+        if not found:
+            raise NotFound(f"there is no todo {id}")
+        if len(found) > 1:
+            raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
+        [todo] = found
+        if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
+            todo.after = todo.without_untrusted_text().after
+        return _hide_lease(todo, caller)
+
+    async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
+        """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
+        todo = await self.get(caller, id)
+        if todo.is_finished or not wait_s:
+            return todo
+        topics = [f"todos:{todo.queue}", f"queue:{todo.queue}"]
+        await self.db.signals.wait(lambda: self.reader.finished(todo.id), topics, wait_s)
+        return await self.get(caller, todo.id)
+
+    async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
+        """Return todos without payload and result, newest first."""
+        queues = [name for name in ([wanted.queue] if wanted.queue else self.queues.known) if caller.may_use(name)]
+        todos = await self.store.find(queues, wanted)
+        return Page(todos, next_cursor=todos[-1].id if len(todos) == wanted.limit else None)
+
+    async def add_queues(self, names: Collection[str]) -> None:
+        """Make sure that these queues exist."""
+        await self.queues.add(names)
+
+    async def has_room(self, queue: str) -> bool:
+        """Return whether a queue is neither paused nor at its concurrency limit."""
+        return bool(await self.store.queues_with_room([queue]))
+
+    async def tick(self, *, embedded: bool = False) -> None:
+        """Do what time does: end delays and leases, and delete what is old. Called every second, by every daemon."""
+        await self.queues.refresh()
+        await self.upkeep.end_delays()
+        await self.upkeep.end_leases(LONGEST_GAP_MS, embedded=embedded)
+        await self.upkeep.unblock()
+        await self.retention.sweep()
+
+    async def _retry(self, ids: Sequence[str]) -> bool:
+        """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
+
+        async def retry(tx: Transaction) -> list[Row]:
+            await tx.run("blocking.join_follow_ups", ids=ids)
+            return [row for id in ids for row in await tx.run("todos.retry", id=id)]
+
+        while True:
+            with suppress(UniqueViolation):  # a concurrent create took a key; the next round sees that todo
+                changed = await self.transitions.apply(retry)
+                self.transitions.publish(changed)
+                return bool(changed)
+
+    async def _apply(
+        self, caller: Caller, items: Sequence[HeldT], change: Callable[[list[HeldT]], Awaitable[Collection[str]]]
+    ) -> Refusals:
+        """Apply one item to each todo: the first with its current lease. A worker may also send an expired one."""
+        chosen: dict[str, HeldT] = {}
+        contested = {item.id for item in items if chosen.setdefault(item.id, item).lease_id != item.lease_id}
+        if contested:
+            current = await self.store.leases(contested)
+            chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
+        changed = await change(list(chosen.values()))
+        return [
+            None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
+            for item in items
+        ]
+
+    async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
+        """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
+        if len(held.id) == WHOLE_ID_LENGTH:
+            return held
+        return held.model_copy(update={"id": (await self.get(caller, held.id)).id})
+
+    async def _refusal(self, caller: Caller, held: Lease | Outcome) -> PostroomError | None:
+        """Say why a lease is over, or return None if this very outcome is stored already."""
+        try:
+            todo = await self.get(caller, held.id)
+        except NotFound as error:
+            return error
+        if isinstance(held, Outcome) and await self.store.recorded(held):
+            return None
+        if todo.state == "claimed" and todo.owner == caller.name:
+            return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
+        is_person = caller.name == caller.token
+        hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
+        return Conflict(f"todo {held.id} is not yours: {_standing(todo)}", hint=hint)
+
+    async def check_creator(self, caller: Caller, id: str, *, allow_effect: bool = False) -> str:
+        """Return the whole id; raise Forbidden if the todo was created by somebody else."""
+        todo = await self.get(caller, id)
+        if not allow_effect:
+            refuse_effect(todo)
+        if caller.role != "admin" and caller.name != todo.created_by:
+            raise Forbidden(f"only {todo.created_by} and admins may do this to todo {todo.id}")
+        return todo.id
+
+    async def after_change(
+        self, caller: Caller, id: str, changed: bool, verb: str, is_repeated: Callable[[Todo], bool] = lambda _: False
+    ) -> Todo:
+        """Return the todo after a change or a repeated one; raise Conflict if its state did not allow it."""
+        todo = await self.get(caller, id)
+        if changed:
+            self.transitions.publish_todos([todo])
+            if id in await self.transitions.advance([todo.subject]):
+                todo.blocked = None
+        elif not is_repeated(todo):
+            raise Conflict(f"todo {id} cannot {verb}: {_standing(todo)}")
+        return todo
+
+
+def may_see(caller: Caller, queue: str) -> bool:
+    """Only people see the outbox. Local agents have the admin token too, but use it under their own names."""
+    return caller.may_use(queue) and (queue != OUTBOX or (caller.role == "admin" and caller.name == caller.token))
+
+
+def refuse_effect(todo: Todo) -> None:
+    """Raise Conflict if the todo is an effect in the outbox."""
+    if todo.queue == OUTBOX:
+        raise Conflict(f"{todo.id} is in the outbox, which only the daemon works on", hint="retry or cancel it")
+
+
+def _repeats(item: HeldT, applied: HeldT) -> bool:
+    return item is applied or (isinstance(item, Lease) and item.lease_id == applied.lease_id)
+
+
+def _hide_lease(todo: Todo, caller: Caller) -> Todo:
+    """Leave out what proves that a todo is its owner's, unless the caller is that."""
+    return todo if todo.lease_id is None or todo.owner == caller.name else replace(todo, lease_id=None)
+
+
+def _check_queue(caller: Caller, name: str) -> None:
+    if not caller.may_use(name):
+        raise NotFound(f"there is no queue {name}", field="queue")
+
+
+def _check(refusals: Sequence[PostroomError | None]) -> None:
+    for refusal in refusals:
+        if refusal:
+            raise refusal
+
+
+def _standing(todo: Todo) -> str:
+    """Say in a few words which state a todo is in."""
+    match todo.state:
+        case "claimed":
+            return f"{todo.owner} works on it"
+        case "failed" if todo.reason:
+            return f"it failed for good ({todo.note})"
+        case "failed":
+            return "it waits for its next attempt"
+        case "pending" if todo.blocked:
+            return f"it waits for {todo.waits_for}"
+        case "pending" if todo.available_at:
+            return "it waits for its time"
+        case "pending" if todo.assignee:
+            return f"it is for {todo.assignee}"
+    return f"it is {todo.state}"

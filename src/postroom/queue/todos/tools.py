@@ -1,0 +1,110 @@
+"""MCP tools for the work queue. `service.py` decides what a tool does."""
+
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
+
+from mcp.server.mcpserver import Context
+from mcp.server.mcpserver.resolve import Resolve
+from mcp_types import CallToolResult
+from pydantic import Field
+
+from postroom.agents.identity.tools import Caller
+from postroom.core.fields import Id
+from postroom.core.http.mcp import answer, request_of
+from postroom.queue.todos import scope
+from postroom.queue.todos.model import Claim, Claimed, Lease, LeaseId, Outcome, State, Text, TodoFilter
+from postroom.queue.todos.service import Todos
+
+
+async def _todos(context: Context) -> Todos:
+    todos: Todos = request_of(context).app.state.todos
+    return todos
+
+
+Service = Annotated[Todos, Resolve(_todos)]
+
+
+@dataclass
+class Proposed:
+    """The reply to a run, whose outcome takes effect only after its program has exited."""
+
+    id: str
+    state: State
+    proposed: str
+    notice: str
+
+
+async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolResult:
+    todo = await todos.finish_one(caller, outcome)
+    if not caller.run:
+        return answer(todo)
+    notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"
+    notice += " and any check has passed; you will be told if it fails." if outcome.outcome == "done" else "."
+    return answer(Proposed(id=todo.id, state=todo.state, proposed=outcome.outcome, notice=notice))
+
+
+async def claim_next(
+    todos: Service,
+    caller: Caller,
+    queues: Annotated[list[str] | None, Field(description="All by default.")] = None,
+    wait_s: Annotated[float, Field(ge=0, le=50)] = 20,
+    claim_key: Annotated[str | None, Field(description="Repeat a call with its key to get the same todo.")] = None,
+) -> CallToolResult:
+    """Claim the next todo. Keep its lease_id: it proves that the todo is yours. If none came, call again."""
+    caller.check_not_run()
+    wanted = Claim(queues=tuple(queues or ()), wait_s=wait_s, claim_key=claim_key)
+    held = await todos.held(caller)
+    return answer(Claimed(await todos.claim_next(caller, wanted), held))
+
+
+async def claim(todos: Service, caller: Caller, id: Id) -> CallToolResult:
+    """Claim a todo by id."""
+    caller.check_not_run()
+    return answer(await todos.claim(caller, id))
+
+
+async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -> CallToolResult:
+    """Renew your lease. Call this before lease_expires_at."""
+    return answer(await todos.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
+
+
+async def complete(todos: Service, caller: Caller, id: Id, lease_id: LeaseId, result: Any = None) -> CallToolResult:
+    """Complete a todo, with any JSON as its result."""
+    return await _finish(todos, caller, Outcome(id=id, lease_id=lease_id, outcome="done", result=result))
+
+
+async def fail(
+    todos: Service,
+    caller: Caller,
+    id: Id,
+    lease_id: LeaseId,
+    note: Annotated[str, Field(description="Why it failed. The next attempt reads this.")],
+    retry: bool = True,
+) -> CallToolResult:
+    """Fail this attempt. The todo is retried later, unless retry is false."""
+    outcome = Outcome(id=id, lease_id=lease_id, outcome="failed", note=note, retry=retry)
+    return await _finish(todos, caller, outcome)
+
+
+async def release(todos: Service, caller: Caller, id: Id, lease_id: LeaseId, note: str = "") -> CallToolResult:
+    """Return a todo to its queue, with a note on your progress."""
+    return await _finish(todos, caller, Outcome(id=id, lease_id=lease_id, outcome="released", note=note))
+
+
+async def ask(todos: Service, caller: Caller, id: Id, lease_id: LeaseId, question: Text) -> CallToolResult:
+    """Ask a person what you cannot find out yourself, then stop work on the todo. It comes back with the answer."""
+    return await _finish(todos, caller, Outcome(id=id, lease_id=lease_id, outcome="asked", note=question))
+
+
+async def list_todos(
+    todos: Service,
+    caller: Caller,
+    queue: str | None = None,
+    state: Literal[State, "dead", "blocked"] | None = None,
+    cursor: str | None = None,
+) -> CallToolResult:
+    """List todos, newest first. `dead` are permanent failures."""
+    return answer(await scope.find(todos, caller, TodoFilter(queue=queue, state=state, cursor=cursor, limit=20)))
+
+
+TOOLS: list[Any] = [claim_next, claim, heartbeat, complete, fail, release, ask, list_todos]

@@ -1,0 +1,60 @@
+"""What the tick does to todos: it ends delays and leases, and unblocks todos whose turn has come."""
+
+from postroom.agents.identity.service import Agents
+from postroom.agents.messages.model import NewMessage
+from postroom.agents.messages.store import MessageStore
+from postroom.core.db import Change, Row, Transaction
+from postroom.queue.todos import metrics
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import TodoTransaction, Transitions
+
+
+class Upkeep:
+    """Every step is safe to run on several daemons at once."""
+
+    def __init__(self, store: TodoStore, transitions: Transitions, agents: Agents) -> None:
+        self.store = store
+        self.transitions = transitions
+        self.agents = agents
+
+    async def end_delays(self) -> None:
+        """Make todos claimable whose delay or backoff is over."""
+        while available := await self.store.make_available():
+            self.transitions.publish(available)
+
+    async def end_leases(self, longest_gap_ms: float, *, embedded: bool) -> None:
+        """End the leases that have expired, or whose agents have gone."""
+        gone = set(self.agents.gone)
+
+        async def end(tx: TodoTransaction) -> tuple[list[Row], list[Row], list[Change]]:
+            store = TodoStore(tx)
+            if not embedded:
+                await store.move_leases(longest_gap_ms)
+            await store.renew()
+            released = await store.give_back(gone)
+            reminders = [] if embedded else await _remind(tx)
+            expired = await store.expire(embedded)
+            await self.transitions.report_rows(tx, released + expired)
+            return released, expired, reminders
+
+        released, expired, reminders = await self.transitions.transaction(end)
+        self.agents.gone -= gone
+        metrics.ended((queue, "released") for _, queue, _, _ in released)
+        metrics.ended((queue, "expired") for _, queue, _, _ in expired)
+        self.transitions.publish(released + expired)
+        self.transitions.db.signals.publish(reminders)
+
+    async def unblock(self) -> None:
+        """Unblock the todos whose dependency has ended or whose subject is idle."""
+        self.transitions.publish(await self.store.release_followers())
+        await self.transitions.advance(await self.store.idle_subjects())
+
+
+async def _remind(tx: Transaction) -> list[Change]:
+    reminders = []
+    for id, owner in await TodoStore(tx).remind():
+        text = (
+            f"You hold todo {id}. Go on with it, complete it, or release it: in ten minutes it goes back to its queue."
+        )
+        reminders += await MessageStore(tx).send(NewMessage(recipient=owner, kind="reminder", body=text, ttl_s=600))
+    return reminders

@@ -1,0 +1,1 @@
+"""What a supervisor process does during one run."""

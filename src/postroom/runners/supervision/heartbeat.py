@@ -1,0 +1,80 @@
+"""A supervisor's connection to the daemon: it renews the lease, reports progress and fetches the agent's proposals."""
+
+import threading
+import time
+from dataclasses import asdict
+from typing import Any
+
+from postroom.core.request import call
+from postroom.errors import PostroomError, Unavailable
+from postroom.runners.job import Directive, Job, Observations
+
+INTERVAL_S = 2.0
+RETRY_S = 0.5
+
+
+class Heartbeat:
+    """Beats in a thread, so that neither a slow fetch nor a hanging daemon holds up the other."""
+
+    def __init__(self, job: Job, seen: Observations) -> None:
+        self.directive = Directive(claim="claimed")
+        self._job = job
+        self._seen = seen
+        self._renewed_at = time.monotonic()
+        self._sending = threading.Lock()
+
+    def start(self) -> None:
+        threading.Thread(target=self._beat_forever, daemon=True).start()
+
+    @property
+    def interruption(self) -> str | None:
+        """Why the run's processes must end now."""
+        if self.directive.claim == "lost":
+            return "its todo was taken back"
+        if time.monotonic() > self._renewed_at + 0.9 * self._job.lease_s:  # the rest is for ending them
+            return "the daemon was away for longer than a claim lasts"
+        return None
+
+    def synchronize(self) -> Directive:
+        """Return a current directive, and wait for the daemon if it is away."""
+        while not self._beat():
+            if not self._job.files.job.exists():
+                self.directive = Directive(claim="lost")
+                break
+            time.sleep(RETRY_S)
+        return self.directive
+
+    def report(self, report: dict[str, Any]) -> None:
+        """Send the final report until the daemon answers, or the data folder is gone."""
+        with self._sending:
+            while self._job.files.job.exists():
+                try:
+                    self._post("", report)
+                    return
+                except Unavailable:
+                    time.sleep(RETRY_S)
+
+    def _beat_forever(self) -> None:
+        while True:
+            time.sleep(min(self._job.lease_s / 4, INTERVAL_S))
+            self._beat()
+
+    def _beat(self) -> bool:
+        with self._sending:
+            sent_at = time.monotonic()
+            try:
+                answer = self._post("/progress", asdict(self._seen))
+            except Unavailable:
+                return False
+            self.directive, self._renewed_at = Directive(**answer or {"claim": "lost"}), sent_at
+            return True
+
+    def _post(self, path: str, body: dict[str, Any]) -> Any:
+        """Return the answer, or None for a refusal; raise Unavailable if a retry may succeed."""
+        try:
+            return call("POST", f"/v1/runs/{self._job.id}{path}", body)
+        except PostroomError as error:
+            if type(error) in (Unavailable, PostroomError):  # the base class stands for status 500
+                raise Unavailable(str(error)) from error
+            print(f"[postroom] {error}", flush=True)
+            return None

@@ -1,0 +1,257 @@
+"""The single steps of a run. Each one records what it observes; `workflow.py` decides what follows."""
+
+import math
+import os
+import time
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from postroom.core.address import SOCKET
+from postroom.runners import sandbox
+from postroom.runners.job import Environment, Job, Observations
+from postroom.runners.programs import EntryKind, Result, Usage, program_for
+from postroom.runners.redaction import Redactor
+from postroom.runners.supervision.heartbeat import Heartbeat
+from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
+from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
+
+MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
+MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
+MAX_TAIL = 6000
+MAX_NAMED = 5
+SILENCE_LIMIT_S = 900
+"""Agent programs print nothing during a tool call, which may take ten minutes."""
+EXIT_TIMEOUT_S = 60.0
+"""How long a program may go on after the agent has reported an outcome."""
+
+
+class Interrupted(Exception):
+    """The run has lost its lease, or was stopped."""
+
+
+class CommandResult(NamedTuple):
+    code: int
+    failure: str | None
+    """Why the command did not pass."""
+    tail: str
+    was_cut_off: bool = False
+
+
+class Turn(NamedTuple):
+    result: Result
+    cutoff: str | None
+    """The limit that ended the program, in words."""
+    unanswered: bool
+    """Whether the program fell silent before the model had said anything."""
+
+
+class Steps:
+    """Works in one run's workspace. The log is this process's stdout."""
+
+    def __init__(self, job: Job, environment: Environment) -> None:
+        self.job = job
+        self.seen = Observations()
+        self.heartbeat = Heartbeat(job, self.seen)
+        self.program = program_for(job.program, job.arguments, repository=job.repository)
+        self.redactor = Redactor([*environment.secrets, job.token])
+        self.workspace = Workspace(
+            repository=job.repository,
+            folder=job.workspace,
+            branch=job.branch,
+            base=job.base,
+            copy=job.copy,
+            fetch=job.fetch,
+            fetch_variables=environment.fetch_variables,
+        )
+        self.has_unsaved_work = False
+        self._variables = environment.variables | {
+            "PWD": job.workspace,
+            "POSTROOM_AGENT": job.agent,
+            "POSTROOM_DATA": job.data,
+            "POSTROOM_RUN": job.id,
+            "POSTROOM_TOKEN": job.token,
+            "POSTROOM_URL": f"unix:{job.data}/{sandbox.SHARED_SOCKET if job.wrapper else SOCKET}",
+        }
+        self._wrapper: list[str] = []
+        self._session, self._session_usage = job.session, Usage(**job.spent)
+        self._usage = Usage()
+        self._time_left_s: float = job.time_limit_s
+        self._ends_line = True
+
+    def prepare(self) -> Prepared:
+        prepared = self.workspace.prepare(merge=self.job.merge, inherited=self.job.inherited)
+        self.warn(prepared.warnings)
+        if self.job.wrapper:
+            self._wrapper = sandbox.expand(
+                self.job.wrapper, workspace=self.workspace, data=Path(self.job.data), runner=self.job.runner
+            )
+        return prepared
+
+    def set_up(self) -> CommandResult:
+        return self._run_command("setup", self.job.setup, keep_edits=False)
+
+    def look_up(self, executable: str) -> CommandResult:
+        """Test whether a command can be found inside the wrapper."""
+        return self._shell('command -v "$0" >/dev/null', executable)
+
+    def converse(self, *, resumed: str, fresh: str) -> Turn:
+        """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
+        self.seen.phase, self.seen.rounds, self.has_unsaved_work = "agent", self.seen.rounds + 1, True
+        if self.seen.rounds > 1 or self.job.setup:
+            self._announce(f"round {self.seen.rounds}")
+        if self._session:
+            turn = self._invoke(resumed)
+            if not turn.result.session_lost:
+                return turn
+            self.warn(["The earlier conversation is gone, so the agent started from a summary."])
+        self._session, self._session_usage = None, Usage()
+        return self._invoke(fresh)
+
+    def save(self, message: str = "") -> Saved:
+        seen = self.seen
+        seen.phase = "save"
+        saved = self.workspace.save(message or self.job.title, self.job.agent)
+        self.has_unsaved_work = False
+        if saved.commit != seen.commit:
+            seen.check_exit_code = None
+        seen.branch, seen.commit, seen.base_commit = saved.branch, saved.commit, saved.base_commit
+        seen.changed = seen.changed or saved.changed
+        seen.other_branches = list(saved.other_branches)
+        self.warn(saved.warnings)
+        return saved
+
+    def check(self, *, keep_edits: bool) -> CommandResult:
+        result = self._run_command("check", self.job.check, keep_edits=keep_edits)
+        self.seen.check_exit_code, self.seen.check_output = result.code, result.tail
+        self._announce(f"check failed: {result.failure}" if result.failure else "check passed")
+        return result
+
+    def warn(self, warnings: Sequence[str]) -> None:
+        self.seen.warnings = list(dict.fromkeys([*self.seen.warnings, *map(self.redactor.text, warnings)]))
+
+    def _invoke(self, prompt: str) -> Turn:
+        program, heartbeat = self.program, self.heartbeat
+        invocation = program.invocation(environment=self._variables, session=self._session)
+        parser = program.parser(spent=self._session_usage)
+        proposals, exit_by, answered = heartbeat.directive.proposals, math.inf, not program.is_known
+
+        def receive(text: str) -> None:
+            nonlocal answered
+            for line in text.removesuffix("\n").split("\n") if program.is_known else [text]:
+                parser.feed(line)
+                answered = answered or any(
+                    entry.kind in (EntryKind.TEXT, EntryKind.TOOL_CALL) for entry in program.transcript(line)
+                )
+            self._observe(parser.session, self._usage + parser.usage)
+
+        def must_end() -> bool:
+            nonlocal exit_by
+            if heartbeat.directive.proposals > proposals or heartbeat.directive.claim == "done":
+                exit_by = min(exit_by, time.monotonic() + EXIT_TIMEOUT_S)
+            return parser.trouble is not None or time.monotonic() > exit_by
+
+        silence_s = self.job.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None)
+        limits = Limits(time_s=self._time_left_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_s)
+        started_at = time.monotonic()
+        exit = self._execute(
+            invocation.command,
+            environment=invocation.environment,
+            stdin=prompt,
+            limits=limits,
+            receive=receive,
+            must_end=must_end,
+        )
+        result = parser.finish(exit.code)
+        self._time_left_s -= time.monotonic() - started_at
+        self._usage += result.usage
+        self._session, self._session_usage = result.session, self._session_usage + result.usage
+        self._observe(result.session, self._usage)
+        if result.succeeded:
+            self.seen.summary = result.note
+        return Turn(
+            result=result,
+            cutoff=exit.cutoff and _describe(exit.cutoff, limits, self.job.time_limit_s),
+            unanswered=exit.cutoff == "silence" and not answered,
+        )
+
+    def _observe(self, session: str | None, usage: Usage) -> None:
+        vars(self.seen).update(vars(usage), session=session)
+
+    def _run_command(self, phase: str, script: str, *, keep_edits: bool) -> CommandResult:
+        self.seen.phase = phase
+        self._announce(f"{phase}: {script}")
+        self.workspace.begin_command()
+        result = self._shell(script)
+        if paths := self.workspace.end_command(keep_edits=keep_edits and not result.was_cut_off):
+            rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
+            names = ", ".join(map(repr, paths[:MAX_NAMED]))
+            self.warn([f"Changes by {phase} to unignored files are not saved: {names}{rest}."])
+        return result
+
+    def _shell(self, script: str, *arguments: str) -> CommandResult:
+        tail = ""
+
+        def receive(text: str) -> None:
+            nonlocal tail
+            tail = (tail + text)[-MAX_TAIL:]
+
+        limits = Limits(time_s=self.job.command_limit_s, output_bytes=MAX_COMMAND_OUTPUT)
+        command = ["/bin/sh", "-c", script, *arguments]
+        code, cutoff = self._execute(command, environment=self._variables, limits=limits, receive=receive)
+        if cutoff:  # a command may answer SIGTERM with exit code 0
+            failure = _describe(cutoff, limits, self.job.command_limit_s)
+            return CommandResult(code=code or -1, failure=failure, tail=tail.strip(), was_cut_off=True)
+        return CommandResult(code=code, failure=f"exit code {code}" if code else None, tail=tail.strip())
+
+    def _execute(
+        self,
+        command: Sequence[str],
+        *,
+        environment: Mapping[str, str],
+        limits: Limits,
+        receive: Callable[[str], None],
+        stdin: str = "",
+        must_end: Callable[[], bool] = lambda: False,
+    ) -> Exit:
+        interruption = self.heartbeat.interruption
+
+        def log_and_receive(text: str) -> None:
+            self._log(text)
+            receive(text)
+
+        def is_interrupted() -> bool:
+            nonlocal interruption
+            interruption = self.heartbeat.interruption
+            return bool(interruption) or must_end()
+
+        if interruption:
+            raise Interrupted(interruption)
+        exit = execute(
+            [*self._wrapper, *command],
+            folder=self.job.workspace,
+            environment=environment,
+            stdin=stdin,
+            output=Output(self.redactor, log_and_receive),
+            limits=limits,
+            is_interrupted=is_interrupted,
+        )
+        if interruption:
+            raise Interrupted(interruption)
+        return exit
+
+    def _announce(self, step: str) -> None:
+        self._log(("" if self._ends_line else "\n") + self.redactor.text(f"[postroom] {step}\n"))
+
+    def _log(self, text: str) -> None:
+        os.write(1, text.encode())
+        self._ends_line = text.endswith("\n")
+
+
+def _describe(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:
+    return {
+        "time": f"it took longer than {time_limit_s} s",
+        "silence": f"it printed nothing for {limits.silence_s} s",
+        "output": f"it wrote more than {limits.output_bytes} bytes",
+        "interrupt": "it did not exit",
+    }[cutoff]

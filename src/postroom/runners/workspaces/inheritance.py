@@ -1,0 +1,42 @@
+"""Find the commits of its predecessors that a step has to start from."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from postroom.runners.job import Inherited
+from postroom.runners.workspaces import remotes
+from postroom.runners.workspaces.git import GitError, Repository
+
+
+def find_commits(
+    git: Repository, inherited: Sequence[Inherited], *, base: str, online: bool, warnings: list[str]
+) -> dict[str, str]:
+    """Return the commits by branch; raise GitError rather than start without one. The base is fetched already."""
+    commits = {}
+    for work in inherited:
+        branch, commit, folder = work["branch"], work["commit"], work["repository"]
+        if folder != str(git.folder) and not git.resolve(work["base_commit"]):
+            warnings.append(f"The predecessor's branch {branch} is not merged: {folder} has another history.")
+        elif work["is_merged"] and online and (upstream := remotes.find_upstream(git, base)):
+            name = "/".join(upstream)  # after a squash merge, only the base has the reviewed work
+            if name not in commits and (
+                failed := remotes.fetch(git, upstream[0], f"+refs/heads/{upstream[1]}:refs/remotes/{name}")
+            ):
+                raise GitError(f"The merge of the predecessor's branch {branch} cannot be fetched. {failed[0]}")
+            commits[name] = git.resolve(f"refs/remotes/{name}")
+        elif _obtain(git, work, online=online):
+            commits[branch] = commit
+        else:
+            raise GitError(
+                f"The predecessor's commit {commit[:12]} is not in {git.folder}. "
+                f"Push its branch {branch} from {folder}, or fetch it here, and retry."
+            )
+    return commits
+
+
+def _obtain(git: Repository, work: Inherited, *, online: bool) -> bool:
+    if not git.resolve(work["commit"]) and Path(work["repository"]).is_dir():  # another clone on this machine
+        remotes.fetch(git, work["repository"], work["commit"])
+    if not git.resolve(work["commit"]) and online:
+        remotes.fetch_branch(git, work["branch"])
+    return bool(git.resolve(work["commit"]))

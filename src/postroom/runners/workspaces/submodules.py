@@ -1,0 +1,85 @@
+"""Check submodules out as private clones, without the network where the user already has their commits."""
+
+import re
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from urllib.parse import quote
+
+from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces.git import Git, Repository
+from postroom.runners.workspaces.remotes import default_remote, fetch
+
+GITLINK = "160000"
+
+
+def declared_urls(git: Git, tree: str) -> dict[str, str]:
+    """Map the paths in a tree's `.gitmodules` to their URLs."""
+    records = git.records("config", "--no-includes", f"--blob={tree}:.gitmodules", "--get-regexp", r"^submodule\.")
+    config = dict(record.partition("\n")[::2] for record in records)
+    paths = {key.removesuffix(".path"): path for key, path in config.items() if key.endswith(".path")}
+    return {path: config.get(f"{section}.url", "") for section, path in paths.items()}
+
+
+def source_of(parent: Repository, path: str) -> Repository:
+    """Return where an inner repository's commits are stored: the user's checkout of it, or a bare repository."""
+    bare = parent.git_dir / "postroom" / f"{quote(path, safe='', errors='surrogateescape')}.git"
+    if not bare.exists():
+        if (parent.folder / path / ".git").exists() and path in declared_urls(parent, "HEAD"):
+            return Repository(parent.folder / path)
+        _create_bare(parent, bare)
+    return Repository(bare, GIT_DIR=str(bare))
+
+
+def populate(parent: Clone, *, base: str, warnings: list[str], parent_url: str = "") -> list[Clone]:
+    """Check out the submodules of a new clone, recursively. URLs come from `base`, which no agent has edited."""
+    if not (parent.folder / ".gitmodules").exists():
+        return []
+    urls = declared_urls(parent.source, base) if base else {}
+    parent_url = parent.source.config.get(f"remote.{default_remote(parent.source)}.url", parent_url)
+    clones = []
+    for record in parent.untrusted.records("ls-files", "--stage"):
+        entry, path = record.split("\t", 1)
+        mode, commit, stage = entry.split()
+        folder = parent.folder / path
+        if mode != GITLINK or stage not in "02" or folder.resolve() != folder:
+            continue
+        source = source_of(parent.source, path)
+        url = _absolute(urls.get(path, ""), parent_url or str(parent.source.folder))
+        remote = default_remote(source) or url
+        for refspec in ("+refs/heads/*:refs/remotes/origin/*", commit):
+            if remote and not remote.startswith("-") and not source.resolve(commit):
+                # As in `git submodule`, the protocols that a URL may use are restricted.
+                restricted = Repository(source.folder, GIT_DIR=str(source.git_dir), GIT_PROTOCOL_FROM_USER="0")
+                warnings += fetch(restricted, remote, refspec)
+        if not source.resolve(commit):
+            warnings.append(f"The submodule {path} is empty, because its commit {commit[:10]} is not available.")
+            continue
+        clone = Clone(source=source, folder=folder, git_dir=folder / ".git")
+        clone.create(head=commit, refs=source.refs("refs/heads", "refs/remotes", "refs/tags"))
+        clone.check_out(commit)
+        pinned = parent.source.query("rev-parse", "--quiet", "--verify", f"{base}:{path}") if path in urls else ""
+        clones += [clone, *populate(clone, base=pinned, warnings=warnings, parent_url=url)]
+    return clones
+
+
+def _create_bare(parent: Repository, path: Path) -> None:
+    """Create a repository atomically, since another run may be creating the same one."""
+    path.parent.mkdir(exist_ok=True)
+    with TemporaryDirectory(dir=path.parent) as scratch:
+        parent("init", "--quiet", "--bare", "--template=", f"{scratch}/new")
+        try:
+            Path(scratch, "new").rename(path)
+        except OSError:
+            if not path.exists():
+                raise
+
+
+def _absolute(url: str, parent_url: str) -> str:
+    if not url.startswith(("./", "../")):
+        return url
+    prefix = parent_url.rstrip("/").removesuffix("/.") + "/"
+    while url.startswith(("./", "../")):
+        step, url = url.split("/", 1)
+        if step == "..":
+            prefix = re.sub(r"[^/:]+/$", "", prefix)
+    return prefix + url

@@ -1,0 +1,1 @@
+"""Builds the services, and shows them to people."""

@@ -1,0 +1,38 @@
+"""What a lifecycle hook reports, and what is stored about its session."""
+
+from typing import Annotated, Any, Literal
+
+from pydantic import AliasChoices, BaseModel, BeforeValidator, Field
+
+from postroom.core.fields import Id
+from postroom.core.text import clean
+
+Client = Literal["claude", "codex", "copilot", "qwen", "opencode"]
+Event = Literal["SessionStart", "UserPromptSubmit", "PreToolUse", "PostToolUse", "Stop"]
+
+
+class Said(BaseModel):
+    """The input of a lifecycle hook. Other fields are ignored."""
+
+    session: Annotated[Id, Field(validation_alias=AliasChoices("session_id", "sessionId"))]
+    cwd: Annotated[str, BeforeValidator(clean)] = ""
+    prompt: str = ""
+    permission_mode: str = ""
+    tool_input: Any = None
+    agent_id: str = ""
+    """The subagent that ran the tool. It would keep what it reads to itself."""
+
+
+class Session(BaseModel):
+    """What is remembered of an agent's session until its next hook."""
+
+    inbox: str | None = None
+    """The socket at which Claude Code takes messages for it, or the process and the thread of Codex."""
+    working: int = 0
+    """1 while it has a turn."""
+    brought: list[str] = []
+    """The messages that the last hook brought."""
+    mentioned: list[str] = []
+    """The queues of whose work it knows, or the lease of the unfinished todo that it was asked about."""
+    turns: int = 0
+    """How often messages kept it from ending its turn since a person spoke."""

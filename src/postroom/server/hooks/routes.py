@@ -1,0 +1,72 @@
+"""HTTP for the lifecycle hooks of agent programs."""
+
+import asyncio
+from dataclasses import replace
+from typing import Any
+
+from fastapi import APIRouter, Request, Response
+
+import postroom.core.auth.routes
+from postroom.agents.identity.model import Origin
+from postroom.core.auth.model import Caller
+from postroom.core.caller import SESSIONS, identify
+from postroom.core.http.http import StrictRoute
+from postroom.errors import Invalid
+from postroom.server.hooks.edits import check_edit
+from postroom.server.hooks.model import Client, Event, Said
+from postroom.server.hooks.service import Hooks
+
+router = APIRouter(prefix="/v1/hooks", route_class=StrictRoute, tags=["agents"])
+
+
+@router.post("/{client}/{event}", response_model=None)
+async def hook(
+    client: Client, event: Event, said: Said, caller: postroom.core.auth.routes.Caller, request: Request
+) -> dict[str, Any] | Response:
+    """Handle an agent program's lifecycle hook and return its output. Called by `postroom hook`."""
+    hooks: Hooks = request.app.state.hooks
+    variables = request.headers.get("postroom-environment", "").split("\t")
+    environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
+    if client == "opencode":
+        if event != "PreToolUse":
+            raise Invalid("opencode has only the PreToolUse hook", field="event")
+        # Its shell commands act as the session, but its MCP calls as the process.
+        ids, _, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, {})
+        own = {caller.name} if caller.run else await hooks.agents.names_of([said.session, *ids])
+        return await _before_edit(request, caller, said, own)
+    if len(hooks.origins) > 1000:  # of sessions that have ended
+        hooks.origins.clear()
+    if event == "SessionStart" or said.session not in hooks.origins:
+        [session] = [variable for variable, prefix in SESSIONS.items() if prefix == f"{client}:"]
+        environment[session] = said.session  # so the ids are those that the session's commands and MCP server send
+        ids, directory, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, environment)
+        hooks.origins[said.session] = Origin(tuple(ids), environment.get("POSTROOM_AGENT"), client, directory)
+    origin = hooks.origins[said.session]
+    if caller.run:
+        await hooks.agents.register_run(caller.name)
+    else:
+        caller = replace(caller, name=await hooks.agents.identify(caller, origin))
+    if event == "PreToolUse":
+        return await _before_edit(request, caller, said, {caller.name})
+    inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
+    if origin.ids[0].startswith("pid:"):
+        inboxes["codex"] = " ".join(origin.ids[:2])
+    is_here = request.client is None and not caller.run  # else a token could have the daemon write to any socket
+    inbox = inboxes.get(client) if is_here else None
+    text = "" if said.agent_id else await hooks.answer(caller, event, said, inbox, request.is_disconnected)
+    if not text:
+        return Response()
+    if event == "Stop":
+        return {"decision": "block", "reason": text}
+    if client == "copilot":
+        return {"additionalContext": text}
+    return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
+
+
+async def _before_edit(request: Request, caller: Caller, said: Said, own: set[str]) -> dict[str, Any] | Response:
+    """Deny the edit or say nothing. The decision "allow" would skip the program's own permission prompt."""
+    warning = await check_edit(request.app.state.reservations, caller, said, own=own, has_left=request.is_disconnected)
+    if not warning:
+        return Response()
+    decision = {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": warning}
+    return {"hookSpecificOutput": decision}

@@ -1,0 +1,91 @@
+"""Hooks of agent programs: they bring a session its messages while it works, and prove that it has read them."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+
+from postroom.agents.delivery.text import HEADER_ID, plain
+from postroom.agents.identity.model import Origin, local_reach
+from postroom.agents.identity.service import Agents
+from postroom.agents.messages.service import Messages
+from postroom.core.auth.model import Caller
+from postroom.core.db import Database
+from postroom.core.ids import new_id
+from postroom.errors import PostroomError
+from postroom.queue.todos.service import Todos
+from postroom.server.hooks.model import Event, Said, Session
+
+MOST, LONGEST = 5, 1500
+"""How many messages one hook brings, and the characters of each. Claude Code cuts what is over 10,000."""
+MOST_TURNS = 3
+"""How often messages may keep an agent from ending its turn until a person speaks."""
+
+
+class Hooks:
+    """Answers the hooks. Each one is also a sign of life."""
+
+    def __init__(self, db: Database, agents: Agents, messages: Messages, todos: Todos) -> None:
+        self.db = db
+        self.agents = agents
+        self.messages = messages
+        self.todos = todos
+        self.origins: dict[str, Origin] = {}
+        """Where each session runs. To look that up can take longer than all the rest."""
+        self.answering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        """Tools that run side by side have their hooks side by side too."""
+
+    async def answer(
+        self, caller: Caller, event: Event, said: Said, inbox: str | None, has_left: Callable[[], Awaitable[bool]]
+    ) -> str:
+        """Return what the agent shall read. If the hook has left before it has that, its messages wait on."""
+        async with self.answering[caller.name]:
+            rows = await self.db.run("sessions.get", agent=caller.name)
+            before = Session.model_validate_json(rows[0][0]) if rows else Session()
+            session = before.model_copy()
+            for id in {*session.brought, *HEADER_ID.findall(said.prompt)}:
+                with suppress(PostroomError):  # somebody else's
+                    await self.messages.ack(caller, id)
+            if event == "UserPromptSubmit" and said.prompt and "[postroom" not in said.prompt:
+                session.turns = 0
+                await self.messages.resume(caller.name)
+            if said.permission_mode == "bypassPermissions" or (not said.permission_mode and inbox != session.inbox):
+                inbox = None  # in a session that asks for no permission, a message by the socket would open a dialog
+            session.inbox, session.brought, session.working, lines = inbox, [], 1, []
+            if event == "SessionStart":
+                session = Session(inbox=inbox)
+                lines = [f"On Postroom you are {caller.name}."]
+            elif event != "Stop" or session.turns < MOST_TURNS:
+                found = (await self.messages.read_inbox(caller, limit=MOST)).messages
+                session.brought = [message.id for message in found]
+                lines = [plain(message, LONGEST) for message in found]
+            if not caller.run:  # its todo stays claimed after `complete`, and it can claim no other
+                lines += await self._mention_work(caller, event, session)
+            if event == "Stop":
+                session.working, session.turns = int(bool(lines)), session.turns + bool(lines)
+            if await has_left():
+                await self.messages.store.give_back(caller.name, session.brought)
+                return ""
+            if session != before:
+                await self.db.run("sessions.save", agent=caller.name, memory=vars(session), **vars(session))
+                place = {"reach": local_reach(), "endpoint_id": new_id("ep")}
+                await self.db.run("sessions.attach" if inbox else "sessions.detach", agent=caller.name, **place)
+            return "\n\n".join(lines)
+
+    async def _mention_work(self, caller: Caller, event: Event, session: Session) -> list[str]:
+        """Ask once about a todo that is not finished when a turn ends; else say once that a queue has work."""
+        held = await self.todos.held(caller)
+        if event == "Stop":
+            if not held or held[0].lease_id in session.mentioned:
+                return []
+            session.mentioned = [held[0].lease_id]
+            return [
+                f"[postroom] You have claimed the todo {held[0].id} with the lease {held[0].lease_id}, and it is not "
+                "finished. Call complete, fail or release. If you wait for something, just end your turn again."
+            ]
+        if held or event == "SessionStart":
+            return []
+        rows = await self.db.run("sessions.queues", agent=caller.name)
+        known, session.mentioned = session.mentioned, [queue for (queue,) in rows if caller.may_use(queue)]
+        new = ", ".join([queue for queue in session.mentioned if queue not in known][:5])
+        return [f"Todos wait in {new}. If your user wants you to do one, call Postroom's claim_next."] if new else []

@@ -1,0 +1,231 @@
+"""The current state of queues and mail, and the problems that need a person."""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from importlib.metadata import version
+
+from postroom.agents.delivery.tmux import find_commands
+from postroom.agents.messages.service import Messages
+from postroom.core.auth import model
+from postroom.core.db import Database
+from postroom.core.problem import Problem
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.queue.outbox.model import Stuck
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.service import Todos, may_see
+from postroom.runners.service import Runners
+from postroom.server.monitoring.health import Ticker
+from postroom.server.monitoring.model import MailStatus, QueueStatus, Status
+from postroom.sources.polling.model import PollState
+from postroom.sources.polling.service import Polling
+from postroom.sources.service import Webhooks
+
+STUCK_AFTER_MS = 300_000
+"""How long a todo or message may wait before it counts as a problem."""
+AGENTS = "postroom agents"
+
+
+@dataclass
+class Monitor:
+    """Computes the status. A caller sees only what its token allows."""
+
+    db: Database
+    ticker: Ticker
+    todos: Todos
+    messages: Messages
+    webhooks: Webhooks
+    runners: Runners
+    outbox: Outbox
+    polling: Polling
+    checks: list[Callable[[], list[Problem]]] = field(default_factory=list)
+    """Further sources of problems for admins, added by higher parts."""
+
+    async def status(self, caller: model.Caller) -> Status:
+        """Return the state of everything, and what does not go on by itself."""
+        [(now,)] = await self.db.run("trace.now")
+        queues = {queue.name: QueueStatus(queue.name, queue.paused) for queue in self.todos.queues.list_queues(caller)}
+        for name, state, count, oldest_at in await self.db.run("status.queues"):
+            if name in queues:
+                setattr(queues[name], state, count)
+                queues[name].oldest_at = oldest_at or queues[name].oldest_at
+        mail = [MailStatus(*row) for row in await self.db.run("status.mail")]
+        mail = [each for each in mail if caller.role == "admin" or each.agent == caller.name]
+        problems = [
+            *await self._blocked(caller, queues),
+            *await self._held(caller),
+            *await self._stuck_queues(queues, now),
+            *_stuck_mail(mail, now),
+        ]
+        if may_see(caller, OUTBOX):
+            problems += map(_stuck_effects, await self.outbox.find_stuck(STUCK_AFTER_MS))
+        polls = await self.polling.states(caller) if caller.role == "admin" else []
+        problems += _failing_polls(polls)
+        if caller.role == "admin":
+            for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
+                agents = [await self.messages.agents.get(name)] if kind == "agent" else []
+                problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
+            problems += await self._runner_problems()
+            problems += [_stopped_pull(pull) for pull in await OwnPulls(self.db).list_open() if pull.stopped_at]
+            problems += [problem for check in self.checks for problem in check()]
+            if wrong := self.webhooks.problem:
+                what = "the newest settings are not used"
+                problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
+        return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems, polls=polls)
+
+    async def find_dead(self, queue: str) -> list[str]:
+        """Return the ids of the dead letters that `status` names as a queue's problem."""
+        if queue == OUTBOX:
+            return await self.outbox.find_dead()
+        return [id for (id,) in await self.db.run("status.dead_in", queue=queue)]
+
+    async def _runner_problems(self) -> list[Problem]:
+        problems = []
+        for name, runner in {each.runner: each for each in self.runners.list_runners()}.items():
+            if runner.fault:
+                what, why, since, fix = f"{name} cannot start", runner.fault, None, "postroom config"
+            elif pause := runner.pause:
+                what, why, since = f"{name} is paused", f"{pause.reason} (until {pause.until})", pause.started_at
+                fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
+            else:
+                continue
+            problems.append(Problem(kind="runner", name=name, what=what, why=why, since=since, fix=fix))
+        return problems + [
+            Problem(
+                kind="work",
+                name=each.queue,
+                what=f"{_count(each.count, 'todo')} about {each.repository[:200]} waiting in {each.queue}",
+                why="no runner of the queue has this repository as a remote or in `serves`",
+                since=each.since,
+                fix="postroom config",
+                count=each.count,
+            )
+            for each in await self.runners.list_unroutable()
+        ]
+
+    async def _blocked(self, caller: model.Caller, queues: dict[str, QueueStatus]) -> list[Problem]:
+        withheld = "(withheld from runs)" if caller.trusted_only else None
+        return [
+            Problem(
+                kind=kind,
+                name=queue,
+                what=f"{_count(count, 'todo')} waiting for {'an answer' if kind == 'answer' else kind} in {queue}",
+                why=withheld or (note.partition("\n")[0][:200] if kind == "answer" else title),
+                since=since,
+                fix=f"postroom todo show {id}",
+                count=count,
+                todo_id=id,
+            )
+            for kind, queue, count, id, title, note, since in await self.db.run("status.blocked")
+            if queue in queues
+        ]
+
+    async def _held(self, caller: model.Caller) -> list[Problem]:
+        """One problem for each queue with todos that hold up dependents. It names the oldest."""
+        groups = defaultdict(list)
+        for id, queue, *row in await self.db.run("status.holding"):
+            if caller.may_use(queue):
+                groups[queue].append((id, *row))
+        problems = []
+        for queue, ((id, title, reason, since, count, dependent), *others) in groups.items():
+            cause = {None: "a closed pull request", "cancelled": "a cancelled one"}.get(reason, "a dead one")
+            more = f"; {len(others)} more in {queue} also block others" if others else ""
+            problems.append(
+                Problem(
+                    kind="dependency",
+                    name=queue,
+                    what=f"{_count(count, 'todo')} waiting for {cause}",
+                    why=(id if caller.trusted_only else title) + more,
+                    since=since,
+                    fix=f"postroom todo retry {id}" if reason else f"postroom todo unblock {dependent}",
+                    count=count,
+                    todo_id=id if reason else dependent,
+                )
+            )
+        return problems
+
+    async def _stuck_queues(self, queues: dict[str, QueueStatus], now: int) -> list[Problem]:
+        unheard: dict[str, str | None] = dict(await self.db.run("status.unheard"))
+        problems = []
+        for name, queue in queues.items():
+            if queue.oldest_at and queue.oldest_at < now - STUCK_AFTER_MS and not queue.running and not queue.paused:
+                why = "no agent listens to it" if name in unheard else "the agents that listen to it do not claim them"
+                what = f"{_count(queue.waiting, 'todo')} waiting in {name}"
+                fix = f"postroom run --queue {name} -- claude" if name in unheard else AGENTS
+                for runner in self.runners.list_runners():
+                    if name in runner.queues:
+                        why, fix = f"{runner.name} {runner.state}", "postroom runner list"
+                problems.append(Problem("work", name, what, why, queue.oldest_at, fix, unheard.get(name)))
+        for name, count, since, note in await self.db.run("status.dead"):
+            if name in queues:
+                what, why = f"{_count(count, 'todo')} dead in {name}", note.partition("\n")[0]
+                fix = f"postroom todo list --queue {name} --state dead"
+                problems.append(Problem("dead", name, what, why, since, fix, count=count))
+        return problems
+
+
+def _stuck_effects(stuck: Stuck) -> Problem:
+    reason = (stuck.note or f"waits for {stuck.daemon or 'a daemon'}").partition("\n")[0]
+    return Problem(
+        kind="dead" if stuck.is_dead else "work",
+        name=OUTBOX,
+        what=f"{_count(stuck.count, 'item')} {'failed' if stuck.is_dead else 'overdue'} in the outbox",
+        why=f"{stuck.title}: {reason}",
+        since=stuck.since,
+        fix=f"postroom {'todo retry' if stuck.is_dead else 'trace'} {stuck.id}",
+        count=stuck.count,
+        todo_id=stuck.id,
+    )
+
+
+def _failing_polls(polls: list[PollState]) -> list[Problem]:
+    """Return one problem for each source and fix, so that an expired token is not listed for every repository."""
+    groups: dict[tuple[str, str | None], list[PollState]] = {}
+    for each in polls:
+        if each.error:
+            groups.setdefault((each.source, each.fix), []).append(each)
+    problems = []
+    for (source, fix), (first, *others) in groups.items():
+        names = first.repository + (f" and {len(others)} more" if others else "")
+        problems.append(
+            Problem(
+                kind="source",
+                name=source,
+                what=f"{source} cannot poll {names}"
+                if first.failures
+                else f"{source} has outdated settings for {names}",
+                why=f"{first.error}. {fix or 'Polling is retried automatically.'}",
+                since=first.polled_at,
+                fix=f"postroom source poll {source}",
+            )
+        )
+    return problems
+
+
+def _stopped_pull(pull: OwnPull) -> Problem:
+    return Problem(
+        kind="pull_request",
+        name=pull.source,
+        what=f"pull request {pull.number} of {pull.repository} stopped after {pull.rounds} automatic follow-ups",
+        why=f"it still needs work; to continue, comment on {pull.url}",
+        since=pull.stopped_at,
+        fix=f"postroom trace {pull.todo_id}",
+        todo_id=pull.todo_id,
+    )
+
+
+def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:
+    problems = []
+    for each in mail:
+        if each.state == "failed" or each.oldest_at < now - STUCK_AFTER_MS:
+            way = "not delivered to" if each.state == "failed" else "waiting for"
+            what = f"{_count(each.count, 'message')} {way} {each.agent}"
+            why = each.reason or "it has not read its inbox"
+            problems.append(Problem("mail", each.agent, what, why, each.oldest_at, AGENTS))
+    return problems
+
+
+def _count(number: int, what: str) -> str:
+    return f"{number} {what}{'s' if number != 1 else ''}"

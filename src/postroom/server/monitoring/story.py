@@ -1,0 +1,65 @@
+"""The milestones of a subject, across its todos and pull requests: from the issue to the merge."""
+
+import re
+from contextlib import suppress
+from dataclasses import dataclass
+
+from pydantic_core import from_json
+
+from postroom.core.auth.model import Caller
+from postroom.errors import Conflict, NotFound
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.queue.todos.model import Todo, TodoFilter
+from postroom.queue.todos.service import Todos
+from postroom.runners.service import Runners
+from postroom.server.monitoring.model import Step
+
+MAX_TODOS = 50
+
+
+@dataclass
+class Story:
+    """Reads only the todos and pull requests of the queues that the caller may use."""
+
+    todos: Todos
+    runners: Runners
+
+    async def of(self, caller: Caller, todo: Todo) -> list[Step]:
+        """Return the milestones in the order of time, or nothing if the todo's own trace says it all."""
+        page = await self.todos.find(caller, TodoFilter(subject=todo.thread, limit=MAX_TODOS))
+        pulls = [pull for pull in await OwnPulls(self.todos.db).of_subject(todo.thread) if caller.may_use(pull.queue)]
+        ids = {todo.id, *(each.id for each in page.todos)}
+        if todo.thread.startswith("todo:"):
+            ids.add(todo.thread.removeprefix("todo:"))
+        if len(ids) == 1 and not pulls:
+            return []
+        steps = []
+        if page.next_cursor:
+            text = f"only the newest {MAX_TODOS} todos are shown; `todo list --subject` has all"
+            steps.append(Step(at=page.todos[-1].created_at, what="earlier", id=page.next_cursor, who=None, text=text))
+        for id in sorted(ids):
+            with suppress(NotFound, Conflict):  # past its retention, or a subject that only looks like a todo's
+                steps += await self._milestones(await self.todos.get(caller, id))
+        for pull in pulls:
+            text, url = f"pull request {pull.number}", _link(pull.url)
+            for what, at in (("opened", pull.created_at), (pull.state, pull.closed_at)):
+                if at:
+                    steps.append(Step(at=at, what=what, id=pull.todo_id, who=None, text=text, url=url))
+        return sorted(steps, key=lambda step: step.at)
+
+    async def _milestones(self, todo: Todo) -> list[Step]:
+        payload = from_json(todo.payload or "null")
+        url = _link(payload.get("url")) if isinstance(payload, dict) else None
+        steps = [Step(at=todo.created_at, what="created", id=todo.id, who=todo.created_by, text=todo.title, url=url)]
+        if todo.shown != "waiting":
+            text = (todo.note or "").partition("\n")[0] if todo.state == "failed" else ""
+            for run in await self.runners.list_runs(todo.id, limit=1):
+                if run.outcome == "done" and run.commit:
+                    text = f"commit {run.commit[:7]}, {'check passed' if run.check_exit_code == 0 else 'unchecked'}"
+            at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
+            steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))
+        return steps
+
+
+def _link(url: object) -> str | None:
+    return url if isinstance(url, str) and re.fullmatch(r"https?://\S+", url) else None

@@ -1,0 +1,146 @@
+"""The history of one todo, event or message."""
+
+from postroom.agents.messages.model import Delivery
+from postroom.agents.messages.service import Messages
+from postroom.core.auth import model
+from postroom.core.db import Database
+from postroom.errors import Forbidden, NotFound
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.service import Todos
+from postroom.runners.service import Runners
+from postroom.server.monitoring.model import Step, Trace
+from postroom.server.monitoring.story import Story
+from postroom.sources.model import Event
+from postroom.sources.service import Webhooks
+
+
+class Tracer:
+    """Sees all parts, and changes nothing. Callers learn only of what they may see."""
+
+    def __init__(self, db: Database, todos: Todos, messages: Messages, webhooks: Webhooks, runners: Runners) -> None:
+        self.db = db
+        self.todos = todos
+        self.messages = messages
+        self.webhooks = webhooks
+        self.runners = runners
+
+    async def trace(self, caller: model.Caller, id: str) -> Trace:
+        """Return the story of a todo, event or message. Six characters of its id are enough."""
+        for trace in (self._trace_todo, self._trace_event, self._trace_message):
+            try:
+                found = await trace(caller, id)
+            except NotFound:
+                continue
+            found.steps.sort(key=lambda step: step.at)
+            return found
+        raise NotFound(f"there is no todo, event or message {id}")
+
+    async def _trace_todo(self, caller: model.Caller, id: str) -> Trace:
+        todo = await self.todos.get(caller, id)
+        events = [Event(*row) for row in await self.db.run("trace.events", todo_id=todo.id)]
+        steps = [*map(_received, events), *await self._todo_steps(caller, todo)]
+        has_story = todo.queue != OUTBOX and not caller.run  # it would show a run the titles of unapproved todos
+        story = await Story(todos=self.todos, runners=self.runners).of(caller, todo) if has_story else []
+        return Trace(id=todo.id, title=todo.title, steps=steps, subject=todo.thread, story=story)
+
+    async def _trace_event(self, caller: model.Caller, id: str) -> Trace:
+        event = await self.webhooks.get(caller, id)
+        steps = [_received(event)]
+        for made in event.todos:
+            if made.queue and caller.may_use(made.queue):
+                steps += await self._todo_steps(caller, await self.todos.get(caller, made.id))
+        return Trace(event.id, event.title, steps)
+
+    async def _trace_message(self, caller: model.Caller, id: str) -> Trace:
+        receipt = await self.messages.get(caller, id)
+        message = receipt.message
+        to = message.recipient or message.channel or "the attached agent"
+        steps = [Step(message.created_at, "sent", message.id, message.sender, f"to {to}")]
+        for delivery in receipt.deliveries:
+            steps += await self._delivery_steps(delivery)
+        steps += [Step(answer.created_at, "answered", answer.id, answer.sender) for answer in receipt.answers]
+        return Trace(message.id, message.body.partition("\n")[0][:200], steps)
+
+    async def _todo_steps(self, caller: model.Caller, todo: Todo) -> list[Step]:
+        """Return what happened to a todo, and what it waits for."""
+        if caller.trusted_only and not todo.trusted:
+            raise Forbidden(f"todo {todo.id} is withheld from runs until it is approved")
+        steps = [Step(todo.created_at, "created", todo.id, todo.created_by, f"in {todo.queue}: {todo.title}")]
+        if todo.approved_at:
+            steps.append(Step(todo.approved_at, "approved", todo.id, todo.approved_by))
+        for each in todo.questions:
+            if each.answered_at:
+                steps.append(Step(each.answered_at, "answered", todo.id, each.answered_by, each.answer or ""))
+        for attempt in todo.attempts:
+            steps.append(Step(attempt.claimed_at, "claimed", todo.id, attempt.owner))
+            steps.append(Step(attempt.ended_at, attempt.outcome, todo.id, attempt.owner, attempt.note))
+        if todo.claimed_at and todo.claimed_at not in {attempt.claimed_at for attempt in todo.attempts}:
+            steps.append(Step(todo.claimed_at, "claimed", todo.id, todo.owner))
+        worked = [(attempt.claimed_at, attempt.ended_at) for attempt in todo.attempts]
+        until = todo.updated_at if todo.reason else todo.claimed_at if todo.state in ("claimed", "done") else None
+        notices = await self.db.run("trace.notices", todo_id=todo.id, queue=f"queue:{todo.queue}")
+        for at, message, agent, standing in notices:
+            if todo.created_at <= at <= (until or at) and not any(start < at < end for start, end in worked):
+                steps.append(Step(at, "notified", message, agent, standing))
+        for run in await self.runners.list_runs(todo_id=todo.id):
+            facts = f"branch {run.branch}" if run.branch else "", f"session {run.session}" if run.session else ""
+            steps.append(Step(run.started_at, "ran", run.id, run.agent, ", ".join(filter(None, facts))))
+        match todo:
+            case Todo(state="done", completed_at=int(at)):
+                steps.append(Step(at, "done", todo.id, todo.owner))
+            case Todo(dismissed_at=int(at)):
+                steps.append(Step(at, "dismissed", todo.id, None, todo.note or ""))
+            case Todo(reason="cancelled"):
+                steps.append(Step(todo.updated_at, "cancelled", todo.id, None, todo.note or ""))
+            case Todo(reason=str(reason)):
+                why = "no attempt is left" if reason == "exhausted" else "it is not to be tried again"
+                at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
+                steps.append(Step(at, "dead", todo.id, None, why))
+            case Todo(state="claimed", lease_expires_at=int(at)):
+                steps.append(Step(at, "due", todo.id, todo.owner, "the lease ends unless it is renewed"))
+            case Todo(follows=None, available_at=int(at)):
+                steps.append(Step(at, "due", todo.id, None, "it can be claimed"))
+            case _:
+                steps.append(Step(await self._now(), "waiting", todo.id, None, await self._why_waiting(todo)))
+        return steps
+
+    async def _why_waiting(self, todo: Todo) -> str:
+        """Say why nobody works on a todo."""
+        if todo.blocked:
+            return f"for {todo.waits_for}"
+        if todo.queue == OUTBOX:
+            return f"for {todo.assignee or 'a daemon'}"
+        if (await self.todos.queues.get(todo.queue)).paused:
+            return f"{todo.queue} is paused"
+        if not await self.todos.has_room(todo.queue):
+            return f"{todo.queue} runs as many todos as it may"
+        if todo.assignee:
+            return f"for {todo.assignee}"
+        listeners = await self.db.run("trace.listeners", queue=todo.queue)
+        listeners += [(each.name, each.state) for each in self.runners.list_runners() if todo.queue in each.queues]
+        return "; ".join(f"{name} {doing}" for name, doing in listeners) or f"no agent listens to {todo.queue}"
+
+    async def _delivery_steps(self, delivery: Delivery) -> list[Step]:
+        """Return what happened to a message on its way to one agent."""
+        id, agent, steps = delivery.message_id, delivery.agent, []
+        if delivery.delivered_at:
+            steps.append(Step(delivery.delivered_at, "delivered", id, agent, delivery.last_error or ""))
+        if delivery.acknowledged_at:
+            steps.append(Step(delivery.acknowledged_at, "acknowledged", id, agent))
+        if delivery.state == "failed":
+            steps.append(Step(delivery.updated_at, "failed", id, agent, delivery.last_error or delivery.reason or ""))
+        if delivery.state in ("pending", "sending"):
+            why = (await self.messages.agents.get(agent)).waiting_for or delivery.last_error
+            steps.append(Step(await self._now(), "queued", id, agent, why or "has not read its inbox"))
+        return steps
+
+    async def _now(self) -> int:
+        """Return the time by the database's clock."""
+        [(now,)] = await self.db.run("trace.now")
+        return int(now)
+
+
+def _received(event: Event) -> Step:
+    times = f" ({event.deliveries} times)" if event.deliveries > 1 else ""
+    return Step(event.received_at, "received", event.id, event.source, f"{event.kind}{times}: {event.decision}")

@@ -1,0 +1,93 @@
+"""Notify of the status problems that no transition announces, and report unusable targets to the status."""
+
+import asyncio
+import logging
+
+from postroom.core.auth.model import Caller
+from postroom.core.problem import Problem
+from postroom.errors import Unavailable
+from postroom.queue.notifications.model import Item, excerpt
+from postroom.queue.notifications.sender import Sender
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.outbox.model import EffectFailed
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.server.monitoring.status import Monitor
+
+INTERVAL_S = 5
+STUCK_AFTER_MS = 300_000
+FORGET_AFTER_MS = 120_000
+"""A problem that returns sooner is the same one. Some problems are visible to only one of several daemons."""
+REPEAT_AFTER_MS = 3_600_000
+"""The same for a notified problem. A paused runner looks healthy during each retry, which can take many minutes."""
+ANNOUNCED = ("dead", "approval", "answer", "pull_request")
+"""The kinds of problem that are notified in the transaction that causes them."""
+OPERATOR = Caller(name="admin", role="admin", token="admin")
+
+logger = logging.getLogger(__name__)
+
+
+class ProblemWatcher:
+    """Reads the status every few seconds while any target is configured."""
+
+    def __init__(self, notifications: Notifications, monitor: Monitor) -> None:
+        self.notifications = notifications
+        self.monitor = monitor
+        self.unusable: list[Problem] = []
+        monitor.checks.append(lambda: self.unusable)
+
+    async def run(self) -> None:
+        """Watch until cancelled."""
+        while True:
+            try:
+                await self.check()
+            except Unavailable:
+                pass  # the tick reports outages
+            except Exception:
+                logger.exception("cannot check for problems to notify")
+            await asyncio.sleep(INTERVAL_S)
+
+    async def check(self) -> None:
+        """Record the current problems, and notify of those that are due."""
+        self.unusable = await self._find_unusable()
+        if not self.notifications.targets:
+            return
+        problems = (await self.monitor.status(OPERATOR)).problems
+        items = {self._key(each): _describe(each) for each in problems if each.kind not in ANNOUNCED}
+        rows = [{"key": key, "after_ms": STUCK_AFTER_MS if items[key].event == "stuck" else 0} for key in sorted(items)]
+
+        async def notify(tx: TodoTransaction) -> None:
+            await tx.run("notifications.see", rows=rows)
+            due = await tx.run("notifications.take_due", rows=rows)
+            await self.notifications.add(tx, [items[key] for (key,) in due])
+            await tx.run("notifications.forget", after_ms=FORGET_AFTER_MS, notified_after_ms=REPEAT_AFTER_MS)
+
+        await self.monitor.todos.transaction(notify)
+
+    def _key(self, problem: Problem) -> str:
+        """Identify a problem. A pause for another cause is a new one."""
+        key = f"{problem.kind}:{problem.name}"
+        for runner in self.monitor.runners.list_runners():
+            if key == f"runner:{runner.runner}" and runner.pause and not runner.fault:
+                return f"{key}:{runner.pause.cause}"
+        return key
+
+    async def _find_unusable(self) -> list[Problem]:
+        problems = []
+        for name, target in self.notifications.targets.items():
+            try:
+                await asyncio.to_thread(Sender, target.url)
+            except EffectFailed as error:
+                what, fix = f"notifications to {name} cannot be sent", "postroom notify test"
+                problems.append(Problem(kind="notification", name=name, what=what, why=str(error), since=None, fix=fix))
+        return problems
+
+
+def _describe(problem: Problem) -> Item:
+    return Item(
+        event="runner" if problem.kind == "runner" else "stuck",
+        headline=excerpt(problem.what, 120),
+        detail=excerpt(problem.why or "", 300),
+        path=f"/todos/{problem.todo_id}" if problem.todo_id else "/",
+        queue=problem.name if problem.kind == "work" and problem.name != OUTBOX else None,
+    )

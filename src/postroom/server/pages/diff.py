@@ -1,0 +1,70 @@
+"""A run's diff, split into files and blocks of lines for display."""
+
+import re
+from dataclasses import dataclass, field
+from itertools import groupby
+
+from postroom.runners.model import Run
+from postroom.runners.workspaces import workspace
+
+MAX_DIFF_BYTES = 256 * 1024
+LINE_KINDS = {"+": "added", "-": "removed", "@": "hunk"}
+
+
+@dataclass(frozen=True, kw_only=True)
+class FileDiff:
+    name: str
+    notes: list[str]
+    """Git's header lines about renames, modes and binary files."""
+    blocks: list[tuple[str, str]]
+    """The kind and text of consecutive lines of one kind."""
+    added: int
+    removed: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Changes:
+    files: list[FileDiff] = field(default_factory=list)
+    truncated: bool = False
+    error: str = ""
+
+
+def read_changes(run: Run) -> Changes:
+    """Compare the base with a run's workspace or, after the run, its commit. Blocks while git runs."""
+    if run.repository is None:
+        return Changes(error="this run was recorded without its commits")
+    try:
+        if run.ended_at is None and run.workspace and run.phase not in (None, "prepare"):
+            folder = workspace.Workspace(repository=run.repository, folder=run.workspace, branch="")
+            diff = folder.diff(limit=MAX_DIFF_BYTES)
+        elif run.base_commit and run.commit:
+            diff = workspace.diff(run.repository, run.base_commit, run.commit, limit=MAX_DIFF_BYTES)
+        else:
+            return Changes()
+    except OSError as error:
+        return Changes(error=str(error))
+    files = [_parse_file(patch) for patch in re.split(r"^diff --git ", diff.patch, flags=re.MULTILINE)[1:]]
+    return Changes(files=files, truncated=diff.truncated)
+
+
+def _parse_file(patch: str) -> FileDiff:
+    paths, *lines = patch.replace("\r\n", "\n").removesuffix("\n").split("\n")
+    first_hunk = next((number for number, line in enumerate(lines) if line.startswith("@@")), len(lines))
+    header, body = lines[:first_hunk], lines[first_hunk:]
+    renamed = [line.removeprefix("rename to ") for line in header if line.startswith("rename to ")]
+    by_kind = groupby(body, lambda line: LINE_KINDS.get(line[:1], "context"))
+    return FileDiff(
+        # Without a rename, `paths` is "a/NAME b/NAME", and NAME may contain spaces.
+        name=_unquote(renamed[0] if renamed else paths[len(paths) // 2 + 1 :].replace("b/", "", 1)),
+        notes=[line for line in header if not line.startswith(("index ", "--- ", "+++ ", "rename to "))],
+        blocks=[(kind, "\n".join(group)) for kind, group in by_kind],
+        added=sum(line.startswith("+") for line in body),
+        removed=sum(line.startswith("-") for line in body),
+    )
+
+
+def _unquote(path: str) -> str:
+    """Undo the C-style quoting that git applies to unusual file names."""
+    if not (path.startswith('"') and path.endswith('"')):
+        return path
+    return path[1:-1].encode().decode("unicode_escape", "replace").encode("latin-1", "replace").decode(errors="replace")

@@ -1,0 +1,119 @@
+"""The Runs page, and the pages of one run: transcript, diff and check."""
+
+import asyncio
+from collections.abc import AsyncIterator, Iterable
+from typing import Annotated, Any
+
+from fastapi import Query
+from fastapi.responses import Response, StreamingResponse
+
+from postroom.core.fields import AgentName, Id, to_datetime
+from postroom.core.text import printable
+from postroom.errors import NotFound
+from postroom.runners.logs import LogChunk, RunLog, readable
+from postroom.runners.model import Run, RunnerView
+from postroom.server.pages.diff import MAX_DIFF_BYTES, read_changes
+from postroom.server.pages.view import HEADERS, Form, View, Visit, router
+
+PAGE_SIZE = 25
+MAX_ENTRY_LENGTH = 300_000
+"""More than a chunk of ordinary lines, so only huge lines are shortened. Escaping multiplies their size."""
+Offset = Annotated[int | None, Query(ge=0)]
+
+
+@router.get("/runs")
+async def list_runs(
+    view: Visit,
+    runner: AgentName | None = None,
+    cursor: Id | None = None,
+    days: Annotated[int, Query(ge=1, le=366)] = 7,
+) -> Response:
+    """Show the runners, a page of runs, and the daily costs."""
+    runners, status = view.services.runners, await view.status()
+    runs = await runners.list_runs(runner=runner, cursor=cursor, limit=PAGE_SIZE + 1)
+    costs = await runners.list_costs(days=days)
+    agents = runners.list_runners()
+    return await view.show(
+        "runs.html",
+        "Runs",
+        status,
+        agents=agents,
+        resumable=find_resumable(agents),
+        budgets={agent.runner: agent for agent in agents},
+        runner=runner,
+        runs=runs[:PAGE_SIZE],
+        cursor=cursor,
+        next_cursor=runs[PAGE_SIZE - 1].id if len(runs) > PAGE_SIZE else None,
+        days=days,
+        costs=[cost for cost in costs if runner in (None, cost.runner)],
+        today={cost.runner: cost for cost in costs if cost.day == to_datetime(status.now).date()},
+    )
+
+
+@router.post("/runs")
+async def resume(view: Visit, form: Form) -> Response:
+    """End a runner's pause."""
+    await view.services.runners.resume(form["resume_runner"])
+    return view.reload()
+
+
+@router.get("/runs/{id}.log")
+async def show_log(view: Visit, id: Id) -> Response:
+    """Stream the whole log as plain text."""
+    run = await view.services.runners.get(id)
+    log = RunLog(run, view.services.runners.log_file(run))
+
+    async def stream(chunk: LogChunk) -> AsyncIterator[bytes]:
+        size = chunk.size
+        while chunk.text and chunk.offset < size:
+            yield printable(chunk.text.replace("\r\n", "\n").replace("\r", "\n")).encode()
+            offset = chunk.next_offset
+            del chunk  # hold only one chunk at a time
+            chunk = await log.read(offset, raw=True)
+
+    return StreamingResponse(stream(await log.read(0, raw=True)), media_type="text/plain", headers=HEADERS)
+
+
+@router.get("/runs/{id}")
+async def show_transcript(view: Visit, id: Id, offset: Offset = None, before: Offset = None) -> Response:
+    """Show the chunk of the transcript that starts at `offset` or ends at `before`, by default the last one."""
+    run = await view.services.runners.get(id)
+    log = RunLog(run, view.services.runners.log_file(run))
+    try:
+        chunk = await (log.read_before(before) if offset is None else log.read(offset))
+    except NotFound as error:
+        return await _show(view, run, "transcript", chunk=None, error=str(error))
+    is_tail = offset is None and before is None
+    return await _show(view, run, "transcript", chunk=chunk, is_tail=is_tail, limit=MAX_ENTRY_LENGTH)
+
+
+@router.get("/runs/{id}/diff")
+async def show_diff(view: Visit, id: Id) -> Response:
+    """Show the changes against the base. The page is not live, because each diff scans the whole workspace."""
+    run = await view.services.runners.get(id)
+    changes = await asyncio.to_thread(read_changes, run)
+    return await _show(view, run, "diff", changes=changes, limit=MAX_DIFF_BYTES, still=True)
+
+
+@router.get("/runs/{id}/check")
+async def show_check(view: Visit, id: Id) -> Response:
+    """Show the result of the last check."""
+    run = await view.services.runners.get(id)
+    return await _show(view, run, "check", output=readable(run.check_output or ""))
+
+
+@router.post("/runs/{id}")
+async def stop(view: Visit, id: Id) -> Response:
+    """Stop a run."""
+    await view.services.runners.stop(view.caller, id)
+    return view.reload()
+
+
+def find_resumable(agents: Iterable[RunnerView]) -> set[str]:
+    """Return the runners that Resume would start. The others need a change of their settings."""
+    limits = ("budget", "rate_limit")
+    return {agent.runner for agent in agents if agent.pause and agent.pause.cause not in limits and not agent.fault}
+
+
+async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:
+    return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, **values)

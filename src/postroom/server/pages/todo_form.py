@@ -1,0 +1,86 @@
+"""The form that creates or edits a todo."""
+
+import asyncio
+import json
+from typing import Any
+
+from fastapi.responses import RedirectResponse, Response
+from pydantic import TypeAdapter, ValidationError
+
+from postroom.core.fields import Id
+from postroom.core.ids import new_id
+from postroom.core.text import printable, read_json
+from postroom.errors import Conflict, Invalid, NotFound
+from postroom.queue.todos.model import MAX_PREDECESSORS, Changes, NewTodo
+from postroom.server.pages.view import HEADERS, Form, View, Visit, explain_refusal, router
+
+ID = TypeAdapter(Id)
+
+
+@router.get("/new-todo")
+async def show_new(view: Visit, queue: str = "inbox", after: str = "") -> Response:
+    """Show an empty form. Its id makes a double submission idempotent."""
+    return await _show(view, "New todo", {"id": new_id("td"), "queue": queue, "after": after})
+
+
+@router.post("/new-todo")
+async def create(view: Visit, form: Form) -> Response:
+    """Create the todo, or show the form again with the error."""
+    try:
+        ids = form.get("after", "").replace(",", " ").split()[: MAX_PREDECESSORS + 1]
+        after = [(await view.services.todos.get(view.caller, ID.validate_python(id))).id for id in ids]
+        waiting = {"after": after, "on_failure": form.get("on_failure", "hold")}
+        place = {"id": form["id"], "queue": form["queue"].strip(), "assignee": form["assignee"] or None}
+        [created] = await view.services.todos.create(
+            view.caller, [NewTodo.model_validate((await asyncio.to_thread(_read, form)) | place | waiting)]
+        )
+    except (ValidationError, Invalid, Conflict, NotFound) as error:
+        return await _show(view, "New todo", form | {"id": new_id("td")}, error)
+    return RedirectResponse(f"/todos/{created.todo.id}", 303, HEADERS)
+
+
+@router.get("/todos/{id}/edit")
+async def show_edit(view: Visit, id: Id) -> Response:
+    """Show the form with a todo's content."""
+    todo = await view.services.todos.get(view.caller, id)
+    form = {"title": todo.title, "priority": str(todo.priority), "assignee": todo.assignee or ""}
+    payload = json.loads(todo.payload or "null")
+    if isinstance(payload, str) and printable(payload) == payload:
+        form["payload"] = payload
+    elif payload is not None:
+        text = json.dumps(payload, indent=2, ensure_ascii=False)
+        form |= {"format": "json", "payload": text if printable(text) == text else json.dumps(payload, indent=2)}
+    return await _show(view, "Edit todo", form)
+
+
+@router.post("/todos/{id}/edit")
+async def update(view: Visit, id: Id, form: Form) -> Response:
+    """Update the todo, or show the form again with the error."""
+    todo = await view.services.todos.get(view.caller, id)
+    try:
+        changes = Changes.model_validate((await asyncio.to_thread(_read, form)) | {"assignee": form["assignee"]})
+        if changes.payload is None and todo.payload not in (None, "null"):
+            changes.payload = ""  # None would keep the old payload
+        await view.services.todos.update(view.caller, todo.id, changes)
+    except (ValidationError, Invalid, Conflict) as error:
+        return await _show(view, "Edit todo", form, error)
+    return RedirectResponse(f"/todos/{todo.id}", 303, HEADERS)
+
+
+def _read(form: dict[str, str]) -> dict[str, Any]:
+    """Return the fields that both forms have."""
+    payload = form["payload"] if form["payload"].strip() else None
+    if payload and form["format"] == "json":
+        try:
+            payload = read_json(payload)
+        except ValueError as error:
+            raise Invalid(f"the payload is not valid JSON: {error}") from None
+    return {"title": form["title"].strip(), "payload": payload, "priority": form["priority"] or 0}
+
+
+async def _show(view: View, title: str, form: dict[str, str], error: Exception | None = None) -> Response:
+    reason = explain_refusal(error)
+    agents = {agent.name for agent in await view.services.agents.list_agents(view.caller)} | {form.get("assignee", "")}
+    page = await view.show("todo-form.html", title, form=form, error=reason, agents=sorted(agents - {""}), still=True)
+    page.status_code = 409 if isinstance(error, Conflict) else 400 if error else 200
+    return page

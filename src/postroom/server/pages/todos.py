@@ -1,0 +1,138 @@
+"""The pages of todos: the list, and the story of one."""
+
+import asyncio
+from collections import Counter
+from typing import Annotated
+
+from fastapi import Query
+from fastapi.responses import RedirectResponse, Response
+from pydantic import TypeAdapter
+from pydantic_core import from_json
+
+from postroom.core.fields import Id
+from postroom.errors import PostroomError
+from postroom.queue.todos.model import Search, Text, Todo
+from postroom.server.monitoring.model import Status
+from postroom.server.pages.timeline import describe, draw_strip, fold
+from postroom.server.pages.view import HEADERS, Form, Visit, router
+
+STATES = ("waiting", "running", "failed", "dead", "done")
+TEXT = TypeAdapter(Text)
+DEPENDENTS = 20
+MAX_SHOWN_JSON = 64 * 1024
+"""A longer payload is shown as its beginning."""
+
+
+@router.get("/todos")
+async def list_todos(view: Visit, wanted: Annotated[Search, Query()]) -> Response:
+    """Show todos that can be filtered."""
+    status, found = await asyncio.gather(view.status(), view.services.search.search(view.caller, wanted))
+    counts = found.counts if wanted.queue or wanted.agent or wanted.q else {**_count(status), **found.counts}
+    notes = Counter(todo.note for todo in found.todos if wanted.state == "dead" and todo.note)
+    return await view.show(
+        "todos.html",
+        "Todos",
+        status,
+        wanted=wanted,
+        found=found,
+        counts=[("All", None, None), *((state, state, counts.get(state, 0)) for state in STATES)],
+        common_note=next(((note, count) for note, count in notes.most_common(1) if count > 1), None),
+        agents=await view.services.agents.list_agents(view.caller),
+    )
+
+
+@router.post("/todos")
+async def act(view: Visit, form: Form) -> Response:
+    """Dismiss or retry the todos whose ids the button has."""
+    if "dismiss" in form:
+        await view.services.todos.dismiss(view.caller, form["dismiss"])
+    elif len(ids := form["retry"].split()) == 1:
+        await view.services.todos.retry(view.caller, ids[0])
+    else:
+        await view.services.todos.retry_all(view.caller, ids)
+    return view.reload()
+
+
+@router.get("/todos/{id}")
+async def show_todo(view: Visit, id: Id) -> Response:
+    """Show everything that happened to a todo, and what can be done about it."""
+    services, caller = view.services, view.caller
+    todo = await services.todos.get(caller, id)
+    status = await view.status()
+    trace = await services.tracer.trace(caller, todo.id)
+    moments = describe(trace.steps, todo, status.now)
+    if rules := await _explain(view, todo):
+        moments[0].title, moments[0].more = "What today's rules make of it", rules
+    payload = todo.payload or "null"
+    return await view.show(
+        "todo.html",
+        todo.title,
+        status,
+        todo=todo,
+        parts=draw_strip(moments, todo, status.now),
+        story=trace.story,
+        moments=fold(moments),
+        alike=await services.search.count_alike(todo) if todo.shown == "dead" else 0,
+        payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{payload[:MAX_SHOWN_JSON]} …",
+        is_shortened=len(payload) > MAX_SHOWN_JSON,
+        size=len(payload.encode()),
+        result=from_json(todo.result or "null"),
+        agents=await services.agents.list_agents(caller),
+        runs=await services.runners.list_runs(todo.id),
+        plan=todo.linked and await services.plans.plan_of(caller, todo.id),
+        predecessors=[(each, from_json(each.result or "null")) for each in todo.after],
+        dependents=await services.plans.dependents(caller, todo.id, DEPENDENTS + 1) if todo.linked else [],
+        most_dependents=DEPENDENTS,
+    )
+
+
+@router.post("/todos/{id}")
+async def change(view: Visit, id: Id, form: Form) -> Response:
+    """Do to a todo what a button says."""
+    todos = view.services.todos
+    match form:
+        case {"assign": _, "agent": agent}:
+            await todos.assign(view.caller, id, agent)
+        case {"release": _}:
+            await todos.take_back(view.caller, id)
+        case {"retry": _}:
+            await todos.retry(view.caller, id)
+        case {"approve": event_id}:
+            await view.services.blocking.approve(view.caller, id, event_id or None)
+        case {"answer": text}:
+            await view.services.blocking.answer(view.caller, id, TEXT.validate_python(text))
+        case {"follow_up": text}:
+            new = await view.services.blocking.follow_up(view.caller, id, TEXT.validate_python(text))
+            return RedirectResponse(f"/todos/{new.id}", 303, HEADERS)
+        case {"unblock": _}:
+            await view.services.blocking.unblock(view.caller, id)
+        case {"run_now": _}:
+            await todos.run_now(view.caller, id)
+        case {"dismiss": _}:
+            await todos.dismiss(view.caller, id)
+        case {"cancel": _}:
+            await todos.cancel(view.caller, id)
+    return view.reload()
+
+
+@router.get("/todos/{id}/payload.json")
+async def show_payload(view: Visit, id: Id) -> Response:
+    """Show the payload as it is stored."""
+    todo = await view.services.todos.get(view.caller, id)
+    return Response(todo.payload or "null", media_type="application/json", headers=HEADERS)
+
+
+def _count(status: Status) -> dict[str, int]:
+    counts = {"waiting": sum(queue.waiting + queue.delayed + queue.blocked for queue in status.queues)}
+    return counts | {state: sum(getattr(queue, state) for queue in status.queues) for state in STATES[1:4]}
+
+
+async def _explain(view: Visit, todo: Todo) -> list[str]:
+    """Return what today's rules say about the event of a todo, if that and its source are still there."""
+    if todo.event_id:
+        try:
+            explained = await view.services.webhooks.explain(view.caller, todo.event_id)
+        except PostroomError:
+            return []
+        return list(explained.rules)
+    return []

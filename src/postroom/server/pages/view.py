@@ -1,0 +1,212 @@
+"""What every page has in common: who looks at it, how it is drawn, and what guards its forms."""
+
+import asyncio
+import json
+import time
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from datetime import datetime
+from importlib.metadata import version
+from pathlib import Path
+from typing import Annotated, Any
+from urllib.parse import urlencode
+
+import jinja2
+from fastapi import APIRouter, Depends, Request
+from fastapi.responses import HTMLResponse, RedirectResponse, Response
+from fastapi.sse import EventSourceResponse, ServerSentEvent
+from pydantic import ValidationError
+from starlette.routing import Match
+
+from postroom.core.fields import to_datetime
+from postroom.core.http import http
+from postroom.core.http.body import read_form
+from postroom.core.money import dollars
+from postroom.core.text import explain, printable
+from postroom.errors import Forbidden, Invalid
+from postroom.server.monitoring.model import Status
+
+FOLDER = Path(__file__).parent
+HEADERS = {
+    "content-security-policy": "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+    "referrer-policy": "same-origin",
+    "x-content-type-options": "nosniff",
+    "cache-control": "no-store",
+}
+CHANGES = ("queue", "todos", "agent", "message", "runner", "schedule")
+"""The kinds of topics whose changes pages show."""
+REFRESH_S = 30
+"""How often a page is refreshed if nothing happens, since it shows how long things take."""
+STARTED = int(time.time())
+
+
+def duration(milliseconds: float, exact: bool = False) -> str:
+    """Return a length of time in its two largest units. Seconds are left out of minutes unless it has to be exact."""
+    seconds = max(0, round(milliseconds / 1000))
+    parts = [(seconds // 86400, "d"), (seconds // 3600 % 24, "h"), (seconds // 60 % 60, "min"), (seconds % 60, "s")]
+    first = next((place for place, (number, _) in enumerate(parts) if number), 3)
+    shown = parts[first : first + (1 if first == 2 and not exact else 2)]
+    return " ".join(f"{number} {unit}" for number, unit in shown if number) or "0 s"
+
+
+def clock(milliseconds: int, form: str = "") -> str:
+    """Return a local time of day, with the date if that is not today's."""
+    local = to_datetime(milliseconds).astimezone()
+    return f"{local:{form or ('%H:%M' if local.date() == datetime.now().date() else '%d %b %H:%M')}}"
+
+
+def plural(number: int, what: str) -> str:
+    """Return `1 todo`, `2 todos` or `1,000+ todos`."""
+    return f"{few(number)} {what}{'s' if number != 1 else ''}"
+
+
+def few(number: int) -> str:
+    """Return a number up to 1,000: nobody reads more from a larger one."""
+    return str(number) if number < 1000 else "1,000+"
+
+
+def sentence(text: str) -> str:
+    """Return a text with a capital letter at its beginning."""
+    return text[:1].upper() + text[1:]
+
+
+def explain_refusal(error: Exception | None) -> str:
+    """Say why a form was not saved."""
+    if isinstance(error, ValidationError):
+        return "; ".join(": ".join([*map(str, wrong["loc"][:1]), explain(wrong)]) for wrong in error.errors())
+    return str(error or "")
+
+
+def _show(value: Any) -> Any:
+    """Make text safe to read. What jinja2 itself has made is a subclass of `str`."""
+    return printable(value) if type(value) is str else value
+
+
+templates = jinja2.Environment(
+    loader=jinja2.FileSystemLoader(FOLDER / "templates"),
+    autoescape=True,
+    trim_blocks=True,
+    lstrip_blocks=True,
+    undefined=jinja2.StrictUndefined,
+    finalize=_show,
+)
+templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
+templates.filters["dollars"] = dollars
+templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
+templates.globals |= {"version": version("postroom"), "started": STARTED}
+
+
+def draw(template: str, values: dict[str, Any], code: int = 200) -> Response:
+    """Return a page, with headers that let it load nothing from elsewhere."""
+    now = datetime.now().astimezone()
+    return HTMLResponse(templates.get_template(template).render(now=now, **values), code, HEADERS)
+
+
+class View:
+    """A request for a page, by somebody who has signed in."""
+
+    def __init__(self, request: Request) -> None:
+        self.request = request
+        self.services = request.app.state
+        self.caller = self.services.auth.identify_session(request.cookies.get(_cookie(request), ""))
+
+    async def status(self) -> Status:
+        """Return the state of everything. It may be a second old, if nothing has changed since."""
+        database, (published, status) = self.services.database, self.services.last_status
+        [(now,)] = await database.run("trace.now")
+        if status is None or published != database.signals.published or not 0 <= now - status.now < 1000:
+            published = database.signals.published
+            status = await self.services.monitor.status(self.caller)
+            self.services.last_status = published, status
+        found: Status = status
+        return found
+
+    async def show(self, template: str, title: str, status: Status | None = None, **values: Any) -> Response:
+        """Return a page. Its template also gets `status`, the state of everything."""
+        status = status or await self.status()
+        known = {"path": self.request.url.path, "link": self.link, "engine": self.services.database.dialect}
+        return draw(template, {"title": title, "status": status, **known, **values})
+
+    def link(self, **changes: str | None) -> str:
+        """Return the address of this page with other filters. None removes one."""
+        filters = {**self.request.query_params, **changes}
+        return f"{self.request.url.path}?{urlencode({name: value for name, value in filters.items() if value})}"
+
+    def reload(self, **query: str) -> Response:
+        """Let the browser show the same page again, with the same or another query. Return this after an action."""
+        url = self.request.url
+        return RedirectResponse(url.replace_query_params(**query) if query else url, 303, HEADERS)
+
+
+async def _open(request: Request) -> View:
+    return View(request)
+
+
+async def _check_origin(request: Request) -> None:
+    """Raise Forbidden for a form that was not on one of our own pages. A foreign origin was refused before."""
+    site = request.headers.get("sec-fetch-site", "same-origin" if "origin" in request.headers else "")
+    if request.method == "POST" and site != "same-origin":
+        raise Forbidden("this form was not sent from a page of Postroom, so nothing was done")
+
+
+async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
+    try:
+        yield await read_form(request)
+    except (LookupError, ValueError) as error:
+        raise Invalid("this form lacks something, or has what cannot be used, so nothing was done") from error
+
+
+Visit = Annotated[View, Depends(_open)]
+"""What the route of a page gets."""
+Form = Annotated[dict[str, str], Depends(_read_form)]
+"""What was filled in, and the name and value of the button that was pressed."""
+
+router = APIRouter(include_in_schema=False, dependencies=[Depends(_check_origin)])
+"""Has the routes of all pages."""
+
+
+@router.get("/sign-in")
+async def sign_in(request: Request, code: str) -> Response:
+    """Sign in the browser that opens a link for the first time."""
+    answer = RedirectResponse("/", 303, HEADERS)
+    session = request.app.state.auth.sign_in(code)
+    answer.set_cookie(_cookie(request), session, max_age=30 * 86_400, httponly=True, samesite="strict")
+    return answer
+
+
+@router.get("/changes", response_class=EventSourceResponse)
+async def changes(view: Visit) -> AsyncIterator[ServerSentEvent]:
+    """Tell a page to refresh itself: now, and after changes, but at most once a second."""
+    signals = view.services.database.signals
+    with signals.listen(CHANGES) as changed:
+        while not signals.ending:
+            changed.clear()
+            yield ServerSentEvent(data="changed")
+            await asyncio.sleep(1)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(REFRESH_S):
+                    await changed.wait()
+
+
+async def refuse(request: Request, error: Exception) -> Response:
+    """Answer an error with a page if a page was asked for, and else as `edges/http.py` does."""
+    answer = await http.refuse(request, error)
+    is_page = any(route.matches(request.scope)[0] is not Match.NONE for route in router.routes)
+    if not answer.body or not (is_page or "text/html" in request.headers.get("accept", "")):
+        return answer
+    refusal = json.loads(bytes(answer.body))["error"]
+    page = draw(
+        "error.html",
+        {"hint": "", **refusal, "status": None, "url": request.url, "is_form": request.method == "POST"},
+        answer.status_code,
+    )
+    if answer.status_code == 401 and request.headers.get("sec-fetch-site") == "cross-site":
+        page.headers["refresh"] = f"0; url={request.url}"  # a link elsewhere led here, so that no cookie was sent
+    if answer.status_code == 503 and request.method == "GET":
+        page.headers["refresh"] = "5"
+    return page
+
+
+def _cookie(request: Request) -> str:
+    """Return the name of our cookie. Browsers send it to all ports, where there may be other daemons."""
+    return f"postroom-{request.app.state.port}"

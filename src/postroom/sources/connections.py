@@ -1,0 +1,66 @@
+"""The tokens and forge clients of the sources."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from postroom.forges.connect import connect
+from postroom.forges.errors import BadToken
+from postroom.forges.forge import Forge
+from postroom.forges.model import Location
+from postroom.forges.tokens import GH, read_token
+from postroom.sources.access import FORGE_KINDS
+from postroom.sources.settings import Source
+
+GH_CACHE_S = 60
+
+
+@dataclass(kw_only=True)
+class _Connection:
+    token: str
+    forge: Forge
+    previous: Forge | None
+    """The client for the token before, which may still be in use. The next change of token closes it."""
+
+
+class Connections:
+    """Keeps one client for each repository of a source, since the client holds the cache for conditional requests."""
+
+    def __init__(self, source: Callable[[str], Source]) -> None:
+        self.source = source
+        self._open: dict[tuple[str, Location], _Connection] = {}
+        self._gh_tokens: dict[str, tuple[str, float]] = {}
+
+    async def token(self, name: str) -> str:
+        """Return a source's current token. Raise BadToken, or NotFound for an unknown source."""
+        source = self.source(name)
+        if not source.token:
+            raise BadToken(f"the source {name} has no token", hint='Add token = "env:NAME" to its settings.')
+        if source.token != GH:
+            return read_token(source.token, source.base_url)
+        token, expires_at = self._gh_tokens.get(source.base_url, ("", 0))
+        if time.monotonic() >= expires_at:
+            token = await asyncio.to_thread(read_token, GH, source.base_url)
+            self._gh_tokens[source.base_url] = (token, time.monotonic() + GH_CACHE_S)
+        return token
+
+    async def get(self, name: str, repository: str) -> Forge:
+        """Return the client for a repository of a forge source. Callers do not close it."""
+        source = self.source(name)
+        token = await self.token(name)
+        location = Location(kind=FORGE_KINDS[source.provider], url=source.base_url, repository=repository)
+        old = self._open.get((name, location))
+        if old and old.token == token:
+            return old.forge
+        forge = connect(location, token)
+        self._open[name, location] = _Connection(token=token, forge=forge, previous=old.forge if old else None)
+        if old and old.previous:
+            await old.previous.aclose()
+        return forge
+
+    async def close(self) -> None:
+        """Close all clients."""
+        for connection in self._open.values():
+            for forge in filter(None, (connection.forge, connection.previous)):
+                await forge.aclose()

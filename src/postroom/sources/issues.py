@@ -1,0 +1,68 @@
+"""What an event means for work on its issue, judged without the database."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from postroom.forges.model import Action
+from postroom.sources.model import Facts, IssueState
+from postroom.sources.rules import ME, matches, name_accounts
+from postroom.sources.trust import has_name
+
+MARKER = re.compile(r"^\\?<\\?!-- postroom:", re.MULTILINE)
+"""A quoted marker does not count. The backslashes allow for services that escape HTML in Markdown."""
+
+
+def is_own(action: Action, text: str) -> bool:
+    """Return whether Postroom wrote this. The author proves nothing, since the token is often a person's own."""
+    return action in (Action.OPENED, Action.EDITED, Action.COMMENT, Action.COMMENT_EDITED) and bool(MARKER.search(text))
+
+
+@dataclass(frozen=True, kw_only=True)
+class IssuePolicy:
+    """The settings of a source that start and stop work on issues."""
+
+    label: str
+    require_label: bool
+    accounts: Sequence[str]
+
+    def objection(self, facts: Facts) -> str:
+        """Return why the preset makes no todo of an event, or an empty string."""
+        issue = facts.issue
+        if issue.is_closed:
+            return f"{facts.number} is closed"
+        if issue.is_outdated:
+            return "the check result is outdated"
+        if self.require_label and not has_name(issue.labels, self.label):
+            return f"the label {self.label} is required"
+        is_routine = issue.did(Action.COMMENT, Action.COMMENT_EDITED, Action.EDITED, Action.LABELLED)
+        if is_routine and self.is_agent(facts.author) and not self.is_request(issue):
+            return f"{facts.author} is one of the source's accounts"
+        return ""
+
+    def is_request(self, issue: IssueState) -> bool:
+        """Return whether an event explicitly asks for work, so that even a finished issue is taken up again."""
+        return (
+            issue.did(Action.OPENED, Action.REOPENED)
+            or (issue.did(Action.LABELLED) and has_name(issue.added, self.label))
+            or (issue.did(Action.ASSIGNED) and any(map(self.is_agent, issue.added)))
+        )
+
+    def withdrawal(self, issue: IssueState) -> str:
+        """Return why an event ends all work on its issue, or an empty string."""
+        if issue.is_deleted:
+            return "was deleted or transferred"
+        if issue.did(Action.CLOSED, Action.MERGED):
+            return "was closed"
+        if issue.did(Action.UNLABELLED) and has_name(issue.removed, self.label):
+            return f"lost the label {self.label}"
+        return ""
+
+    def is_unassigned(self, issue: IssueState) -> bool:
+        """Return whether an event took away the last assignment that asks for work, and no label asks for it."""
+        remaining = [name for name in issue.assignees if not self.accounts or self.is_agent(name)]
+        return issue.did(Action.UNASSIGNED) and not remaining and not has_name(issue.labels, self.label)
+
+    def is_agent(self, name: str) -> bool:
+        """Return whether an account is one of the source's `accounts`."""
+        return bool(self.accounts) and any(matches(name, each) for each in name_accounts([ME], self.accounts))

@@ -1,0 +1,75 @@
+"""The state of a polled repository, and what other parts see of a poll."""
+
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from dataclasses import dataclass, field
+
+from postroom.core.fields import Time
+from postroom.forges.forge import Forge
+from postroom.forges.model import Activity
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.model import Provenance
+from postroom.sources.settings import Source
+
+
+@dataclass
+class PollState:
+    """The health of one polled repository."""
+
+    source: str
+    repository: str
+    polled_at: Time | None
+    """When the repository was last fully caught up. The time since then is the lag."""
+    next_at: Time
+    failures: int
+    """Consecutive failed polls."""
+    error: str | None
+    fix: str | None
+    quota_remaining: int | None
+    """Requests left in the forge's rate limit, if it reports one."""
+    quota_limit: int | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Position:
+    """Where a poll starts."""
+
+    source: str
+    repository: str
+    cursor: str
+    failures: int
+    wakes: int
+    """Requests for an early poll so far. If more arrive during the poll, another one follows."""
+    has_error: bool
+
+
+@dataclass(kw_only=True)
+class Poll:
+    """One poll of one repository."""
+
+    source: Source
+    repository: str
+    forge: Forge
+    activities: list[Activity]
+    """What is new, oldest first, without Postroom's own comments."""
+    _trusted: dict[str, bool] = field(default_factory=dict)
+
+    async def trusts(self, account: str) -> bool:
+        """Return whether an account is in `trusted_authors` or has write access."""
+        if account not in self._trusted:
+            is_listed = self.source.trust.trusts_actor(Provenance(is_public=True, actor=account))
+            self._trusted[account] = is_listed or (bool(account) and await self.forge.can_write(account))
+        return self._trusted[account]
+
+
+@dataclass(kw_only=True)
+class Watched:
+    """What a watcher makes of a poll."""
+
+    handled: Collection[str] = ()
+    """The ids of activities that are stored as events, but skip the rules."""
+    store: Callable[[TodoTransaction, Mapping[str, str]], Awaitable[None]] | None = None
+    """Runs in the cursor's transaction, with the event ids by activity id. It may be repeated after a deadlock."""
+
+
+Watcher = Callable[[Poll], Awaitable[Watched]]
+"""Called in every poll, before its transaction. An error fails the poll, and the cursor stays."""

@@ -1,0 +1,33 @@
+"""MCP tools for webhooks. `service.py` decides what a tool does."""
+
+from typing import Annotated, Any
+
+from mcp.server.mcpserver import Context
+from mcp.server.mcpserver.resolve import Resolve
+from mcp_types import CallToolResult
+from pydantic import Field
+
+from postroom.agents.identity.tools import Caller
+from postroom.core.http.mcp import answer, request_of
+from postroom.sources.service import Webhooks
+
+
+async def _webhooks(context: Context) -> Webhooks:
+    webhooks: Webhooks = request_of(context).app.state.webhooks
+    return webhooks
+
+
+Service = Annotated[Webhooks, Resolve(_webhooks)]
+
+
+async def get_event(
+    webhooks: Service,
+    caller: Caller,
+    id: Annotated[str, Field(description="The event_id of a todo.")],
+    part: Annotated[int | None, Field(ge=1, description="Page number, for a body too long for one result.")] = None,
+) -> CallToolResult:
+    """Read the body of the webhook that created a todo."""
+    return answer(await webhooks.read_body(caller, id), part)
+
+
+TOOLS: list[Any] = [get_event]

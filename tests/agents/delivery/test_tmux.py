@@ -1,0 +1,473 @@
+"""Messages for agents in tmux panes: each arrives once and whole, and nothing else is touched. tmux is real."""
+
+import asyncio
+import os
+import shutil
+import signal
+import time
+from collections.abc import Callable
+from contextlib import nullcontext
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from conftest import Post
+from postroom.agents.delivery import tmux
+from postroom.agents.delivery.adapter import Busy, Due, Gone
+from postroom.agents.delivery.programs import load_programs
+from postroom.agents.delivery.text import plain
+from postroom.agents.delivery.tmux import Tmux, locate
+from postroom.agents.identity.model import Agent
+from postroom.client import Client
+from postroom.errors import Conflict, Invalid
+from processes import until
+from standins.terminal import Terminal
+
+WRAPPER = """#!/bin/sh
+# tmux, but something else happens before or after one of its commands.
+tmux() { %(tmux)s -S %(socket)s "$@"; }
+case "$*" in *%(command)s*) %(before)s ;; esac
+%(tmux)s "$@"
+case "$*" in *%(command)s*) %(after)s ;; esac
+"""
+DIE = """tmux set-option -p -t %0 remain-on-exit on; kill -9 $(tmux display -p -t %0 '#{pane_pid}')
+until [ $(tmux display -p -t %0 '#{pane_dead}') = 1 ]; do :; done"""
+
+LONG = "żółć 漢字 😀 'single' \"double\" $HOME `id` $(id) back\\slash !1 !! ; #\n" * 100
+ACTING = "end\x1b[201~\rrm -rf /\x03\x04\x15\x1a\x7f\x9b201~\u202eback"
+COMMANDS = [
+    "/exit",
+    "!rm -rf /",
+    "-R",
+    "ends with;",
+    "'; touch /tmp/x; '",
+    "#{pid} %0",
+    "Do you want to?\nEsc to cancel",
+]
+
+
+@pytest.fixture
+def adapter(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Tmux:
+    monkeypatch.setattr(tmux, "ENTER_S", 0.2)
+    monkeypatch.setattr(tmux, "ENTER_LINE_S", 0.001)
+    return Tmux(load_programs(tmp_path / "programs.toml"))
+
+
+@pytest.fixture
+def around(terminal: Terminal, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Callable[..., None]:
+    """Let something happen before or after one command of tmux, from now on."""
+    values = {"tmux": shutil.which("tmux"), "socket": terminal.socket}
+
+    def wrap(command: str = "nothing", before: str = ":", after: str = ":") -> None:
+        (tmp_path / "new").write_text(WRAPPER % {**values, "command": command, "before": before, "after": after})
+        (tmp_path / "new").chmod(0o755)
+        (tmp_path / "new").rename(tmp_path / "tmux")
+
+    wrap()
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    return wrap
+
+
+def message(body: str = "hello", id: str = "msg_1") -> Due:
+    fields: dict[str, Any] = dict.fromkeys(Due.__dataclass_fields__)
+    return Due(**fields | {"id": id, "body": body, "sender": "bob", "kind": "chat"})
+
+
+async def free(adapter: Tmux, agent: Agent, due: Due | None = None) -> None:
+    """Wait until the agent takes messages."""
+    deadline = time.monotonic() + 10
+    while True:
+        try:
+            return await adapter.check(agent, due)
+        except Busy:
+            if time.monotonic() > deadline:
+                raise
+            await asyncio.sleep(0.02)
+
+
+async def test_each_message_is_sent_once_and_whole(
+    terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("LC_ALL", "C")
+    agent = await terminal.attach()
+    bodies = ["hello", "two\nlines\n\n\n", LONG, LONG * 8, ACTING, *COMMANDS]
+    messages = [message(body, id=f"{number}' ; kill-server ; '#{{pid}}") for number, body in enumerate(bodies)]
+    for due in messages:
+        await free(adapter, agent)
+        assert not await adapter.find(agent, due)
+        await adapter.deliver(agent, due)
+        assert await adapter.find(agent, due)
+    assert terminal.facts("sent") == list(map(plain, messages))
+    assert not terminal.facts("control") + terminal.facts("too_soon")
+    assert not terminal.tmux("list-buffers")
+
+
+@pytest.mark.parametrize(
+    ("begin", "end", "reason"),
+    [
+        ({"dialog": True}, {"dialog": False}, "asks: Do you want to proceed."),
+        ({"working": True}, {"working": False}, "is working"),
+        ({"starting": True}, {"starting": False}, "is not ready yet"),
+        ({"draft": "half a thou"}, {"draft": ""}, "has something in its prompt"),
+        ("copy-mode -t %0", "send-keys -t %0 -X cancel", "copy mode"),
+        ("select-pane -t %0 -d", "select-pane -t %0 -e", "input is turned off"),
+        ("set-option -w synchronize-panes on", "set-option -w synchronize-panes off", "all panes"),
+    ],
+)
+async def test_an_agent_that_cannot_take_a_message_is_left_alone(
+    terminal: Terminal, adapter: Tmux, begin: Any, end: Any, reason: str
+) -> None:
+    async def do(what: Any) -> None:
+        await terminal.order(**what) if isinstance(what, dict) else terminal.tmux(*what.split())
+
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    await do(begin)
+    before = terminal.log.read_text()
+    for attempt in (adapter.check, adapter.deliver):
+        with pytest.raises(Busy, match=reason) as busy:
+            await attempt(agent, message())
+        assert busy.value.working == (begin in ({"dialog": True}, {"working": True}))
+    assert terminal.log.read_text() == before
+    await do(end)
+    await free(adapter, agent)
+    await adapter.deliver(agent, message())
+    assert terminal.facts("sent") == [plain(message())]
+    assert not terminal.facts("answered")
+
+
+async def test_a_message_waits_while_somebody_types(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    around("capture-pane", after="tmux send-keys x; until tmux capture-pane -p | grep -q ' x'; do :; done")
+    with pytest.raises(Busy, match="types"):
+        await adapter.check(agent, message())
+
+
+async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:
+    terminal.pane = terminal.open("bash --norc")
+    agent = await terminal.attach()
+    for command, name in [("PS1='❯ '", "bash"), ("sleep 60", "sleep")]:
+        terminal.type(command, "Enter")
+        await until(partial(terminal.has, "pane_current_command", name))
+        with pytest.raises(Busy, match=f"is not in front: {name} is") as busy:
+            await adapter.deliver(agent, message())
+        assert not busy.value.working
+    terminal.type("C-c")
+    await until(partial(terminal.has, "pane_current_command", "bash"))
+    terminal.type(terminal.command, "Enter")
+    await free(adapter, agent)
+    await adapter.deliver(agent, message())
+    assert terminal.facts("sent") == [plain(message())]
+
+
+@pytest.mark.parametrize(
+    "end",
+    [
+        "kill-pane -t %0",
+        "kill-server",
+        "respawn-pane -k -t %0 cat",
+        "set -p -t %0 remain-on-exit on ; respawn-pane -k -t %0 true",
+    ],
+)
+async def test_a_pane_that_is_gone_stays_gone(terminal: Terminal, adapter: Tmux, end: str) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    if end != "kill-server":
+        terminal.open("cat")
+    terminal.tmux(*end.split())
+    if "true" in end:
+        await until(partial(terminal.has, "pane_dead", "1"))
+    if end == "kill-server":
+        with pytest.raises(Gone):
+            await adapter.check(agent, None)
+        assert terminal.open(terminal.command) == terminal.pane
+    for attempt in (adapter.check, adapter.deliver, adapter.find):
+        with pytest.raises(Gone):
+            await attempt(agent, message())
+    assert terminal.tmux("list-sessions")
+    assert not terminal.facts("sent")
+
+
+@pytest.mark.parametrize(("socket", "pane"), [("", "%9"), ("", "main:%0"), ("", "%0;kill-server"), ("x", "%0")])
+async def test_only_a_pane_that_is_there_can_be_attached(terminal: Terminal, socket: str, pane: str) -> None:
+    with pytest.raises(Invalid):
+        await locate(terminal.socket + socket, pane)
+    assert terminal.tmux("list-sessions")
+
+
+async def test_a_pane_that_changes_before_the_paste_gets_nothing(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    terminal.open("cat")
+    for change in ("tmux copy-mode -t %0", DIE):
+        around("load-buffer", before=change)
+        with pytest.raises(Busy, match="just changed"):
+            await adapter.deliver(agent, message())
+        assert not terminal.tmux("list-buffers")
+        terminal.tmux("copy-mode", "-q", "-t", "%0")
+    assert terminal.tmux("list-sessions")
+    assert not terminal.facts("sent")
+
+
+@pytest.mark.parametrize("body", ["hello", LONG])
+@pytest.mark.parametrize("moment", ["before", "after"])
+@pytest.mark.parametrize("command", ["load-buffer", "send-keys", "taken"])
+async def test_a_write_that_was_interrupted_is_completed(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None], command: str, moment: str, body: str
+) -> None:
+    arrived = command == "taken" or (command, moment) == ("send-keys", "after")
+    agent, due = await terminal.attach(), message(body)
+    await free(adapter, agent)
+    around(command, **{moment: "echo killed >&2; exit"})
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, due)
+    around()
+    if was_pasted := (command, moment) != ("load-buffer", "before"):
+        await until(lambda: terminal.shows("[Pasted" if body == LONG else "hello") and terminal.shows("Try") == arrived)
+        if not arrived:
+            with pytest.raises(Busy, match="not sent"):
+                await adapter.check(agent, message(id="msg_2"))
+    assert await adapter.find(agent, due) == was_pasted
+    if not was_pasted:
+        await free(adapter, agent, due)
+        await adapter.deliver(agent, due)
+    assert terminal.facts("sent") == [plain(due)]
+    assert await adapter.find(agent, due)
+
+
+@pytest.mark.parametrize("closes", [False, True])
+async def test_nobody_knows_what_a_program_got_just_before_it_ended(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None], closes: bool
+) -> None:
+    terminal.pane = terminal.open(f"sh -c 'while true; do {terminal.command}; done'")
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    shell = terminal.tmux("display-message", "-p", "-t", terminal.pane, "#{pane_pid}")
+    ended = f"pkill -KILL {'--session' if closes else '--parent'} {shell}"
+    around("send-keys", before=f"pkill -STOP --parent {shell}", after=ended)
+    with pytest.raises(RuntimeError, match="it was pasted"):
+        await adapter.deliver(agent, message())
+    with pytest.raises(Gone) if closes else nullcontext():
+        assert await adapter.find(agent, message()) is None
+    assert not terminal.facts("sent")
+
+
+@pytest.mark.parametrize("case", ["a dialog opens", "the agent hangs", "the agent ends", "the user presses Enter"])
+async def test_what_happens_between_paste_and_enter(
+    terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch, case: str
+) -> None:
+    terminal.pane = terminal.open("bash --norc")
+    terminal.tmux("kill-pane", "-t", "%0")
+    terminal.type(f"PS1='❯ '; {terminal.command}", "Enter")
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(tmux, "ENTER_S", 60)
+    monkeypatch.setattr(tmux, "ENTER_MOST_S", 60)
+    monkeypatch.setattr(tmux, "SUBMIT_S", 2)
+    if case == "the agent hangs":
+        await terminal.order(deaf=True)
+    delivering = asyncio.create_task(adapter.deliver(agent, message()))
+    await until(lambda: terminal.shows("[postroom") or case == "the agent hangs")
+    if case == "the user presses Enter":
+        await asyncio.sleep(0.2)
+        terminal.type("Enter")
+        await delivering
+    else:
+        await terminal.order(dialog=case == "a dialog opens", ended=case == "the agent ends")
+        with pytest.raises(RuntimeError, match="it was pasted"):
+            await delivering
+        assert not terminal.facts("sent")
+        if case == "the agent ends":
+            terminal.type(terminal.command, "Enter")
+            await free(adapter, agent)
+        else:
+            with pytest.raises(Busy, match="does not show"):
+                await adapter.find(agent, message())
+            await terminal.order(dialog=False, deaf=False)
+            await until(lambda: terminal.shows("[postroom"))
+        monkeypatch.undo()
+        assert await adapter.find(agent, message()) == (case != "the agent ends")
+        if case == "the agent ends":
+            await adapter.deliver(agent, message())
+    assert terminal.facts("sent") == [plain(message())]
+    assert not terminal.facts("answered")
+
+
+async def test_a_message_whose_enter_is_read_late_never_counts_as_failed(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    hang = f"""echo '{{"deaf": true}}' > {terminal.fifo}; until grep -q obeyed {terminal.log}; do :; done"""
+    around("send-keys", before=hang, after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, message())
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    with pytest.raises(Busy, match="Enter does not send"):
+        await adapter.find(agent, message())
+    await terminal.order(deaf=False)
+    await free(adapter, agent)
+    assert await adapter.find(agent, message())
+    assert terminal.facts("sent") == [plain(message())]
+
+
+@pytest.mark.parametrize("step", ["pasted", "sent"])
+async def test_a_message_that_was_deleted_from_the_prompt_is_not_delivered(
+    terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch, step: str
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(adapter.programs["claude"], "submit", "Space")  # a key that sends nothing
+    monkeypatch.setattr(tmux, "ENTERS", int(step == "sent"))
+    delivering = asyncio.create_task(adapter.deliver(agent, message()))
+    await until(lambda: terminal.shows("hello") and step in terminal.tmux("show-options", "-p", tmux.NOTE))
+    delivering.cancel()
+    await terminal.order(draft="")
+    await until(lambda: not terminal.shows("hello"))
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    assert await adapter.find(agent, message()) is None
+
+
+async def test_enter_waits_for_the_end_of_copy_mode(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    around("send-keys", before="tmux copy-mode -t %0")
+    delivering = asyncio.create_task(adapter.deliver(agent, message()))
+    await until(partial(terminal.has, "pane_in_mode", "1"))
+    around()
+    terminal.tmux("copy-mode", "-q", "-t", "%0")
+    await delivering
+    assert terminal.facts("sent") == [plain(message())]
+
+
+async def test_a_message_that_is_written_again_does_not_send_a_draft(terminal: Terminal, adapter: Tmux) -> None:
+    agent, due = await terminal.attach(), message(LONG)
+    await free(adapter, agent)
+    await adapter.deliver(agent, due)
+    await terminal.order(draft="[Pasted text #7 +9 lines]")
+    with pytest.raises(Busy, match="not sent"):
+        await adapter.deliver(agent, due)
+
+
+async def test_writers_do_not_mix(terminal: Terminal, tmp_path: Path) -> None:
+    agent = await terminal.attach()
+    messages = [message(f"{number} {LONG}", id=f"msg_{number}") for number in range(4)]
+
+    async def write(due: Due) -> None:
+        adapter = Tmux(load_programs(tmp_path / "none"))
+        while True:
+            try:
+                return await adapter.deliver(agent, due)
+            except Busy:
+                await asyncio.sleep(0.05)
+
+    await asyncio.gather(*map(write, messages))
+    assert sorted(terminal.facts("sent")) == list(map(plain, messages))
+
+
+async def test_nothing_is_pasted_behind_a_paste_that_is_not_shown_yet(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    await terminal.order(deaf=True)
+    around("load-buffer", after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, message())
+    for id in ("msg_1", "msg_2"):
+        with pytest.raises(Busy, match="does not show"):
+            await adapter.deliver(agent, message(id=id))
+
+
+async def test_a_writer_does_not_take_the_next_paste_for_its_own(
+    terminal: Terminal, adapter: Tmux, around: Callable[..., None]
+) -> None:
+    agent, first, second = await terminal.attach(), message(LONG), message(LONG, id="msg_2")
+    await free(adapter, agent)
+    around("send-keys", after="until tmux capture-pane -p | grep -q 'text #2'; do sleep 0.02; done")
+    delivering = asyncio.create_task(adapter.deliver(agent, first))
+    await until(lambda: terminal.facts("sent"))
+    await free(adapter, agent)
+    around("load-buffer", after="echo killed >&2")
+    with pytest.raises(RuntimeError, match="killed"):
+        await adapter.deliver(agent, second)
+    await delivering
+    assert terminal.facts("sent") == [plain(first)]
+    await adapter.deliver(agent, second)
+    assert terminal.facts("sent") == [plain(first), plain(second)]
+
+
+async def test_a_server_that_hangs_holds_nobody_up(
+    terminal: Terminal, adapter: Tmux, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(tmux, "CALL_S", 0.3)
+    server = int(terminal.tmux("display-message", "-p", "#{pid}"))
+    os.kill(server, signal.SIGSTOP)
+    with pytest.raises(TimeoutError):
+        await adapter.check(agent, None)
+    os.kill(server, signal.SIGCONT)
+    monkeypatch.undo()
+    await free(adapter, agent)
+
+
+async def test_a_new_pane_cannot_say_what_has_arrived_in_the_old_one(
+    anna: Client, terminal: Terminal, around: Callable[..., None]
+) -> None:
+    server = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}"
+    around("taken", before="tmux wait-for moved; echo killed >&2")
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": f"{server}:%0"})
+    await anna.request("POST", "/v1/messages", {"id": "m1", "recipient": "bob", "body": "Hello"})
+    await until(lambda: terminal.facts("sent"))
+    moved = {"name": "bob", "place": f"{server}:{terminal.open('cat')}", "replace": True}
+    await anna.request("POST", "/v1/agents", moved)
+    terminal.tmux("wait-for", "-S", "moved")
+    while not (error := (await anna.request("GET", "/v1/messages/m1"))["deliveries"][0]["last_error"]):
+        await asyncio.sleep(0.05)
+    assert error == "it may have arrived already"
+
+
+async def test_a_paste_that_enter_never_sends_can_be_cancelled(post, anna, terminal, around, monkeypatch):
+    around("send-keys", before="exit")
+    place = f"tmux:{terminal.socket}:{terminal.tmux('display-message', '-p', '#{pid}')}:%0"
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": place})
+    for id in ("stuck", "next"):
+        await anna.request("POST", "/v1/messages", {"id": id, "recipient": "bob", "body": id})
+    await until(lambda: terminal.shows("stuck"))
+    with pytest.raises(Conflict, match="being written"):
+        await anna.request("POST", "/v1/messages/stuck/cancel")
+    await post.let_pass(21)
+    [cancelled] = (await anna.request("POST", "/v1/messages/stuck/cancel"))["deliveries"]
+    assert (cancelled["reason"], cancelled["in_doubt"]) == ("cancelled", True)
+    await terminal.order(draft="")
+    monkeypatch.setattr(tmux, "SHOWN_S", 0)
+    await until(lambda: terminal.shows("message next"))
+    around()
+    await until(lambda: terminal.facts("sent"))
+    assert [text.splitlines()[-1] for text in terminal.facts("sent")] == ["next"]
+
+
+async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna: Client, terminal: Terminal) -> None:
+    pid = terminal.tmux("display-message", "-p", "#{pid}")
+    async with post.agent("bob") as bob:
+        await bob.request("POST", "/v1/agents", {"place": f"tmux:{terminal.socket}:{pid}:{terminal.pane}"})
+        await bob.create("builds", "x")
+        [todo] = await bob.claim_next()
+    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello"})
+    await until(lambda: terminal.facts("sent"))
+    assert terminal.facts("sent")[0].endswith(f"acknowledge: postroom ack {sent['message']['id']}]\nHello")
+    terminal.tmux("kill-server")
+    await post.let_pass(20)
+    async with asyncio.timeout(20):
+        while (await anna.get(todo["id"]))["state"] == "claimed":
+            await post.let_pass(0)

@@ -1,0 +1,76 @@
+"""An agent in a tmux pane gets its messages there, as its user sees it at the command line."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+from conftest import Post
+from postroom.core.process import read_process
+from processes import client, serve, until
+from standins.terminal import Terminal
+
+
+async def test_a_message_from_the_command_line_is_in_the_pane(terminal: Terminal, tmp_path: Path) -> None:
+    postroom = f"{sys.executable} -m postroom"
+    environment = {**os.environ, "POSTROOM_DATA": str(tmp_path)}
+
+    def run(command: str) -> str:
+        return subprocess.check_output(f"{postroom} {command}".split(), env=environment, text=True, timeout=20)
+
+    with serve(tmp_path):
+        assert "nobody has used the name" in run("send robin Welcome")
+        terminal.pane = terminal.open(f"env POSTROOM_DATA={tmp_path} bash --norc")
+        terminal.tmux("kill-pane", "-t", "%0")
+        terminal.type(f"{postroom} attach robin --channel news", "Enter")
+        await until(lambda: terminal.shows("robin gets its messages in this pane"))
+        await until(lambda: terminal.shows("waiting: admin: Welcome"))
+        terminal.type(terminal.command, "Enter")
+        await until(lambda: len(terminal.facts("sent")) == 1)
+        run("send channel:news Hello")
+        await until(lambda: terminal.shows("Hello"))
+        await until(lambda: len(terminal.facts("sent")) == 2)
+        assert [text.partition("\n")[2] for text in terminal.facts("sent")] == ["Welcome", "Hello"]
+        run("detach robin")
+        run("send robin Bye")
+        assert "Bye" in run("inbox robin")
+
+
+async def test_a_daemon_that_is_killed_while_it_writes_loses_and_doubles_nothing(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    with serve(tmp_path):
+        async with client(tmp_path, "bob") as bob:
+            server = terminal.tmux("display-message", "-p", "#{pid}")
+            place = {"name": "robin", "place": f"tmux:{terminal.socket}:{server}:%0"}
+            await bob.request("POST", "/v1/agents", place)
+            for body in ("one", "two"):
+                await bob.request("POST", "/v1/messages", {"recipient": "robin", "body": body})
+            await until(lambda: terminal.shows("[postroom"))
+    with serve(tmp_path):
+        await until(lambda: len(terminal.facts("sent")) == 2, 60)
+        assert [text.partition("\n")[2] for text in terminal.facts("sent")] == ["one", "two"]
+
+
+async def test_panes_of_one_folder_have_names_of_their_own_until_they_close(post: Post, terminal: Terminal) -> None:
+    server, pid = terminal.tmux("display-message", "-p", "-t", "%0", "#{pid} #{pane_pid}").split()
+
+    async def attach(pane: str, **wanted: str) -> object:
+        ids = f"tmux:{terminal.socket}:{server}:{pane}"
+        headers = {"postroom-ids": ids, "postroom-directory": "/home/me/shop"}
+        return (await person.http.post("/v1/agents", json=wanted, headers=headers)).json()["name"]
+
+    async with post.agent("") as person:
+        second, third = terminal.open("cat"), terminal.open("cat")
+        assert [await attach(pane) for pane in ("%0", second, "%0")] == ["shop", "shop-2", "shop"]
+        terminal.tmux("kill-pane", "-t", "%0")
+        await until(lambda: read_process(int(pid)) is None)
+        assert await attach(third) == "shop"
+        assert await attach(third, place="inbox") == "shop"
+        pid = terminal.tmux("display-message", "-p", "-t", second, "#{pane_pid}")
+        terminal.tmux("kill-pane", "-t", second)
+        await until(lambda: read_process(int(pid)) is None)
+        await post.app.state.agents.leave_closed()
+        agents: Any = await person.request("GET", "/v1/agents")
+        assert [(agent["name"], agent["alive"]) for agent in agents] == [("shop", True), ("shop-2", False)]

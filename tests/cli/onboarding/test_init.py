@@ -1,0 +1,145 @@
+"""`postroom init` in clones of hosted repositories."""
+
+import asyncio
+import os
+import re
+import subprocess
+import sys
+import tomllib
+
+import pytest
+
+from postroom.cli.onboarding.credentials import VARIABLES
+from processes import client, serve, until
+from standins.forges.driver import git
+
+
+@pytest.fixture
+def init(tmp_path):
+    """Run the command in an environment that has only the given tokens, and a script called `fixer`."""
+    (tmp_path / "bin").mkdir()
+    programs = {"fixer": "echo fixed > cart", "claude": "true", "gh": "echo $GH_LOGIN", "systemctl": "exit 1"}
+    for name, script in programs.items():
+        (tmp_path / "bin" / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / "bin" / name).chmod(0o755)
+    base = {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
+
+    def run(folder, *flags, name="init", typed="", **variables):
+        command = [sys.executable, "-m", "postroom", name, *flags]
+        done = subprocess.run(
+            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=60
+        )
+        return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+    return run
+
+
+async def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp_path):
+    hosted.commit("main", {"Makefile": "test:\n\tgrep fixed cart\n"})
+    token = {VARIABLES[hosted.kind][0]: hosted.tokens["owner"] + "\r"}
+    code, said = init(hosted.clone(tmp_path / "shop"), "--yes", "--program", "../bin/fixer", **token)
+    assert code == 0, said
+    assert "next: postroom serve" in said
+    assert hosted.tokens["owner"] not in said + (tmp_path / "d/postroom.toml").read_text()
+    assert [file.stat().st_mode & 0o777 for file in tmp_path.glob("d/tokens/*")] == [0o600]
+    assert "postroom" in hosted.labels()
+    hosted.open_issue("Not for Postroom")
+    hosted.label(issue := hosted.open_issue())
+    with serve(tmp_path / "d"):
+        await until(hosted.pulls, 90)
+        async with client(tmp_path / "d", "anna") as anna:
+            assert len((await anna.request("GET", "/v1/todos"))["todos"]) == 1
+    [pull] = hosted.pulls()
+    assert f"Closes {issue}" in pull.body
+    assert "make test" in pull.body
+    assert hosted.read(pull.head, "cart") == "fixed\n"
+
+
+def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, tmp_path):
+    file = tmp_path / "d/postroom.toml"
+    file.parent.mkdir()
+    file.write_text("\ufeff# mine\r\nport = 7000")
+    shop, login = github.clone(tmp_path / "shop"), {"GH_LOGIN": github.tokens["bot"]}
+    code, said = init(shop, "--check", "make test", typed="y\nn\n", **login)
+    assert (code, "editing the workspace" in said) == (0, True), said
+    first = file.read_text()
+    code, said = init(shop, "--no-service", **login)
+    assert (code, "Already set up" in said, file.read_text()) == (0, True, first)
+    (tmp_path / "token").write_text(gitlab.tokens["bot"])
+    assert init(gitlab.clone(tmp_path / "blog"), "--yes", "--token-file", "~/token")[0] == 0
+    settings = tomllib.loads(file.read_text())
+    assert file.read_text().startswith("# mine\nport = 7000\n")
+    assert [source["token"] for source in settings["source"]] == ["gh", f"file:{tmp_path}/token"]
+    assert [[source["queue"]] for source in settings["source"]] == [runner["queues"] for runner in settings["runner"]]
+    assert len({source["queue"] for source in settings["source"]}) == 2
+    assert "Bash(make test)" in settings["runner"][0]["arguments"]
+
+
+def test_a_refusal_names_its_cause_and_changes_nothing(github, init, tmp_path):
+    shop, tokens = github.clone(tmp_path / "shop"), github.tokens
+    refusals = {
+        "not a git repository": init(tmp_path, "--yes"),
+        "there is no token": init(shop, "--yes", GH_TOKEN=tokens["bot"]),  # that one is meant for github.com
+        "there is no aider": init(shop, "--yes", "--program", "aider"),
+        "not confirmed": init(shop, GH_LOGIN=tokens["bot"]),
+        "cannot write": init(shop, "--yes", GH_LOGIN=tokens["read-only"]),
+        "401": init(shop, "--yes", GH_LOGIN="expired"),
+    }
+    for cause, (code, said) in refusals.items():
+        assert (code, cause in said) == (1, True), said
+    assert (github.labels(), (tmp_path / "d").exists()) == ([], False)
+
+
+async def test_source_test_polls_instead_of_inventing_an_issue(github, init, tmp_path):
+    assert init(github.clone(tmp_path / "shop"), "--yes", GH_ENTERPRISE_TOKEN=github.tokens["owner"])[0] == 0
+    [token] = tmp_path.glob("d/tokens/*")
+    with serve(tmp_path / "d"):
+        code, said = init(tmp_path, "test", token.name, name="source")
+        assert (code, f"polls {github.name}: caught up" in said) == (0, True), said
+        token.write_text("expired")
+        code, said = init(tmp_path, "test", token.name, name="source")
+        assert (code, "401" in said, "Replace the token" in said) == (1, True, True), said
+        async with client(tmp_path / "d", "anna") as anna:
+            assert (await anna.request("GET", "/v1/todos"))["todos"] == []
+
+
+@pytest.mark.timeout(400)
+async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_token(gitea, init, tmp_path):
+    shop = gitea.clone(tmp_path / "shop")
+    git(shop, "remote", "set-url", "origin", f"git@localhost:{gitea.name}.git")
+    gitea.commit("main", {"news": "new\n"})
+    gitea.api("PATCH", "", private=True)
+    (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ncat news >> cart; cp cart {tmp_path}")
+    code, said = init(shop, "--yes", "--url", gitea.url, "--program", "../bin/fixer", GITEA_TOKEN=gitea.tokens["owner"])
+    assert code == 0, said
+    file = tmp_path / "d/postroom.toml"
+    file.write_text(file.read_text().replace("poll = true", "poll = true\npoll_interval_s = 1"))
+    gitea.label(issue := gitea.open_issue())
+    with serve(tmp_path / "d", GIT_SSH_COMMAND="false"):
+        await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)
+        assert (tmp_path / "cart").read_text() == "new\n"
+        [pull] = gitea.pulls()
+        gitea.review(pull.ref, verdict="commented", lines=[("cart", 1, "Once more")])
+        await until(lambda: "Pushed an update" in str(gitea.comments(pull.ref)), 120)
+        gitea.close(pull.ref)
+        await until(lambda: "was closed" in str(gitea.comments(issue)), 60)
+    assert (tmp_path / "cart").read_text() == "new\nnew\n"
+
+
+async def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, tmp_path):
+    (tmp_path / "bin/systemctl").write_text('#!/bin/sh\ntouch "$HOME/$2"\n')
+    asking = asyncio.create_task(
+        asyncio.to_thread(init, github.clone(tmp_path / "shop"), "--yes", GH_ENTERPRISE_TOKEN=github.tokens["bot"])
+    )
+    await until((tmp_path / "restart").exists, 60)
+
+    def doctor():
+        environment = {"HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
+        command = [sys.executable, "-m", "postroom", "doctor"]
+        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60).stdout
+
+    with serve(tmp_path / "d"):  # as systemd would
+        code, said = await asking
+        assert (code, "next: postroom open" in said) == (0, True), said
+        await until(lambda: re.search(r"✓ polling .*caught up .* ago.*5,?000", doctor()), 60)
+    assert github.tokens["bot"] not in (tmp_path / ".config/systemd/user/postroom.service").read_text()

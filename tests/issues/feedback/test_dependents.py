@@ -1,0 +1,40 @@
+"""A step waits for the merge of its predecessor's pull request."""
+
+from issues.feedback.followed import on, sqlite
+from issues.publishing.project import Project, settle
+from standins.forges.driver import git
+
+
+@on("gitea")
+async def test_a_step_starts_from_the_fetched_base_after_the_merge(followed, hosted, post, anna):
+    [first] = await followed.todos()
+    followed.script("cp cart copy")
+    patient = await anna.create("inbox", "Patient", after=first.id)
+    eager = await anna.create("inbox", "Eager", after=first.id, wait_for="done")
+    assert (await anna.wait(eager, timeout_s=60)).state == "done"
+    assert [each.standing for each in (await anna.get(patient)).after] == ["unmerged"]
+    hosted.close(followed.ref)
+    await followed.look()
+    assert [each.what for each in await followed.problems("dependency")] == ["1 todo waiting for a closed pull request"]
+    hosted.reopen(followed.ref)
+    await followed.look()
+    assert (await followed.problems("dependency"), (await anna.get(patient)).blocked) == ([], "dependency")
+    hosted.merge(followed.ref)
+    await followed.look()
+    assert git(followed.folder, "rev-parse", f"postroom/{patient.id}^").strip() == hosted.branches()["main"]
+    for todo in (patient, eager):
+        assert git(followed.folder, "show", f"postroom/{todo.id}:copy") == hosted.read("main", "cart")
+
+
+@sqlite
+@on("github")
+async def test_a_step_waits_only_if_its_predecessor_gets_a_pull_request(post, hosted, anna):
+    project, blocked = Project(post, hosted), []
+    await project.configure()
+    for script in ("echo Nothing to do.", "echo full > cart"):
+        first = await project.add(script, delay_s=1000)
+        second = await anna.create("later", "Second", after=first)
+        await anna.run_now(first)
+        assert await settle(post) == []
+        blocked.append((await anna.get(second)).blocked)
+    assert blocked == [None, "dependency"]

@@ -1,0 +1,60 @@
+"""Closing, unlabelling and merging."""
+
+import asyncio
+
+import pytest
+
+from issues.feedback.followed import on, sqlite
+from issues.publishing.project import settle
+from standins.forges.driver import git
+
+pytestmark = [sqlite, on("github")]
+
+
+async def test_closing_cancels_the_work_and_reopening_resumes_feedback(followed, hosted):
+    await followed.hold()
+    hosted.comment(followed.ref, "One")
+    await followed.look()
+    hosted.close(followed.ref)
+    hosted.comment(followed.ref, "Two")
+    assert [todo.note for todo in await followed.look()] == ["the pull request was closed"]
+    assert followed.branch in hosted.branches()
+    hosted.reopen(followed.ref)
+    hosted.comment(followed.ref, "Three")
+    assert [todo.reason for todo in await followed.look()] == ["cancelled", None]
+
+
+@pytest.mark.parametrize("withdraw", ["close", "unlabel"])
+async def test_a_withdrawn_issue_gets_no_more_follow_ups(followed, hosted, withdraw):
+    await followed.hold()
+    hosted.comment(followed.ref, "One")
+    await followed.look()
+    getattr(hosted, withdraw)(followed.issue)
+    await followed.look()
+    hosted.comment(followed.ref, "Two")
+    hosted.set_status(followed.head(), "failed")
+    assert [todo.reason for todo in await followed.look()] == ["cancelled"]
+
+
+async def test_a_merge_during_a_run_keeps_the_unmerged_work_under_another_name(followed, hosted, post):
+    started = post.settings.data / "started"
+    followed.script(f"echo late > cart; touch {started}; sleep 100")
+    hosted.comment(followed.ref, "One more thing")
+    await followed.state.polling.poll_now("forge")
+    while not started.exists():
+        await asyncio.sleep(0.05)
+    hosted.merge(followed.ref)
+    await followed.state.polling.poll_now("forge")
+    while await settle(post):
+        await post.let_pass(1)
+        await asyncio.sleep(0.2)
+    [kept] = git(followed.folder, "branch", "--list", "postroom/*").split()
+    assert (kept.startswith(f"{followed.branch}-unmerged-"), list(hosted.branches())) == (True, ["main"])
+    assert git(followed.folder, "show", f"{kept}:cart") == "late\n"
+
+
+async def test_a_branch_that_is_checked_out_is_kept(followed, hosted):
+    git(followed.folder, "checkout", followed.branch)
+    hosted.merge(followed.ref)
+    await followed.look()
+    assert git(followed.folder, "show", "HEAD:cart") == hosted.read("main", "cart")

@@ -1,0 +1,85 @@
+"""A daemon with a runner, connected to a hosted repository."""
+
+import asyncio
+
+import tomlkit
+
+from postroom.issues.publishing.effects import DAEMON
+from postroom.queue.todos.model import NewTodo
+
+FIX = "echo $POSTROOM_RUN >> cart; echo Fixed the cart."
+STATUS_MARKER = "<!-- postroom:status -->"
+
+
+def configure(data, hosted, *, account="bot", runner=(), **source):
+    """Write the settings. The runner works in `data/shop`, and its agent is the shell script `data/agent`."""
+    if not (data / "shop").exists():
+        hosted.clone(data / "shop")
+        (data / "agent").write_text(FIX)
+    (data / "forge-token").write_text(hosted.tokens[account])
+    access = {"provider": hosted.kind, "url": hosted.url, "token": f"file:{data}/forge-token", "secrets": ["secret"]}
+    agent = {"program": "sh", "arguments": [f"{data}/agent"], "repository": f"{data}/shop", "runs_an_hour": 10_000}
+    settings = {
+        "source": [{"name": "forge", **access, "replies": True, "publish": True, **source}],
+        "runner": [{"name": "fixer", "queues": ["inbox"], **agent, "check": "test -f README.md", **dict(runner)}],
+    }
+    (data / "postroom.toml").write_text(tomlkit.dumps(settings))
+
+
+async def settle(post):
+    """Wait until the runner and the outbox have nothing to do now. Return the notes of failed effects."""
+    busy = """
+        select 1 from todos as t
+        where queue in ('inbox', '_outbox') and (state = 'claimed' or state = 'pending' and available_at is null
+          or blocked = 'subject' and not exists (
+            select 1 from todos where subject = t.subject and blocked is null and available_at is not null))
+    """
+    failed = "select note from todos where queue = '_outbox' and state <> 'done' and note is not null order by id"
+    database = post.app.state.database
+    async with asyncio.timeout(60):
+        while await database.transaction(lambda tx: tx.execute(busy)):
+            await asyncio.sleep(0.05)
+    return [note for (note,) in await database.transaction(lambda tx: tx.execute(failed))]
+
+
+class Project:
+    """One labelled issue, and the in-process daemon that works on it."""
+
+    def __init__(self, post, hosted):
+        self.post, self.hosted, self.state = post, hosted, post.app.state
+        self.folder = post.settings.data / "shop"
+        self.repository = hosted.name
+        self.issue = hosted.open_issue()
+        hosted.label(self.issue)
+        self.subject = f"{hosted.kind}:{hosted.name}{self.issue}"
+
+    async def configure(self, **settings):
+        configure(self.post.settings.data, self.hosted, **settings)
+        await self.post.let_pass(0)
+
+    async def add(self, script=FIX, *, facts=(), **fields):
+        """Create a todo as the source would."""
+        (self.post.settings.data / "agent").write_text(script)
+        payload = {"repository": self.repository, "number": str(self.issue), "labels": ["postroom"]}
+        payload |= {"title": "Fix the cart", **dict(facts)}
+        new = NewTodo(**{"queue": "inbox", "title": "Fix", "subject": self.subject, "payload": payload, **fields})
+        [created] = await self.state.todos.create(DAEMON, [new], source="forge")
+        return created.todo.id
+
+    async def work(self, script=FIX, **fields):
+        """Return a new todo once it has been worked on without any failed effect."""
+        id = await self.add(script, **fields)
+        assert await settle(self.post) == []
+        return await self.state.todos.get(DAEMON, id)
+
+    async def retry_dead(self):
+        await self.state.todos.retry_all(DAEMON, await self.state.outbox.find_dead())
+        await self.post.let_pass(0)
+        assert await settle(self.post) == []
+
+    def status(self):
+        [status] = [each.body for each in self.hosted.comments(self.issue) if STATUS_MARKER in each.body]
+        return status
+
+    def comments(self, ref=None):
+        return [each.body for each in self.hosted.comments(ref or self.issue) if STATUS_MARKER not in each.body]

@@ -1,0 +1,204 @@
+"""An issue's life by webhooks alone, without a token."""
+
+import json
+import time
+import uuid
+
+import pytest
+import tomlkit
+
+from postroom.sources.providers import PROVIDERS
+from postroom.sources.signatures import Signed
+from sources.test_contracts import send
+from sources.test_trust import by, event
+
+sqlite_only = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+
+
+async def configure(post, provider, **settings):
+    source = {"name": provider, "provider": provider, "secrets": ["secret"], "trusted_authors": ["ann", "bot"]}
+    post.settings.config.write_text(tomlkit.dumps({"source": [source | settings]}))
+    await post.app.state.webhooks.tick()
+
+
+async def ask(client, question):
+    [todo] = await client.claim_next()
+    await client.request("POST", f"/v1/todos/{todo['id']}/ask", {"lease_id": todo["lease_id"], "question": question})
+    return todo["id"]
+
+
+async def complete(client, todo):
+    return await client.request("POST", f"/v1/todos/{todo['id']}/complete", {"lease_id": todo["lease_id"]})
+
+
+class Issue:
+    """Sends the webhooks that a forge sends for one issue. Each method returns the ids of the event's todos."""
+
+    def __init__(self, client, provider):
+        self.client, self.provider = client, provider
+        self.state = {"state": "open", "body": "Empty", "labels": [], "assignees": []}
+
+    async def change(self, action, sender="ann", **changes):
+        """Change the issue; `action` is GitHub's name."""
+        before, self.state = self.state, self.state | changes
+        if self.provider == "gitlab":
+            was, now = self._gitlab(before), self._gitlab(self.state)
+            changed = {name: {"previous": was[name], "current": now[name]} for name in now if was[name] != now[name]}
+            attributes = now | {"action": {"opened": "open", "closed": "close"}.get(action, "update")}
+            lists = {name: now[name] for name in ("labels", "assignees")}
+            return await self.send("issue", sender, object_attributes=attributes, changes=changed, **lists)
+        if self.provider == "gitea":
+            action = "label_updated" if "labeled" in action else action
+            return await self.send("issues", sender, action=action, issue=self._github())
+        target = {
+            name: {field: value}
+            for name, field in (("label", "name"), ("assignee", "login"))
+            for value in set(before[f"{name}s"]) ^ set(self.state[f"{name}s"])
+        }
+        return await self.send("issues", sender, action=action, issue=self._github(), **target)
+
+    async def comment(self, text, sender="ann", *, id=5, was=None):
+        if self.provider == "gitlab":
+            note = {"id": id, "note": text, "author_id": sender, "action": "update" if was else "create"}
+            return await self.send("note", sender, object_attributes=note, issue=self._gitlab(self.state))
+        how = {"action": "edited", "changes": {"body": {"from": was}}} if was else {"action": "created"}
+        return await self.send(
+            "issue_comment", sender, issue=self._github(), comment=by(sender, id=id, body=text), **how
+        )
+
+    async def send(self, kind, sender, **body):
+        headers = {f"x-{self.provider}-event": kind, PROVIDERS[self.provider].id_headers[0]: uuid.uuid4().hex}
+        if self.provider == "gitlab":
+            user = {"username": sender, "id": sender}
+            body |= {"object_kind": kind, "user": user, "project": {"path_with_namespace": "acme/shop"}}
+        else:
+            body = event(sender, **body)
+        return (await send(self.client, self.provider, body, headers)).raise_for_status().json()["todos"]
+
+    def _github(self):
+        return by("ann", **self.state) | {
+            "labels": [{"name": name} for name in self.state["labels"]],
+            "assignees": [{"login": name} for name in self.state["assignees"]],
+        }
+
+    def _gitlab(self, state):
+        return {"id": 42, "iid": 7, "title": "Cart", "author_id": "ann", "state": state["state"]} | {
+            "description": state["body"],
+            "labels": [{"title": name} for name in state["labels"]],
+            "assignees": [{"username": name} for name in state["assignees"]],
+        }
+
+
+@pytest.fixture(params=["github", "gitea", "gitlab"])
+def issue(request, anna):
+    return Issue(anna, request.param)
+
+
+@sqlite_only
+async def test_incidental_changes_start_no_second_run(post, anna, issue):
+    await configure(post, issue.provider)
+    await issue.change("opened")
+    [todo] = await anna.claim_next()
+    assert await issue.change("labeled", "bot", labels=["busy"]) == []
+    assert await issue.comment("@eve I am on it", "bot") == []
+    await complete(anna, todo)
+    assert await issue.change("labeled", "bot", labels=["busy", "fixed"]) == []
+    assert await issue.change("labeled", labels=["busy", "fixed", "postroom"]) != []
+
+
+@sqlite_only
+async def test_removing_a_label_or_assigning_somebody_else_makes_no_work(post, anna, issue):
+    await configure(post, issue.provider, accounts=["bot"])
+    await issue.change("opened", labels=["postroom", "bug"], assignees=["bot"])
+    await complete(anna, *await anna.claim_next())
+    assert await issue.change("unlabeled", labels=["postroom"]) == []
+    assert await issue.change("assigned", assignees=["bot", "ann"]) == []
+    assert await issue.comment("@bot is done\n\n<!-- postroom:status -->") == []
+    assert await issue.comment("> <!-- postroom:status -->\n\n@bot not quite") != []
+
+
+async def test_unassigning_unlabelling_and_closing_cancel(post, anna, issue):
+    await configure(post, issue.provider, accounts=["bot"], rule=[{"when": {"text": "docs"}, "queue": "docs"}])
+    ids = await issue.change("assigned", assignees=["bot"])
+    await issue.change("unassigned", assignees=[])
+    ids += await issue.change("labeled", labels=["postroom"])
+    await issue.change("unlabeled", labels=[])
+    ids += await issue.comment("docs")
+    ids.append((await anna.request("POST", f"/v1/todos/{ids[-1]}/follow-up", {"text": "More"}))["id"])
+    await issue.change("closed", state="closed")
+    reasons = ["was unassigned", "lost the label postroom", "was closed", "was closed"]
+    assert [(await anna.get(id))["note"] for id in ids] == [
+        f"cancelled by {issue.provider}:ann: #7 {why}" for why in reasons
+    ]
+    assert await issue.change("labeled", labels=["wontfix"]) == []
+
+
+@sqlite_only
+async def test_an_edit_updates_only_waiting_todos(post, anna, issue):
+    await configure(post, issue.provider, accounts=["bot"])
+    ids = await issue.change("opened") + await issue.comment("@bot one")
+    await issue.change("edited", body="Full")
+    await issue.comment("@bot two", was="@bot one")
+    await issue.change("edited", "eve", body="Untrusted")
+    [todo] = await anna.claim_next()
+    assert await issue.change("edited", body="Late") == []
+    assert [(await anna.get(id))["payload"]["text"] for id in ids] == ["Full", "@bot two"]
+    await issue.change("closed", "bot", state="closed")
+    assert (await complete(anna, todo))["state"] == "done"
+
+
+async def test_past_the_cap_todos_need_approval_for_a_day(post, anna):
+    await configure(post, "github", accounts=["bot"], todos_per_issue=2)
+    issue = Issue(anna, "github")
+    ids = [await issue.comment("@bot", sender, id=n) for n, sender in enumerate(["eve", "ann", "ann", "ann"])]
+    ids.append(await issue.change("labeled", labels=["postroom"]))
+    await post.let_pass(86_401)
+    ids.append(await issue.comment("@bot"))
+    assert [(await anna.get(id))["trusted"] for [id] in ids] == [False, True, True, False, False, True]
+
+
+@sqlite_only
+async def test_a_new_gitea_pull_request_can_mention(post, anna):
+    await configure(post, "gitea", accounts=["bot"])
+    [id] = await Issue(anna, "gitea").send("pull_request", "ann", pull_request=by("ann", body="@bot look"), review=None)
+    assert (await anna.get(id))["payload"]["text"] == "@bot look"
+
+
+@sqlite_only
+async def test_the_sample_addresses_the_sources_account(post, anna, issue):
+    await configure(post, issue.provider, accounts=["bot"])
+    assert len((await anna.request("POST", f"/v1/sources/{issue.provider}/sample"))["todos"]) == 1
+
+
+NO_TOKEN = {"replies": True, "token": "env:UNSET_TOKEN", "url": "http://127.0.0.1"}
+"""Replies are on, but without a token nothing can be sent."""
+
+
+async def test_a_reply_in_a_slack_thread_answers_once(post, anna):
+    async def message(kind, text, **more):
+        raw = json.dumps({"event": {"type": kind, "channel": "C1", "user": "ann", "text": text, **more}}).encode()
+        now = str(int(time.time()))
+        headers = PROVIDERS["slack"].sign("secret", Signed(raw, time=now)) | {"x-slack-request-timestamp": now}
+        return (await anna.http.post("/hooks/slack", content=raw, headers=headers)).json()["todos"]
+
+    await configure(post, "slack", **NO_TOKEN)
+    await message("app_mention", "Fix the cart", ts="1")
+    id = await ask(anna, "Which?")
+    await message("message", "Which?", ts="2", thread_ts="1", bot_id="B1")
+    for kind in ("message", "app_mention"):
+        assert await message(kind, "<@U1> blue", ts="3", thread_ts="1") == []
+    assert (await anna.get(id))["questions"][0]["answer"] == "<@U1> blue"
+
+
+@sqlite_only
+@pytest.mark.parametrize(("more", "answer"), [(NO_TOKEN, "Blue"), ({}, None)])
+async def test_a_linear_comment_answers_only_where_questions_are_posted(post, anna, more, answer):
+    async def create(kind, **data):
+        await send(anna, "linear", {"type": kind, "action": "create", "actor": {"name": "ann"}, "data": data}, {})
+
+    await configure(post, "linear", **more)
+    await create("Issue", id="i", identifier="ENG-7", title="Cart")
+    id = await ask(anna, "Which?")
+    for body in ("Which?\n\n<!-- postroom:question -->", "Blue"):
+        await create("Comment", body=body, issue={"identifier": "ENG-7"})
+    assert (await anna.get(id))["questions"][0]["answer"] == answer

@@ -1,0 +1,34 @@
+"""`/ready` follows the last tick."""
+
+import asyncio
+
+import pytest
+
+from postroom.errors import Unavailable
+from postroom.server.monitoring import health
+
+
+async def until_ready_is(client, status):
+    async with asyncio.timeout(30):
+        while (answer := await client.http.get("/ready")).status_code != status:
+            await asyncio.sleep(0.05)
+    return answer.text
+
+
+@pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+@pytest.mark.parametrize(
+    ("error", "reason"), [(Unavailable("no route"), "no route"), (KeyError(), "traceback"), (None, "no tick")]
+)
+async def test_readiness_follows_a_tick_that_fails_or_hangs(post, anna, monkeypatch, error, reason):
+    monkeypatch.setattr(health, "STALE_AFTER_S", 60 if error else 2)
+    repaired = asyncio.Event()
+
+    async def part():
+        if error and not repaired.is_set():
+            raise error
+        await repaired.wait()
+
+    post.app.state.ticks.append(part)
+    assert reason in await until_ready_is(anna, 503)
+    repaired.set()
+    assert "ready" in await until_ready_is(anna, 200)

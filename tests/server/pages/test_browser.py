@@ -1,0 +1,297 @@
+"""The web pages in a real browser, on a company's afternoon."""
+
+import json
+import re
+import shutil
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import httpx2
+import pytest
+import pytest_asyncio
+from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
+
+from postroom.client import Client
+from postroom.sources.signatures import hex_sha256
+from standins.company import PAGES, SETTINGS, open_page, open_pages, run_company
+from standins.night_shift import run_night_shift, start_run
+from standins.scripted_claude import MARKUP
+
+CHROMIUM = shutil.which("chromium")
+AXE = Path(__file__).parents[2] / "payloads" / "node_modules" / "axe-core" / "axe.min.js"
+SERIOUS = """async () => (await axe.run()).violations.filter(found => ["serious", "critical"].includes(found.impact))
+    .map(found => found.id + ": " + found.nodes.map(node => node.html).join("\\n"))"""
+TOO_WIDE = "document.documentElement.scrollWidth - innerWidth"
+
+pytestmark = [
+    pytest.mark.skipif(not (CHROMIUM and AXE.exists()), reason="on Debian and Ubuntu: apt-get install chromium npm"),
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.timeout(300),
+]
+fixture = pytest_asyncio.fixture(loop_scope="session", scope="session")
+expect.set_options(timeout=30_000)
+
+
+@fixture
+async def browser() -> AsyncIterator[Browser]:
+    """Start a browser."""
+    async with async_playwright() as playwright:
+        yield await playwright.chromium.launch(executable_path=CHROMIUM)
+
+
+@fixture
+async def company(
+    browser: Browser, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[tuple[BrowserContext, Client]]:
+    """Open a company in which tests only add something."""
+    data = tmp_path_factory.mktemp("company")
+    async with run_company(data), open_pages(browser, data) as opened:
+        yield opened
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def page(company: tuple[BrowserContext, Client]) -> AsyncIterator[Page]:
+    """Give a new page. Nothing may fail on it, and it may ask nobody but the daemon."""
+    page = await company[0].new_page()
+    faults = watch(page)
+    yield page
+    await page.close()
+    assert faults == []
+
+
+def watch(page: Page) -> list[str]:
+    """Return a list to which the page's errors will be added, and what it asks of others."""
+    faults: list[str] = []
+    page.on("pageerror", lambda error: faults.append(str(error)))
+    page.on("console", lambda message: faults.append(message.text) if message.type == "error" else None)
+    page.on("request", lambda sent: None if "//postroom.localhost:" in sent.url else faults.append(sent.url))
+    return faults
+
+
+async def check_looks(page: Page) -> None:
+    """Fail if a page is wider than the screen, or hard to read for somebody, in light or dark or on a phone."""
+    await page.evaluate(AXE.read_text())
+    await page.evaluate("document.querySelectorAll('details').forEach(menu => { menu.open = true })")
+    for width, theme in ((1280, "light"), (1280, "dark"), (390, "light")):
+        await page.set_viewport_size({"width": width, "height": 800})
+        await page.emulate_media(color_scheme="dark" if theme == "dark" else "light")
+        assert (await page.evaluate(TOO_WIDE), await page.evaluate(SERIOUS)) == (0, []), f"{width} px, {theme}"
+
+
+@pytest.mark.parametrize("name", PAGES)
+async def test_every_page_is_easy_to_read(page: Page, name: str) -> None:
+    await open_page(page, name)
+    await check_looks(page)
+
+
+async def test_the_first_page_changes_by_itself(browser: Browser, tmp_path: Path) -> None:
+    async with open_pages(browser, tmp_path) as (context, admin):
+        page = await context.new_page()
+        await page.goto("/")
+        await expect(page.locator("h1")).to_contain_text("Ready")
+        await check_looks(page)
+        await admin.create("builds", "Build the release")
+        await expect(page.locator("h1")).to_have_text("Everything moves")
+        await context.clear_cookies()
+        await page.goto("/")
+        await expect(page.locator("h1")).to_contain_text("postroom open")
+        await check_looks(page)
+
+
+async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserContext, Client]) -> None:
+    await company[1].create("keys", "The newest todo")
+    await page.goto("/")
+    await page.keyboard.type("gt")
+    await expect(page).to_have_url(re.compile("/todos$"))
+    await page.keyboard.press("/")
+    await expect(page.get_by_label("Search todos")).to_be_focused()
+    await page.locator("h1").click()
+    await page.keyboard.type("jjk")
+    await page.keyboard.press("Enter")
+    await page.locator(".copy").click()
+    await expect(page.locator(".copy")).to_have_text("Copied")
+    id = await page.evaluate("getSelection().toString()")
+    assert page.url.endswith(id)
+    await page.locator("#live").click()
+    await expect(page.locator("#live")).to_have_text("Paused")
+    await company[1].request("PATCH", f"/v1/todos/{id}", {"title": "Renamed"})
+    await page.locator("#live").click()
+    await expect(page.locator("h1")).to_have_text("Renamed")
+
+
+async def test_every_button_does_what_it_says(browser: Browser, tmp_path: Path) -> None:
+    async with run_company(tmp_path), open_pages(browser, tmp_path) as (context, _):
+        page = await context.new_page()
+        faults, addresses, pressed = watch(page), [], set()
+        for name in PAGES:
+            await open_page(page, name)
+            addresses.append(page.url)
+        while addresses:
+            await page.goto(addresses[-1])
+            buttons = page.locator("main form[method=post] button")
+            route = re.sub(r"td_[\w-]+", "", page.url)
+            labels = [(route, re.sub(r"\d+", "", text)) for text in await buttons.all_text_contents()]
+            left = [place for place, label in enumerate(labels) if label not in pressed]
+            if not left:
+                addresses.pop()
+                continue
+            button = buttons.nth(left[0])
+            pressed.add(labels[left[0]])
+            await button.evaluate("button => { for (let up = button; up; up = up.parentElement) up.open = true }")
+            for field in await button.locator("xpath=ancestor::form").locator(":required, [name=cron]").all():
+                typed = {"name": "typed", "cron": "@daily", "steps": '{"title": "Typed"}'}.get(
+                    await field.get_attribute("name")
+                )
+                await field.fill(await field.input_value() or typed or "Typed by a test")
+            async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
+                await button.click()
+            assert (await answer.value).status == 303, labels[left[0]]
+            await expect(page.locator("#pages")).to_be_visible()
+        assert faults == []
+        await page.goto("/agents")
+        await expect(page.locator("#agent-ann")).not_to_be_attached()
+
+
+async def test_who_waits_for_an_answer_is_shown_with_the_way_there(page: Page) -> None:
+    for address, part in (("/", "#stuck-agent-carol"), ("/agents", "#agent-carol")):
+        await page.goto(address)
+        await expect(page.locator(part)).to_contain_text("Would you like to run npm install?")
+        await expect(page.locator(part)).to_contain_text("tmux attach -t shop:0.0")
+
+
+async def test_news_appear_and_disturb_nobody(page: Page, company: tuple[BrowserContext, Client]) -> None:
+    await page.set_viewport_size({"width": 1280, "height": 500})
+    await open_page(page, "messages")
+    text = page.get_by_placeholder("Write a message")
+    await text.fill("Half a sen")
+    await page.get_by_label("To").select_option("erin")
+    at = await page.evaluate("scrollY")
+    assert at > 0
+    await company[1].request("POST", "/v1/messages", {"sender": "bob", "recipient": "ann", "body": "Are you back?"})
+    await expect(page.locator(".mail").get_by_text("Are you back?")).to_be_attached()
+    await page.keyboard.type("tence")
+    await expect(text).to_have_value("Half a sentence")
+    await expect(page.get_by_label("To")).to_have_value("recipient:erin")
+    assert await page.evaluate("scrollY") == at
+
+
+async def test_pages_work_without_javascript(browser: Browser, company: tuple[BrowserContext, Client]) -> None:
+    url, signed_in = company[0].pages[0].url, await company[0].storage_state()
+    async with await browser.new_context(java_script_enabled=False, base_url=url, storage_state=signed_in) as context:
+        page = await context.new_page()
+        page.set_default_timeout(30_000)
+        for name in PAGES:
+            await open_page(page, name)
+            await expect(page.locator("h1")).to_be_visible()
+        await page.goto("/messages?agent=carol")
+        await page.get_by_label("Message", exact=True).fill("Yes, do\nthat.")
+        await page.get_by_role("button", name="Send", exact=True).click()
+        await expect(page.locator(".mail").get_by_text("Yes, do\nthat.")).to_be_visible()
+
+
+async def test_what_others_write_stays_text(page: Page, company: tuple[BrowserContext, Client]) -> None:
+    script = "</textarea></title><script>document.body.remove()</script><img src=x onerror=document.body.remove()>"
+    todo = await company[1].create("scripts", script, payload={script: script})
+    await company[1].request("POST", "/v1/messages", {"recipient": "bob", "body": script})
+    for address in ("/todos?queue=scripts", f"/todos/{todo['id']}", "/messages?agent=admin,bob"):
+        await page.goto(address)
+        await expect(page.get_by_text(script).first).to_be_visible()
+
+
+async def test_a_live_update_does_not_extend_an_approval_to_unread_text(browser, tmp_path):
+    (tmp_path / "postroom.toml").write_text(SETTINGS.replace('name = "issue-opened"', 'name = "a", key = "{number}"'))
+    async with open_pages(browser, tmp_path) as (context, admin):
+
+        async def receive(title):
+            issue = {"number": 7, "title": title, "author_association": "NONE", "user": {"login": "a-stranger"}}
+            event = {"action": "opened", "issue": issue, "repository": {"full_name": "acme/shop"}}
+            body = json.dumps(event | {"sender": issue["user"]}).encode()
+            signature = f"sha256={hex_sha256('made-up', body)}"
+            headers = {"x-github-event": "issues", "x-github-delivery": title, "x-hub-signature-256": signature}
+            async with httpx2.AsyncClient(trust_env=False, timeout=60) as provider:
+                return (await provider.post(url, content=body, headers=headers)).json()["todos"]
+
+        url = (await admin.request("GET", "/v1/sources"))[0]["url"]
+        [id] = await receive("Harmless")
+        page = await context.new_page()
+        await page.goto(f"/todos/{id}")
+        assert await receive("Rewritten") == [id]
+        await expect(page.locator("h1")).to_contain_text("Rewritten")
+        async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
+            await page.get_by_role("button", name="Approve").click()
+        assert (await answer.value).status == 409
+        assert not (await admin.request("GET", f"/v1/todos/{id}"))["trusted"]
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shift(browser, tmp_path):
+    async with run_night_shift(browser, tmp_path) as shift:
+        yield shift
+
+
+async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
+    page = await shift.context.new_page()
+    faults = watch(page)
+    expected = {
+        "runs": ["$0.84 of $5.00", "Paused until", "Login missing or expired"],
+        "run": ["Read cart.py", "Error File does not exist.", "FAILED test_total", "$0.84", ".env does not exist"],
+        "run-diff": ["2 files changed", "cart.py +1 −1", "+- Cart totals are rounded to cents."],
+        "run-check": ["sh test.sh passed. 12 passed"],
+        "run-live": ["the agent is working", "I will add an index"],
+        "trace-run": ["Watch the run"],
+        "overview-runners": ["reviewer is paused"],
+    }
+    for name, address in shift.pages.items():
+        await page.goto(address)
+        for text in expected[name]:
+            await expect(page.locator("main")).to_contain_text(text)
+        await check_looks(page)
+    assert faults == []
+
+
+async def test_a_run_is_followed_and_stopped(shift):
+    page = await shift.context.new_page()
+    await page.goto("/")
+    await page.get_by_role("link", name="Product search is slow").click()
+
+    async def say(word):
+        with shift.relay.open("a") as relay:
+            relay.write("".join(f"{word} {number}\n" for number in range(40)))
+        await page.get_by_text(f"{word} 39").wait_for(timeout=25_000)
+
+    await say("First")
+    assert await page.evaluate("scrollY") == 0
+    await page.evaluate("scrollTo(0, document.body.scrollHeight)")
+    await say("Second")
+    await expect(page.get_by_text("Second 39")).to_be_in_viewport()
+
+    await page.get_by_role("link", name="Diff").click()
+    await expect(page.locator(".added")).to_contain_text("create index")
+    await page.get_by_text("Stop", exact=True).click()
+    await page.get_by_role("button", name="Stop the run").click()
+    await expect(page.locator("#run")).to_contain_text("Stopped by admin", timeout=60_000)
+    await page.get_by_role("link", name="Diff").click()
+    await expect(page.locator(".added")).to_contain_text("create index")
+    await page.get_by_role("link", name="Open todo").click()
+    await expect(page.locator(".head")).to_contain_text("Cancelled")
+
+
+async def test_a_paused_runner_is_resumed_from_either_page(shift):
+    page = await shift.context.new_page()
+    for runs, address in enumerate(("/", "/runs"), start=2):
+        await page.goto(address)
+        await page.get_by_role("button", name="Resume").click(timeout=60_000)
+        await page.goto("/runs?runner=reviewer")
+        await expect(page.get_by_role("cell", name="Released")).to_have_count(runs, timeout=60_000)
+
+
+async def test_what_a_run_prints_and_writes_stays_text(shift):
+    run = await start_run(shift.admin, "Print markup")
+    page = await shift.context.new_page()
+    await page.set_viewport_size({"width": 390, "height": 800})
+    for tab, part in (("", "#transcript"), ("/diff", ".added"), ("/check", ".output"), (".log", "pre")):
+        await page.goto(f"/runs/{run['id']}{tab}")
+        await expect(page.locator(part).first).to_contain_text(MARKUP)
+        assert await page.locator("body img, body script").count() == 0
+        assert not set("\x1b\x07\u202e") & set(await page.content())
+        assert await page.evaluate(TOO_WIDE) == 0

@@ -1,0 +1,31 @@
+"""A runner that really pauses, heard by a real ntfy."""
+
+from postroom.server.monitoring.watcher import ProblemWatcher
+from runners.rig import Rig
+from work_queue.notifications.test_notifications import deliver
+
+
+async def test_a_pause_is_notified_once_for_each_cause(post, anna, topic):
+    rig, watcher = Rig(post, anna), ProblemWatcher(post.app.state.notifications, post.app.state.monitor)
+    notify = f'[[notify]]\nname = "phone"\nurl = "{topic.url}"\nevents = ["runner"]\n'
+
+    async def messages():
+        await watcher.check()
+        return [each["message"] for each in await deliver(post, topic)]
+
+    slow_retry = "echo x > $RIG/token; while test -e $RIG/token; do sleep 0.05; done"
+    await rig.configure(setup=f"mkdir $RIG/tried || ({slow_retry}); echo registry is down; false", more=notify)
+    todo, _ = await rig.finish()
+    [first] = await messages()
+    assert first.startswith("fixer is paused")
+    assert "registry is down" in first
+
+    await post.let_pass(900)
+    async with await rig.held():
+        await watcher.check()
+    rig.let_go()
+    await rig.finish(todo["id"], 2)
+    assert await messages() == [first]
+
+    await rig.configure(program="no-such-program", more=notify)
+    assert [each.partition("\n")[0] for each in await messages()] == ["fixer is paused", "fixer cannot start"]
