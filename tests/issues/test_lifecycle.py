@@ -18,7 +18,7 @@ sqlite_only = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 async def configure(post, provider, **settings):
     source = {"name": provider, "provider": provider, "secrets": ["secret"], "trusted_authors": ["ann", "bot"]}
     post.settings.config.write_text(tomlkit.dumps({"source": [source | settings]}))
-    await post.app.state.webhooks.tick()
+    await post.app.state.settings_watcher.tick()
 
 
 async def ask(client, question):

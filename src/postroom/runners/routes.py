@@ -8,6 +8,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.auth.routes import identify
 from postroom.core.fields import AgentName, Id
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.runners.job import Directive
 from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView
 from postroom.runners.service import PAGE, Runners
@@ -18,8 +19,7 @@ router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
 async def _open(request: Request, caller: Annotated[Caller, Depends(identify)]) -> Runners:
     """Return the service to an admin. A supervisor is no agent, so it gets no name."""
     caller.check_admin()
-    runners: Runners = request.app.state.runners
-    return runners
+    return services_of(request).find(Runners)
 
 
 Service = Annotated[Runners, Depends(_open)]

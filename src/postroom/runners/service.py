@@ -1,10 +1,10 @@
 """Runners as the rest of the daemon sees them: their state, runs and costs, and what a person can do with them."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from pathlib import Path
+from typing import Any
 
-from postroom.core import settings as configuration
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import Auth
 from postroom.core.settings import Runner, Settings
@@ -26,8 +26,7 @@ ALL = 2**31 - 1
 class Runners:
     """The runners of the settings. Each run is a process that needs the daemon only now and then."""
 
-    def __init__(self, *, auth: Auth, blocking: Blocking, settings: Settings, load: Callable[[Path], Settings]) -> None:
-        """`load` validates the whole settings file, and raises ValueError."""
+    def __init__(self, *, auth: Auth, blocking: Blocking, settings: Settings) -> None:
         self.db = blocking.db
         self.data = settings.data.resolve()
         self.before_start: Callable[[Runner, Todo], Awaitable[StartDecision]] | None = None
@@ -38,22 +37,17 @@ class Runners:
         self._scheduler.secrets.learn({"database": settings.database, "token": settings.token_file.read_text()})
         self._store = self._scheduler.store
         self._blocking = blocking
-        self._file, self._load, self._changed_at = settings.config, load, 0
-        self._reloading = asyncio.Lock()
+        self._file = settings.config
         self.reports = Reports(self._scheduler)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose
 
     async def run(self) -> None:
         """Start runs until cancelled."""
-        async with self._reloading:
-            await self._reload()
         await self._scheduler.run()
 
     async def tick(self) -> None:
-        """Follow the settings file, and hold untrusted todos for approval."""
-        async with self._reloading:
-            await self._reload()
+        """Hold untrusted todos for approval."""
         await self._blocking.require_approval(self._scheduler.fleet.queues)
 
     def list_runners(self) -> list[RunnerView]:
@@ -132,19 +126,15 @@ class Runners:
     async def _decide(self, runner: Runner, todo: Todo) -> StartDecision:
         return await self.before_start(runner, todo) if self.before_start else StartDecision()
 
-    async def _reload(self) -> None:
-        """Use a changed settings file for the next runs. A changed runner gets a new chance at once."""
-        scheduler, changed_at = self._scheduler, self._file.stat().st_mtime_ns if self._file.exists() else 0
-        if changed_at == self._changed_at:
-            return
-        try:
-            scheduler.secrets.learn(configuration.read(self._file))
-            fleet = Fleet(self._load(self._file).runner)
-        except ValueError:  # the status names the mistake, and the runners stay as they were
-            self._changed_at = changed_at
-            return
+    def learn_secrets(self, values: Mapping[str, Any]) -> None:
+        """Redact the secrets among these unvalidated settings from what runs report."""
+        self._scheduler.secrets.learn(values)
+
+    async def configure(self, runners: list[Runner]) -> None:
+        """Use these settings for the next runs. A changed runner gets a new chance at once."""
+        scheduler, fleet = self._scheduler, Fleet(runners)
         await asyncio.to_thread(fleet.inspect, self.data)
-        before, scheduler.fleet, self._changed_at = scheduler.fleet.members, fleet, changed_at
+        before, scheduler.fleet = scheduler.fleet.members, fleet
         for name, member in fleet.members.items():
             if name in before and before[name].settings != member.settings:
                 await self.db.run("runners.resume", runner=name)

@@ -1,8 +1,8 @@
-"""The daemon as an ASGI app: every service is built here, once."""
+"""The daemon as an ASGI app: its routes, tools and middleware."""
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from functools import cache
 from importlib.metadata import version
 
@@ -10,8 +10,8 @@ from fastapi import FastAPI
 from fastapi.responses import Response
 from fastapi.staticfiles import StaticFiles
 from pydantic_core import to_json
+from starlette.datastructures import State
 
-import postroom.agents.coordination.socket
 import postroom.agents.identity.routes
 import postroom.agents.identity.tools
 import postroom.agents.messages.routes
@@ -44,52 +44,18 @@ import postroom.server.pages.webhooks
 import postroom.sources.polling.routes
 import postroom.sources.routes
 import postroom.sources.tools
-from postroom.agents.delivery import tmux
-from postroom.agents.delivery.adapter import Adapter
-from postroom.agents.delivery.dispatcher import Dispatcher
-from postroom.agents.delivery.opencode import Opencode
 from postroom.agents.delivery.programs import load_programs
-from postroom.agents.delivery.session import Sessions
-from postroom.agents.identity.model import local_reach
-from postroom.agents.identity.service import Agents
-from postroom.agents.messages.service import Messages
 from postroom.compat.data import import_database
 from postroom.compat.http.middleware import Release01
 from postroom.compat.mcp.server import ToolServer
 from postroom.compat.settings import daemon as old_settings
-from postroom.compat.settings.receivers import Receivers
-from postroom.compat.settings.webhooks import OldWebhooks
-from postroom.core.auth.service import Auth
 from postroom.core.db import connect
-from postroom.core.db.tasks import stop_tasks
 from postroom.core.http import http, mcp
 from postroom.core.machine import store_machine_id
 from postroom.core.settings import Settings
-from postroom.errors import Unavailable
-from postroom.issues.feedback.service import Feedback
-from postroom.issues.publishing.service import Publishing
-from postroom.queue.notifications.service import Notifications
-from postroom.queue.outbox.service import Outbox
-from postroom.queue.outbox.worker import OutboxWorker
-from postroom.queue.plans.service import Plans
-from postroom.queue.plans.upkeep import PlanUpkeep
-from postroom.queue.reservations.service import Reservations
-from postroom.queue.schedules.service import Schedules
-from postroom.queue.todos.blocking import Blocking
-from postroom.queue.todos.notices import Notices
-from postroom.queue.todos.search import TodoSearch
-from postroom.queue.todos.service import Todos
-from postroom.runners.service import Runners
-from postroom.server.hooks.service import Hooks
-from postroom.server.monitoring.activity import Activity
-from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.metrics import MeasureRequests
-from postroom.server.monitoring.status import Monitor
-from postroom.server.monitoring.trace import Tracer
-from postroom.server.monitoring.watcher import ProblemWatcher
 from postroom.server.pages import view
-from postroom.sources.polling.service import Polling
-from postroom.sources.settings import load_settings_file
+from postroom.server.services import Services
 
 INSTRUCTIONS = """\
 Postroom gives you work. Call claim_next, do what the todo asks, then call complete, fail or release with its lease_id.
@@ -141,89 +107,17 @@ def create_app(settings: Settings) -> FastAPI:
     async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         store_machine_id(settings.data)
         database = await connect(settings.database_url, settings.pooler, importer=import_database)
-        app.state.database = database
-        app.state.auth = Auth(database, settings.token_file)
-        app.state.agents = Agents(database)
-        app.state.agents.locate_pane = tmux.locate
-        app.state.messages = Messages(database, app.state.agents)
-        app.state.todos = Todos(database, app.state.agents)
-        app.state.queues = app.state.todos.queues
-        name = f"{local_reach()}:{settings.data.resolve()}"
-        app.state.outbox = Outbox(app.state.todos, name)
-        app.state.notifications = Notifications(app.state.outbox, settings)
-        app.state.blocking = Blocking(app.state.todos)
-        app.state.plans = Plans(app.state.todos)
-        app.state.schedules = Schedules(app.state.todos)
-        app.state.search = TodoSearch(app.state.todos)
-        app.state.webhooks = OldWebhooks(database, app.state.todos, settings.config, settings.hooks_port)
-        app.state.forges = app.state.webhooks.forges
-        app.state.polling = Polling(database, app.state.webhooks, name)
-        app.state.reservations = Reservations(database, app.state.agents, app.state.todos)
-        app.state.hooks = Hooks(database, app.state.agents, app.state.messages, app.state.todos)
-        app.state.runners = Runners(
-            auth=app.state.auth, blocking=app.state.blocking, settings=settings, load=load_settings_file
-        )
-        app.state.publishing = Publishing(
-            outbox=app.state.outbox, webhooks=app.state.webhooks, runners=app.state.runners
-        )
-        app.state.feedback = Feedback(
-            polling=app.state.polling,
-            publishing=app.state.publishing,
-            runners=app.state.runners,
-            notifications=app.state.notifications,
-        )
-        app.state.tracer = Tracer(database, app.state.todos, app.state.messages, app.state.webhooks, app.state.runners)
-        app.state.activity = Activity(database)
-        app.state.programs = {process: program.title for program in programs for process in program.processes}
-        receivers = Receivers(settings.webhook, app.state.agents, database)
-        panes = Sessions(database, tmux.Tmux(programs))
-        adapters: dict[str, Adapter] = {"tmux": panes, "session": panes}
-        if settings.opencode:
-            adapters["opencode"] = Opencode(settings.opencode)
-        dispatcher = Dispatcher(database, app.state.agents, adapters | {"webhook": receivers}, name)
-        notices = Notices(database)
-        services = (app.state.notifications, app.state.agents, app.state.messages, app.state.todos, app.state.webhooks)
-        app.state.ticks = [service.tick for service in (*services, app.state.runners, notices, dispatcher, receivers)]
-        app.state.ticks.append(app.state.polling.tick)
-        app.state.ticks += [app.state.reservations.release_departed, PlanUpkeep(app.state.todos).tick]
-        app.state.ticks.append(app.state.schedules.tick)
-        old_settings.configure(app.state, settings)
-        ticker = Ticker(database, app.state.ticks)
-        app.state.monitor = Monitor(
-            db=database,
-            ticker=ticker,
-            todos=app.state.todos,
-            messages=app.state.messages,
-            webhooks=app.state.webhooks,
-            runners=app.state.runners,
-            outbox=app.state.outbox,
-            polling=app.state.polling,
-        )
-        app.state.monitor.checks.append(app.state.feedback.unpolled.problems)
-        with suppress(Unavailable):  # a database may come later
-            await tick(app)
-        works = (
-            ticker.run(),
-            notices.run(),
-            dispatcher.run(),
-            app.state.runners.run(),
-            app.state.polling.run(),
-            app.state.feedback.unpolled.run(),
-            OutboxWorker(app.state.outbox).run(),
-            ProblemWatcher(app.state.notifications, app.state.monitor).run(),
-        )
-        background = [asyncio.create_task(work) for work in works]
-        terminal = postroom.agents.coordination.socket.serve(settings, app.state.agents, app.state.messages)
-        async with terminal as app.state.terminal, tools.session_manager.run():
-            yield
-        await stop_tasks(background)
-        await app.state.forges.close()
-        await database.close()
+        try:
+            services = Services(database, settings, programs)
+            _expose(app, services)
+            async with services.running(), tools.session_manager.run():
+                yield
+        finally:
+            await database.close()
 
     # FastAPI's own pages of documentation load scripts from other servers.
     app = FastAPI(title="Postroom", version=VERSION, lifespan=lifespan, openapi_url=None)
-    app.state.port, app.state.last_status = settings.port, (0, None)
-    app.state.identify = postroom.core.auth.routes.identify
+    app.state.port = settings.port
     app.add_middleware(Release01)
     app.add_middleware(http.LocalOnly, hooks_port=settings.hooks_port, refuse=view.refuse)
     old_settings.add_middleware(app, settings)
@@ -253,5 +147,14 @@ def create_app(settings: Settings) -> FastAPI:
 
 async def tick(app: FastAPI) -> None:
     """Do what time does in every part."""
-    for part in app.state.ticks:
-        await part()
+    services: Services = app.state.services
+    await services.tick()
+
+
+def _expose(app: FastAPI, services: Services) -> None:
+    """Set `app.state.services`. Programs also use each service as an attribute of `app.state`, beside their own."""
+    attributes = vars(services)
+    for name in app.state:
+        attributes.setdefault(name, app.state[name])
+    app.state = State(attributes)
+    app.state.services = services

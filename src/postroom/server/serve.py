@@ -29,6 +29,7 @@ from postroom.core.settings import Settings
 from postroom.errors import Invalid, Unavailable
 from postroom.runners import sandbox
 from postroom.server.app import create_app
+from postroom.server.services import Services
 
 MOST_FILES = 10_000
 """How many files and connections may be open. Most shells allow 1024, which one program can use up."""
@@ -66,7 +67,7 @@ class HeadLimitProtocol(HttpToolsProtocol):
             from postroom.compat.http.lines import take_over  # 0.1 served the terminal protocol on this socket
 
             self.connections.discard(self)
-            take_over(self.transport, data, self.config.app.state)
+            take_over(self.transport, data, _services(self.config))
             return
         while data and not self.transport.is_closing():
             size = len(data)
@@ -110,7 +111,7 @@ class Server(uvicorn.Server):
         return await super().on_tick(counter)
 
     def handle_exit(self, sig: int, frame: FrameType | None) -> None:
-        self.config.app.state.database.signals.end()  # type: ignore[union-attr]
+        _services(self.config).database.signals.end()
         super().handle_exit(sig, frame)
 
     @contextmanager
@@ -164,6 +165,11 @@ async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str]
         _shorten_pauses()
         say(f"Postroom listens at http://127.0.0.1:{port}, and for webhooks at port {hooks_port}.")
         await Server(config).serve(sockets)
+
+
+def _services(config: uvicorn.Config) -> Services:
+    services: Services = cast(FastAPI, config.app).state.services
+    return services
 
 
 def _shorten_pauses() -> None:

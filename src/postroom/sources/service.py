@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import logging
 import secrets
 import time
 import uuid
@@ -44,8 +43,6 @@ MAX_REFUSED_BODY = 4096
 SAMPLES = Path(__file__).parent / "samples"
 SAMPLE_ACCOUNT = "shop-bot"
 
-logger = logging.getLogger(__name__)
-
 
 class Webhooks:
     """Receives webhooks from the sources in the settings file."""
@@ -64,8 +61,6 @@ class Webhooks:
         self.sources = load_sources(file)  # observers of todos need them before the first tick
         self.problem: str | None = None
         """The mistake because of which the newest version of the file is not used."""
-        self.changed_at: int | None = None
-        """When the file was changed that was read last."""
         self.large_body = asyncio.Lock()
         """Held while a large incoming body is in memory."""
         self.stored_body = asyncio.Lock()
@@ -253,16 +248,12 @@ class Webhooks:
         proof = provider.sign(source.secrets[0], signed)
         return await self._receive(source, WebhookRequest(headers | proof, signed.body, is_sample=True))
 
+    def configure(self, sources: dict[str, Source]) -> None:
+        """Use the sources of a valid settings file."""
+        self.sources, self.problem = sources, None
+
     async def tick(self) -> None:
-        """Read the settings file if it has changed, and delete old events. Called every second, by every daemon."""
-        changed_at = self.file.stat().st_mtime_ns if self.file.exists() else 0
-        if changed_at != self.changed_at:
-            self.changed_at = changed_at
-            try:
-                self.sources, self.problem = load_sources(self.file), None
-            except ValueError as error:
-                self.problem = str(error)
-                logger.warning("the sources stay as they were: %s", error)
+        """Delete old events. Called every second, by every daemon."""
         await self.store.delete_old(KEEP_EVENTS_MS)
 
     async def _read_stored(self, event: Event) -> tuple[Facts, Decision]:

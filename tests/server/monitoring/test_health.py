@@ -32,3 +32,14 @@ async def test_readiness_follows_a_tick_that_fails_or_hangs(post, anna, monkeypa
     assert reason in await until_ready_is(anna, 503)
     repaired.set()
     assert "ready" in await until_ready_is(anna, 200)
+
+
+@pytest.mark.parametrize("error", [ZeroDivisionError, asyncio.CancelledError])
+async def test_a_background_task_that_dies_is_reported(post, anna, caplog, error):
+    async def work():
+        raise error
+
+    post.app.state.background.start({"sweeping": work})
+    assert "background work has stopped (sweeping)" in await until_ready_is(anna, 503)
+    assert "sweeping" in (await anna.request("GET", "/v1/status"))["fault"]
+    assert error.__name__ in caplog.text

@@ -26,7 +26,7 @@ class Polled:
             **settings,
         }
         self.post.settings.config.write_text(tomlkit.dumps({"source": [source]}))
-        await self.post.app.state.webhooks.tick()
+        await self.post.app.state.settings_watcher.tick()
         return await self.poll() if source["poll"] else []
 
     async def poll(self):

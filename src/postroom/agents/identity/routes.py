@@ -12,6 +12,7 @@ from postroom.agents.identity.model import Agent, AgentView, Attachment, Origin
 from postroom.agents.identity.service import Agents
 from postroom.core.auth import model
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.core.process import canonical_id
 from postroom.errors import Forbidden
 
@@ -22,8 +23,7 @@ router = APIRouter(prefix="/v1/agents", route_class=StrictRoute, tags=["agents"]
 
 
 async def _agents(request: Request) -> Agents:
-    agents: Agents = request.app.state.agents
-    return agents
+    return services_of(request).find(Agents)
 
 
 async def identify(request: Request) -> model.Caller:

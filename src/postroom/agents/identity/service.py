@@ -25,15 +25,16 @@ LOOK_EVERY_S = 5.0
 """How often the processes and panes of agents are looked for."""
 PANE = re.compile(r"tmux:(.+):\d+:(%\d+)")
 
+LocatePane = Callable[[str, str], Awaitable[Address]]
+
 
 class Agents:
     """All agents. Each one has the same name on all ways."""
 
-    def __init__(self, db: Database) -> None:
+    def __init__(self, db: Database, locate_pane: LocatePane | None = None) -> None:
         self.db = db
         self.store = AgentStore(db)
-        self.locate_pane: Callable[[str, str], Awaitable[Address]]
-        """Returns the address of a pane. The adapter for tmux has this function."""
+        self._locate_pane = locate_pane
         self.gone: set[str] = set()
         """Agents that were seen to go. The queue gives back what they held, and removes them here."""
         self.on_leave: list[Callable[[str], None]] = []
@@ -112,6 +113,12 @@ class Agents:
     async def names_of(self, ids: Sequence[str]) -> set[str]:
         """Return the known agents with these ids, without registering one."""
         return {agent.name for agent in (await self.store.by_ids(ids)).values()}
+
+    async def locate_pane(self, socket: str, pane: str) -> Address:
+        """Return the address of a tmux pane."""
+        if self._locate_pane is None:
+            raise Invalid("only a daemon can deliver to a tmux pane")
+        return await self._locate_pane(socket, pane)
 
     async def find_place(self, ids: Sequence[str]) -> Address:
         """Return the address of the session or pane among these ids; without one, messages have to be fetched."""

@@ -11,6 +11,7 @@ from postroom.agents.identity.model import AgentView
 from postroom.agents.identity.service import Agents
 from postroom.core.auth import model
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 
 
 async def _caller(context: Context) -> model.Caller:  # the SDK would run a plain function in a thread
@@ -32,7 +33,7 @@ class Who:
 
 async def who(caller: Caller, context: Context) -> CallToolResult:
     """List all agents and get your own name."""
-    agents: Agents = request_of(context).app.state.agents
+    agents = services_of(request_of(context)).find(Agents)
     return answer(Who(caller.name, await agents.list_agents(caller)))
 
 

@@ -10,13 +10,13 @@ from postroom.agents.messages.model import History, Inbox, NewMessage, Progress,
 from postroom.agents.messages.service import Messages
 from postroom.core.fields import Id
 from postroom.core.http.http import StrictRoute, while_connected
+from postroom.core.http.services import services_of
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["messages"])
 
 
 async def _messages(request: Request) -> Messages:
-    messages: Messages = request.app.state.messages
-    return messages
+    return services_of(request).find(Messages)
 
 
 Service = Annotated[Messages, Depends(_messages)]

@@ -11,14 +11,14 @@ from postroom.agents.identity.tools import Caller
 from postroom.agents.messages.model import NewMessage, Priority
 from postroom.agents.messages.service import Messages
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 
 MOST = 5
 """Of more messages, the long ones would be cut too short."""
 
 
 async def _messages(context: Context) -> Messages:
-    messages: Messages = request_of(context).app.state.messages
-    return messages
+    return services_of(request_of(context)).find(Messages)
 
 
 Service = Annotated[Messages, Resolve(_messages)]

@@ -103,7 +103,7 @@ def _show(agent: AgentView) -> Json:
 
 async def _attached(call: Call) -> list[AgentView]:
     agents = [each for each in await call.state.agents.list_agents(call.caller) if each.endpoint_id]
-    return sorted(agents, key=lambda agent: agent.endpoint_id)
+    return sorted(agents, key=lambda agent: agent.endpoint_id or "")
 
 
 async def _endpoint(call: Call, id: str) -> AgentView:
@@ -161,6 +161,7 @@ async def attach(call: Call, given: Attach) -> Json:
         caller = replace(caller, token=given.name)  # or that token would lose access to its own inbox
     agent = await call.state.agents.attach(caller, address, wanted, origin)
     call.status = 201
+    assert agent.endpoint_id
     return {"endpoint": _show(await _endpoint(call, agent.endpoint_id))}
 
 

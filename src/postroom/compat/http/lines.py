@@ -4,12 +4,12 @@ import asyncio
 from dataclasses import replace
 from functools import partial
 from importlib.metadata import version
-from typing import Any
 
 from postroom.agents.coordination import operations, socket
 from postroom.agents.identity.gita import check_repository
 from postroom.compat.http import endpoints, messages, views
 from postroom.compat.http.route import Call, Fields, Handler, Json, bind, fields_of, validate
+from postroom.compat.services import Services
 from postroom.core.fields import Id
 from postroom.errors import PostroomError
 
@@ -30,7 +30,7 @@ class Target(Fields):
     id: Id
 
 
-def take_over(transport: asyncio.Transport, data: bytes, state: Any) -> None:
+def take_over(transport: asyncio.Transport, data: bytes, state: Services) -> None:
     """Serve a connection whose first bytes, `data`, are not HTTP."""
     answer = partial(state.terminal.answer, operate=partial(_operate, state))
     reader = asyncio.StreamReader(socket.MAX_LINE)
@@ -61,7 +61,7 @@ def _message(shown: Json, endpoint_id: str | None) -> Json:
     }
 
 
-async def _operate(state: Any, request: Json) -> Json:
+async def _operate(state: Services, request: Json) -> Json:
     op, endpoint_id = request["op"], request.get("endpoint_id")
     call = Call(state=state, caller=operations.OPERATOR, is_local=True)
     if op == "ping":

@@ -18,6 +18,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from postroom.agents.identity.routes import identify
 from postroom.compat.http.keyed import serve_once
 from postroom.compat.http.route import Call, Route, Shared, bind, fields_of, find_route
+from postroom.compat.services import services_in
 from postroom.core.http import http, limits
 from postroom.core.http.body import LimitedRequest, process
 from postroom.core.text import read_json
@@ -80,7 +81,9 @@ class Release01:
 
         request = LimitedRequest(scope, receive)
         try:
-            call = Call(state=request.app.state, caller=await identify(request), key=request.headers["idempotency-key"])
+            call = Call(
+                state=services_in(request.scope), caller=await identify(request), key=request.headers["idempotency-key"]
+            )
             async with request.slots:  # released first, since today's route takes its own
                 body = await request.read_json_body(limits.Limit(bytes=MAX_BODY, values=limits.BULK.values))
             response = await serve_once(call, scope["path"], body, serve)
@@ -149,7 +152,7 @@ class _Exchange:
 async def _respond(route: Route, path: dict[str, str], request: LimitedRequest, *, is_guess: bool) -> Response | None:
     """Return 0.1's response, or None if the request has a field that 0.1 did not know either."""
     call = Call(
-        state=request.app.state,
+        state=services_in(request.scope),
         caller=await identify(request),
         path=path,
         key=request.headers.get("idempotency-key"),

@@ -13,6 +13,7 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationErr
 from starlette.routing import compile_path
 
 import postroom.compat.http
+from postroom.compat.services import Services
 from postroom.core.auth.model import Caller
 from postroom.core.db import Row
 from postroom.core.http.shape import shape_of
@@ -38,8 +39,7 @@ class Fields(BaseModel):
 class Call:
     """One request, by HTTP or MCP."""
 
-    state: Any
-    """The services, named as in `app.state`."""
+    state: Services
     caller: Caller
     path: Mapping[str, str] = field(default_factory=dict)
     key: str | None = None

@@ -10,6 +10,7 @@ from pydantic_core import to_json
 from postroom.compat.http import inbox, queues, todos, views
 from postroom.compat.http.route import Call, Json, validate
 from postroom.compat.mcp import results
+from postroom.compat.services import services_in
 from postroom.errors import Invalid, PostroomError
 
 MIME = "application/json"
@@ -19,14 +20,14 @@ def find(request: Request) -> list[Resource]:
     caller = request.state.caller
     uris = [
         f"inbox://{caller.name}",
-        *(f"queue://{each.name}" for each in request.app.state.queues.list_queues(caller)),
+        *(f"queue://{each.name}" for each in services_in(request.scope).queues.list_queues(caller)),
     ]
     return [Resource(uri=uri, name=uri.partition("://")[2], mime_type=MIME) for uri in uris]
 
 
 async def read(request: Request, uri: str) -> str:
     kind, _, name = unquote(uri).partition("://")
-    call = Call(state=request.app.state, caller=request.state.caller, path={"name": name})
+    call = Call(state=services_in(request.scope), caller=request.state.caller, path={"name": name})
     try:
         if kind not in ("queue", "inbox"):
             raise Invalid("there is no such resource", field="uri")

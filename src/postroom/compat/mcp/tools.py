@@ -13,6 +13,7 @@ from postroom.agents.messages.model import Wait
 from postroom.compat.http import claims, endpoints, inbox, messages, todos
 from postroom.compat.http.route import Call, Fields, Handler, Json, Limit, bind
 from postroom.compat.mcp import results
+from postroom.compat.services import services_in
 from postroom.core.fields import Id, Key
 from postroom.core.http.mcp import answer
 from postroom.core.text import check_depth
@@ -174,7 +175,7 @@ TOOLS = {tool.__name__: tool for tool in _TODO_TOOLS + _MAIL_TOOLS}
 
 
 async def call_tool(request: Request, name: str, arguments: dict[str, Any]) -> CallToolResult:
-    call = Call(state=request.app.state, caller=request.state.caller, path={"id": arguments.get("id", "")})
+    call = Call(state=services_in(request.scope), caller=request.state.caller, path={"id": arguments.get("id", "")})
 
     def prepare() -> Any:
         for key, value in arguments.items():

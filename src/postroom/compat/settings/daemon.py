@@ -4,23 +4,25 @@ import logging
 import math
 import re
 import socket
-from collections.abc import Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from fnmatch import fnmatchcase
 from functools import partial
 
 from fastapi import FastAPI
-from starlette.datastructures import MutableHeaders, State
+from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from postroom.agents.coordination.socket import listen
 from postroom.agents.identity.service import Agents
 from postroom.agents.messages.model import NewMessage
+from postroom.agents.messages.service import Messages
 from postroom.compat.settings.file import Allow, OldSettings, enable
 from postroom.compat.settings.hooks import OldHooks
 from postroom.core.auth.model import Caller
 from postroom.core.files import read_text
 from postroom.core.settings import Settings
 from postroom.errors import Forbidden, Unavailable
+from postroom.queue.queues.service import Queues
 from postroom.runners import sandbox
 from postroom.sources.settings import load_settings_file
 
@@ -51,22 +53,21 @@ def more_listeners(settings: Settings) -> list[socket.socket]:
     return listeners
 
 
-def configure(state: State, settings: Settings) -> None:
-    """Apply `[post]` now, and `[queue.NAME]` as soon as the database answers."""
-    state.data = settings.data.absolute()
+def configure(settings: Settings, messages: Messages, queues: Queues) -> list[Callable[[], Awaitable[None]]]:
+    """Apply `[post]` now. Return the part of the tick that applies `[queue.NAME]` as soon as the database answers."""
     if not isinstance(settings, OldSettings):
-        return
-    state.messages.rate_limit = settings.post.rate_per_minute or math.inf
+        return []
+    messages.rate_limit = settings.post.rate_per_minute or math.inf
     if settings.post.allow:
-        state.messages.check_send = partial(_check_allowed, settings.post.allow, state.agents)
+        messages.check_send = partial(_check_allowed, settings.post.allow, messages.agents)
     pending = dict(settings.queue)
 
     async def update_queues() -> None:
         for name, queue in list(pending.items()):
-            await state.queues.update(Caller(name="admin", role="admin"), name, queue)
+            await queues.update(Caller(name="admin", role="admin"), name, queue)
             pending.pop(name, None)
 
-    state.ticks.insert(0, update_queues)
+    return [update_queues]
 
 
 async def _check_allowed(entries: list[Allow], agents: Agents, sender: Caller, new: NewMessage) -> None:

@@ -7,6 +7,7 @@ from pydantic_core import from_json
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from postroom.compat.services import services_in
 from postroom.compat.settings.sources import OldSource
 from postroom.core.db import Database
 
@@ -20,7 +21,7 @@ class OldHooks:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if not scope.get("path", "").startswith("/hooks/"):
             return await self.app(scope, receive, send)
-        webhooks = scope["app"].state.webhooks
+        webhooks = services_in(scope).webhooks
         if not isinstance(source := webhooks.sources.get(scope["path"].split("/")[2]), OldSource):
             return await self.app(scope, receive, send)
         _, port = scope.get("server") or ("", None)

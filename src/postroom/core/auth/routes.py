@@ -10,6 +10,7 @@ from postroom.core.auth.model import Link, NewToken, Token
 from postroom.core.auth.service import Auth
 from postroom.core.db.signals import wait_guard
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 
 RUN_REQUESTS = re.compile(
     r"GET /v1/((todos|messages)(/[^/]+)?|agents|queues|inbox|status|trace/[^/]+|events/[^/]+(/body)?)"
@@ -25,8 +26,7 @@ router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["tokens"])
 
 
 async def _auth(request: Request) -> Auth:
-    auth: Auth = request.app.state.auth
-    return auth
+    return services_of(request).find(Auth)
 
 
 async def identify(request: Request) -> model.Caller:
@@ -66,5 +66,5 @@ async def delete_token(name: str, auth: Service, caller: Caller) -> None:
 @router.post("/links", status_code=201)
 async def create_link(auth: Service, caller: Caller, request: Request) -> Link:
     """Create a single-use sign-in link for the web pages, valid for one minute."""
-    port, code = request.app.state.port, auth.create_code(caller)
+    port, code = services_of(request).port, auth.create_code(caller)
     return Link(*(f"http://{host}:{port}/sign-in?code={code}" for host in ("postroom.localhost", "127.0.0.1")))

@@ -12,6 +12,7 @@ from fastapi import Request
 from starlette.types import Receive, Scope
 
 from postroom.core.http import limits
+from postroom.core.http.services import services_of
 from postroom.core.text import TooManyValues, count_values
 from postroom.errors import Invalid, TooLarge, TooSlow
 
@@ -30,9 +31,7 @@ class LimitedRequest(Request):
     def __init__(self, scope: Scope, receive: Receive) -> None:
         super().__init__(scope, receive)
         self.slots = AsyncExitStack()
-        if not hasattr(self.app.state, "admission"):
-            self.app.state.admission = limits.Admission()
-        self.admission: limits.Admission = self.app.state.admission
+        self.admission = services_of(self).admission
 
     async def admit_large_body(self) -> None:
         """Wait until there is room to buffer a large body."""

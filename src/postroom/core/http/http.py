@@ -18,6 +18,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from postroom.core.http import limits
 from postroom.core.http.body import MAX_BODY_S as MAX_BODY_S
 from postroom.core.http.body import LimitedRequest, process
+from postroom.core.http.services import services_of
 from postroom.core.http.shape import shape_of
 from postroom.core.text import explain, read_json
 from postroom.errors import Forbidden, Invalid, NotFound, PostroomError, Unauthenticated, Unavailable
@@ -82,7 +83,7 @@ class StrictRequest(LimitedRequest):
         if not hasattr(self, "_body"):
             is_long = int(self.headers.get("content-length", 0)) > limits.DEFAULT.bytes
             if self.client and (is_long or "transfer-encoding" in self.headers):
-                await self.app.state.identify(self)  # spend no memory on a caller without a token
+                await services_of(self).identify(self)  # spend no memory on a caller without a token
             self._body = await self.read_json_body(limits.ROUTES.get(self.route.path, limits.DEFAULT))
         return self._body
 
@@ -145,7 +146,7 @@ async def _while_authenticated(request: Request, stream: AsyncIterable[T]) -> As
         pending = asyncio.ensure_future(anext(chunks, None))
         try:
             while not (await asyncio.wait([pending], timeout=RECHECK_S))[0]:
-                await request.app.state.identify(request)
+                await services_of(request).identify(request)
         except (Unauthenticated, Unavailable):
             return
         finally:

@@ -2,11 +2,11 @@
 
 import asyncio
 from collections.abc import Sequence
-from contextlib import suppress
 from typing import Any
 
 from postroom.core import settings
 from postroom.core.auth.model import Caller
+from postroom.core.problem import Problem
 from postroom.core.settings import NotifyEvent, NotifyTarget, Settings
 from postroom.errors import Invalid, NotFound
 from postroom.queue.notifications.model import Digest, Item, NotifyResult, excerpt
@@ -28,22 +28,29 @@ class Notifications:
     def __init__(self, outbox: Outbox, initial: Settings) -> None:
         self.outbox = outbox
         self.file = initial.config
-        self.changed_at = 0
+        self._unusable: list[Problem] = []
         self.local_url = f"http://postroom.localhost:{initial.port}"
         self.observers = {event: Observer(handle=self._observe, kinds=()) for event in EVENTS.values()}
-        self._use(initial.notify)
+        self.configure(initial.notify)
         for observer in self.observers.values():
             outbox.todos.observe(observer)
         outbox.todos.observe(Observer(handle=self._observe, kinds={"dead"}, queues={OUTBOX}))
         outbox.register(KIND, Handler(perform=self._perform, merge=_merge))
 
-    async def tick(self) -> None:
-        """Reload the targets if the settings file has changed. The status already reports an invalid file."""
-        changed_at = self.file.stat().st_mtime_ns if self.file.exists() else 0
-        if changed_at != self.changed_at:
-            self.changed_at = changed_at
-            with suppress(ValueError):
-                self._reload()
+    def problems(self) -> list[Problem]:
+        """Return the targets that the last `check_targets` found unusable."""
+        return self._unusable
+
+    async def check_targets(self) -> None:
+        """Find the targets whose URL cannot be read or understood."""
+        problems = []
+        for name, target in self.targets.items():
+            try:
+                await asyncio.to_thread(Sender, target.url)
+            except EffectFailed as error:
+                what, fix = f"notifications to {name} cannot be sent", "postroom notify test"
+                problems.append(Problem(kind="notification", name=name, what=what, why=str(error), since=None, fix=fix))
+        self._unusable = problems
 
     async def add(self, tx: TodoTransaction, items: Sequence[Item]) -> None:
         """Store a notification for each target that wants any of these events."""
@@ -59,22 +66,19 @@ class Notifications:
                 await self.outbox.add(tx, effect)
 
     async def test(self, caller: Caller) -> list[NotifyResult]:
-        """Send a test message to each target at once, without the outbox."""
+        """Send a test message to each target of the file as it is now, without the outbox."""
         caller.check_admin()
         try:
-            self._reload()
+            values = {"config": self.file, "notify": settings.read(self.file).get("notify", [])}
+            self.configure(settings.check(Settings, values, self.file).notify)
         except ValueError as error:
             raise Invalid(str(error)) from None
         if not self.targets:
             raise NotFound("no notifications are configured", hint=f"add [[notify]] with name and url to {self.file}")
         return await asyncio.gather(*(asyncio.to_thread(self._test, target) for target in self.targets.values()))
 
-    def _reload(self) -> None:
-        values = {"config": self.file, "notify": settings.read(self.file).get("notify", [])}
-        self._use(settings.check(Settings, values, self.file).notify)
-
-    def _use(self, targets: Sequence[NotifyTarget]) -> None:
-        """Observe only what some target wants."""
+    def configure(self, targets: Sequence[NotifyTarget]) -> None:
+        """Use these targets, and observe only what one of them wants."""
         self.targets = {target.name: target for target in targets}
         for kind, event in EVENTS.items():
             scopes = [target.queues for target in targets if event in target.events]

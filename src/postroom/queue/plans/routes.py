@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from postroom.agents.identity.routes import Caller
 from postroom.core.fields import Id
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage
 from postroom.queue.plans.service import Plans
 
@@ -14,8 +15,7 @@ router = APIRouter(prefix="/v1/plans", route_class=StrictRoute, tags=["todos"])
 
 
 async def _plans(request: Request) -> Plans:
-    plans: Plans = request.app.state.plans
-    return plans
+    return services_of(request).find(Plans)
 
 
 Service = Annotated[Plans, Depends(_plans)]

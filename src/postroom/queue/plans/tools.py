@@ -11,6 +11,7 @@ from postroom.agents.identity.tools import Caller
 from postroom.core.fields import Id
 from postroom.core.http import limits
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 from postroom.errors import Invalid, TooLarge
 from postroom.queue.plans.model import NewPlan
 from postroom.queue.plans.service import Plans
@@ -38,7 +39,7 @@ async def create_for(
     notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
 ) -> CallToolResult:
     """Create a todo, or a plan of ordered steps, for the agents that work on that queue."""
-    plans: Plans = request_of(context).app.state.plans
+    plans = services_of(request_of(context)).find(Plans)
     shared = {
         "queue": queue,
         "payload": payload,
@@ -70,7 +71,7 @@ async def get_todo(
     part: Annotated[int | None, Field(ge=1, description="Of a todo that is too long for one answer.")] = None,
 ) -> CallToolResult:
     """Read a todo: payload, result, earlier attempts and predecessors. With a plan's id, read its steps."""
-    plans: Plans = request_of(context).app.state.plans
+    plans = services_of(request_of(context)).find(Plans)
     return answer(await (plans.get(caller, id) if id.startswith("pl_") else scope.get(plans.todos, caller, id)), part)
 
 

@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Request
 from postroom.agents.identity.routes import Caller
 from postroom.core.fields import QueueName
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.queue.queues.model import Queue, QueueChanges
 from postroom.queue.queues.service import Queues
 
@@ -14,8 +15,7 @@ router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["todos"])
 
 
 async def _queues(request: Request) -> Queues:
-    queues: Queues = request.app.state.queues
-    return queues
+    return services_of(request).find(Queues)
 
 
 Service = Annotated[Queues, Depends(_queues)]

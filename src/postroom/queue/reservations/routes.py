@@ -6,6 +6,7 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from postroom.agents.identity.routes import Caller
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.queue.reservations.model import NewReservation, Reservation, ReservationFilter, ReservationRelease
 from postroom.queue.reservations.service import Reservations
 
@@ -13,8 +14,7 @@ router = APIRouter(prefix="/v1/reservations", route_class=StrictRoute, tags=["ag
 
 
 async def _reservations(request: Request) -> Reservations:
-    reservations: Reservations = request.app.state.reservations
-    return reservations
+    return services_of(request).find(Reservations)
 
 
 Service = Annotated[Reservations, Depends(_reservations)]

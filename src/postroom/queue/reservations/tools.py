@@ -8,6 +8,7 @@ from mcp_types import CallToolResult
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 from postroom.queue.reservations.model import (
     DEFAULT_TTL_S,
     NewReservation,
@@ -38,7 +39,7 @@ async def reserve_files(
     repository: str | None = None,
 ) -> CallToolResult:
     """Reserve or renew files, folders or globs, with a reason. No paths: list. Omit repository for your own."""
-    service: Reservations = request_of(context).app.state.reservations
+    service = services_of(request_of(context)).find(Reservations)
     if release:
         wanted = ReservationRelease(**_given(repository=repository, paths=paths))
         return answer(Result(released=await service.release(caller, wanted)))

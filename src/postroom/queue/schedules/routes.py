@@ -6,6 +6,7 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from postroom.agents.identity.routes import Caller
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.queue.schedules.model import Definition, Schedule, ScheduleFilter, ScheduleName, SchedulePage
 from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.model import Todo
@@ -14,8 +15,7 @@ router = APIRouter(prefix="/v1/schedules", route_class=StrictRoute, tags=["todos
 
 
 async def _schedules(request: Request) -> Schedules:
-    schedules: Schedules = request.app.state.schedules
-    return schedules
+    return services_of(request).find(Schedules)
 
 
 Service = Annotated[Schedules, Depends(_schedules)]

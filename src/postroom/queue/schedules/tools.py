@@ -7,6 +7,7 @@ from mcp_types import CallToolResult
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 from postroom.errors import Invalid
 from postroom.queue.schedules.model import Definition, Missed, ScheduleFilter, ScheduleName
 from postroom.queue.schedules.service import Schedules
@@ -29,7 +30,7 @@ async def schedule(
 ) -> CallToolResult:
     """Recurring todos. set needs name, queue, title, and cron or every_s. list continues after name."""
     caller.check_not_run()  # or a run could create trusted work for later
-    schedules: Schedules = request_of(context).app.state.schedules
+    schedules = services_of(request_of(context)).find(Schedules)
     if action == "list":
         return answer(await schedules.find(caller, ScheduleFilter(cursor=name, limit=20)))
     if name is None:

@@ -9,6 +9,7 @@ from postroom.agents.identity.routes import Caller
 from postroom.core.fields import Id, Key, Note
 from postroom.core.http.busy import BusyRoute
 from postroom.core.http.http import while_connected
+from postroom.core.http.services import services_of
 from postroom.errors import Invalid, PostroomError
 from postroom.queue.todos import model, scope
 from postroom.queue.todos.blocking import Blocking
@@ -30,13 +31,11 @@ router = APIRouter(prefix="/v1", route_class=BusyRoute, tags=["todos"])
 
 
 async def _todos(request: Request) -> Todos:  # FastAPI would run an ordinary function in a thread
-    todos: Todos = request.app.state.todos
-    return todos
+    return services_of(request).find(Todos)
 
 
 async def _blocking(request: Request) -> Blocking:
-    blocking: Blocking = request.app.state.blocking
-    return blocking
+    return services_of(request).find(Blocking)
 
 
 BlockingService = Annotated[Blocking, Depends(_blocking)]

@@ -11,14 +11,14 @@ from pydantic import Field
 from postroom.agents.identity.tools import Caller
 from postroom.core.fields import Id
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import Claim, Claimed, Lease, LeaseId, Outcome, State, Text, TodoFilter
 from postroom.queue.todos.service import Todos
 
 
 async def _todos(context: Context) -> Todos:
-    todos: Todos = request_of(context).app.state.todos
-    return todos
+    return services_of(request_of(context)).find(Todos)
 
 
 Service = Annotated[Todos, Resolve(_todos)]

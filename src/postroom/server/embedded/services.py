@@ -9,8 +9,6 @@ from collections.abc import AsyncGenerator
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.agents.identity.service import Agents
-from postroom.agents.messages.service import Messages
 from postroom.compat.data import import_database
 from postroom.core import db
 from postroom.core.auth.model import Caller
@@ -18,12 +16,8 @@ from postroom.core.auth.service import ADMIN
 from postroom.core.db.schema import check_file
 from postroom.core.fields import AGENT_NAME
 from postroom.errors import Invalid, Unavailable
-from postroom.queue.plans.service import Plans
-from postroom.queue.plans.upkeep import PlanUpkeep
-from postroom.queue.reservations.service import Reservations
-from postroom.queue.schedules.service import Schedules
-from postroom.queue.todos.blocking import Blocking
-from postroom.queue.todos.service import LONGEST_GAP_MS, Todos
+from postroom.queue.todos.service import LONGEST_GAP_MS
+from postroom.server.core_services import CoreServices
 
 TICK_S = 1.0
 CLOSE_TIMEOUT_S = 10
@@ -31,19 +25,11 @@ CLOSE_TIMEOUT_S = 10
 logger = logging.getLogger(__name__)
 
 
-class Services:
-    """The parts of the daemon that need no settings."""
+class Services(CoreServices):
+    """The core services, with the callers and the upkeep of a process that is no daemon."""
 
     def __init__(self, database: db.Database) -> None:
-        self.database = database
-        self.agents = Agents(database)
-        self.messages = Messages(database, self.agents)
-        self.todos = Todos(database, self.agents)
-        self.blocking = Blocking(self.todos)
-        self.plans = Plans(self.todos)
-        self.plan_upkeep = PlanUpkeep(self.todos)
-        self.schedules = Schedules(self.todos)
-        self.reservations = Reservations(database, self.agents, self.todos)
+        super().__init__(database)
         self.clock_drift_s = _clock_drift_s()
         self.callers: dict[str, Caller] = {}
         self.calls: set[asyncio.Future[None]] = set()
@@ -64,7 +50,7 @@ class Services:
         await self.agents.record_seen()
         drift_s = _clock_drift_s()
         if await self.database.run("embedded.daemon_runs"):
-            await self.todos.queues.refresh()
+            await self.queues.refresh()
         else:
             if abs(jump_ms := int(1000 * (drift_s - self.clock_drift_s))) > LONGEST_GAP_MS:
                 await self.database.run("todos.move_leases", by_ms=jump_ms)

@@ -11,7 +11,9 @@ from postroom.agents.identity.model import Origin
 from postroom.core.auth.model import Caller
 from postroom.core.caller import SESSIONS, identify
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.errors import Invalid
+from postroom.queue.reservations.service import Reservations
 from postroom.server.hooks.edits import check_edit
 from postroom.server.hooks.model import Client, Event, Said
 from postroom.server.hooks.service import Hooks
@@ -24,7 +26,7 @@ async def hook(
     client: Client, event: Event, said: Said, caller: postroom.core.auth.routes.Caller, request: Request
 ) -> dict[str, Any] | Response:
     """Handle an agent program's lifecycle hook and return its output. Called by `postroom hook`."""
-    hooks: Hooks = request.app.state.hooks
+    hooks = services_of(request).find(Hooks)
     variables = request.headers.get("postroom-environment", "").split("\t")
     environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
     if client == "opencode":
@@ -65,7 +67,9 @@ async def hook(
 
 async def _before_edit(request: Request, caller: Caller, said: Said, own: set[str]) -> dict[str, Any] | Response:
     """Deny the edit or say nothing. The decision "allow" would skip the program's own permission prompt."""
-    warning = await check_edit(request.app.state.reservations, caller, said, own=own, has_left=request.is_disconnected)
+    warning = await check_edit(
+        services_of(request).find(Reservations), caller, said, own=own, has_left=request.is_disconnected
+    )
     if not warning:
         return Response()
     decision = {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": warning}

@@ -12,6 +12,7 @@ from postroom.agents.identity.routes import Caller
 from postroom.core.auth.routes import identify
 from postroom.core.fields import Id
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.services import services_of
 from postroom.errors import Unauthenticated, Unavailable
 from postroom.runners.metrics import measure
 from postroom.server.monitoring.metrics import Scrape
@@ -24,8 +25,7 @@ router = APIRouter(route_class=StrictRoute, tags=["state"])
 
 
 async def _monitor(request: Request) -> Monitor:
-    monitor: Monitor = request.app.state.monitor
-    return monitor
+    return services_of(request).find(Monitor)
 
 
 Service = Annotated[Monitor, Depends(_monitor)]
@@ -35,7 +35,7 @@ Names = Annotated[tuple[str, ...], Query()]
 @router.get("/v1/trace/{id}")
 async def trace(id: Id, request: Request, caller: Caller) -> Trace:
     """Get the history of an event, todo or message."""
-    tracer: Tracer = request.app.state.tracer
+    tracer = services_of(request).find(Tracer)
     return await tracer.trace(caller, id)
 
 
@@ -65,7 +65,7 @@ async def metrics(monitor: Service, caller: Caller) -> Response:
 
 @router.get("/ready")
 async def ready(monitor: Service) -> dict[str, Any]:
-    """Readiness probe: 200 if the last tick succeeded and the database takes writes, else 503 with the reason."""
-    if fault := monitor.ticker.fault:
+    """Readiness probe: 200 if the tick and all background work run and the database takes writes, else 503."""
+    if fault := monitor.fault:
         raise Unavailable(fault)
     return {"status": "ready"}

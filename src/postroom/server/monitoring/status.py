@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from importlib.metadata import version
 
 from postroom.agents.delivery.tmux import find_commands
@@ -17,6 +17,7 @@ from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.service import Todos, may_see
 from postroom.runners.service import Runners
+from postroom.server.monitoring.background import Background
 from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.model import MailStatus, QueueStatus, Status
 from postroom.sources.polling.model import PollState
@@ -34,14 +35,20 @@ class Monitor:
 
     db: Database
     ticker: Ticker
+    background: Background
     todos: Todos
     messages: Messages
     webhooks: Webhooks
     runners: Runners
     outbox: Outbox
     polling: Polling
-    checks: list[Callable[[], list[Problem]]] = field(default_factory=list)
-    """Further sources of problems for admins, added by higher parts."""
+    checks: list[Callable[[], list[Problem]]]
+    """Further sources of problems for admins."""
+
+    @property
+    def fault(self) -> str | None:
+        """Why the daemon is not ready."""
+        return self.background.fault or self.ticker.fault
 
     async def status(self, caller: model.Caller) -> Status:
         """Return the state of everything, and what does not go on by itself."""
@@ -73,7 +80,7 @@ class Monitor:
             if wrong := self.webhooks.problem:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
-        return Status(version("postroom"), now, self.ticker.fault, list(queues.values()), mail, problems, polls=polls)
+        return Status(version("postroom"), now, self.fault, list(queues.values()), mail, problems, polls=polls)
 
     async def find_dead(self, queue: str) -> list[str]:
         """Return the ids of the dead letters that `status` names as a queue's problem."""

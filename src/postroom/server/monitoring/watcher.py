@@ -1,4 +1,4 @@
-"""Notify of the status problems that no transition announces, and report unusable targets to the status."""
+"""Notify of the status problems that no transition announces."""
 
 import asyncio
 import logging
@@ -7,9 +7,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.problem import Problem
 from postroom.errors import Unavailable
 from postroom.queue.notifications.model import Item, excerpt
-from postroom.queue.notifications.sender import Sender
 from postroom.queue.notifications.service import Notifications
-from postroom.queue.outbox.model import EffectFailed
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.server.monitoring.status import Monitor
@@ -33,8 +31,6 @@ class ProblemWatcher:
     def __init__(self, notifications: Notifications, monitor: Monitor) -> None:
         self.notifications = notifications
         self.monitor = monitor
-        self.unusable: list[Problem] = []
-        monitor.checks.append(lambda: self.unusable)
 
     async def run(self) -> None:
         """Watch until cancelled."""
@@ -49,7 +45,7 @@ class ProblemWatcher:
 
     async def check(self) -> None:
         """Record the current problems, and notify of those that are due."""
-        self.unusable = await self._find_unusable()
+        await self.notifications.check_targets()
         if not self.notifications.targets:
             return
         problems = (await self.monitor.status(OPERATOR)).problems
@@ -71,16 +67,6 @@ class ProblemWatcher:
             if key == f"runner:{runner.runner}" and runner.pause and not runner.fault:
                 return f"{key}:{runner.pause.cause}"
         return key
-
-    async def _find_unusable(self) -> list[Problem]:
-        problems = []
-        for name, target in self.notifications.targets.items():
-            try:
-                await asyncio.to_thread(Sender, target.url)
-            except EffectFailed as error:
-                what, fix = f"notifications to {name} cannot be sent", "postroom notify test"
-                problems.append(Problem(kind="notification", name=name, what=what, why=str(error), since=None, fix=fix))
-        return problems
 
 
 def _describe(problem: Problem) -> Item:

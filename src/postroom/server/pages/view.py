@@ -18,13 +18,16 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import ValidationError
 from starlette.routing import Match
 
+from postroom.core.auth.service import Auth
 from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
+from postroom.core.http.services import services_of
 from postroom.core.money import dollars
 from postroom.core.text import explain, printable
 from postroom.errors import Forbidden, Invalid
 from postroom.server.monitoring.model import Status
+from postroom.server.services import Services
 
 FOLDER = Path(__file__).parent
 HEADERS = {
@@ -107,7 +110,7 @@ class View:
 
     def __init__(self, request: Request) -> None:
         self.request = request
-        self.services = request.app.state
+        self.services: Services = request.app.state.services
         self.caller = self.services.auth.identify_session(request.cookies.get(_cookie(request), ""))
 
     async def status(self) -> Status:
@@ -118,8 +121,7 @@ class View:
             published = database.signals.published
             status = await self.services.monitor.status(self.caller)
             self.services.last_status = published, status
-        found: Status = status
-        return found
+        return status
 
     async def show(self, template: str, title: str, status: Status | None = None, **values: Any) -> Response:
         """Return a page. Its template also gets `status`, the state of everything."""
@@ -169,7 +171,7 @@ router = APIRouter(include_in_schema=False, dependencies=[Depends(_check_origin)
 async def sign_in(request: Request, code: str) -> Response:
     """Sign in the browser that opens a link for the first time."""
     answer = RedirectResponse("/", 303, HEADERS)
-    session = request.app.state.auth.sign_in(code)
+    session = services_of(request).find(Auth).sign_in(code)
     answer.set_cookie(_cookie(request), session, max_age=30 * 86_400, httponly=True, samesite="strict")
     return answer
 
@@ -209,4 +211,4 @@ async def refuse(request: Request, error: Exception) -> Response:
 
 def _cookie(request: Request) -> str:
     """Return the name of our cookie. Browsers send it to all ports, where there may be other daemons."""
-    return f"postroom-{request.app.state.port}"
+    return f"postroom-{services_of(request).port}"

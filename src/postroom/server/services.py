@@ -1,0 +1,162 @@
+"""Every service of the daemon is built here, once."""
+
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
+from typing import Any, TypeVar
+
+from starlette.requests import Request
+
+from postroom.agents.coordination import socket
+from postroom.agents.coordination.operations import Operations
+from postroom.agents.delivery import tmux
+from postroom.agents.delivery.adapter import Adapter
+from postroom.agents.delivery.dispatcher import Dispatcher
+from postroom.agents.delivery.opencode import Opencode
+from postroom.agents.delivery.programs import Program
+from postroom.agents.delivery.session import Sessions
+from postroom.agents.identity.model import local_reach
+from postroom.compat.settings import daemon as old_settings
+from postroom.compat.settings.receivers import Receivers
+from postroom.compat.settings.webhooks import OldWebhooks
+from postroom.core.auth.routes import identify
+from postroom.core.auth.service import Auth
+from postroom.core.db import Database
+from postroom.core.http.limits import Admission
+from postroom.core.settings import Settings
+from postroom.errors import Unavailable
+from postroom.issues.feedback.service import Feedback
+from postroom.issues.publishing.service import Publishing
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.outbox.worker import OutboxWorker
+from postroom.queue.todos.notices import Notices
+from postroom.queue.todos.search import TodoSearch
+from postroom.runners.service import Runners
+from postroom.server.core_services import CoreServices
+from postroom.server.hooks.service import Hooks
+from postroom.server.monitoring.activity import Activity
+from postroom.server.monitoring.background import Background
+from postroom.server.monitoring.health import Ticker
+from postroom.server.monitoring.model import Status
+from postroom.server.monitoring.status import Monitor
+from postroom.server.monitoring.trace import Tracer
+from postroom.server.monitoring.watcher import ProblemWatcher
+from postroom.server.settings_watcher import SettingsWatcher
+from postroom.sources.polling.service import Polling
+
+T = TypeVar("T")
+
+
+class Services(CoreServices):
+    """The daemon's services. Their background work runs inside `running`."""
+
+    terminal: Operations
+    """Exists while the services run."""
+
+    def __init__(self, database: Database, settings: Settings, programs: list[Program]) -> None:
+        super().__init__(database, tmux.locate)
+        name = f"{local_reach()}:{settings.data.resolve()}"
+        self.settings = settings
+        self.port = settings.port
+        self.data = settings.data.absolute()
+        self.programs = {process: program.title for program in programs for process in program.processes}
+        self.last_status: tuple[int, Status | None] = (0, None)
+        """The status that a page showed last, and how many signals had been published by then."""
+        self._by_class: dict[type, Any] = {}
+
+        self.admission = Admission()
+        self.identify: Callable[[Request], Awaitable[object]] = identify
+        self.auth = Auth(database, settings.token_file)
+        self.search = TodoSearch(self.todos)
+        self.notices = Notices(database)
+        self.outbox = Outbox(self.todos, name)
+        self.notifications = Notifications(self.outbox, settings)
+        self.runners = Runners(auth=self.auth, blocking=self.blocking, settings=settings)
+        self.hooks = Hooks(database, self.agents, self.messages, self.todos)
+
+        self.webhooks = OldWebhooks(database, self.todos, settings.config, settings.hooks_port)
+        self.forges = self.webhooks.forges
+        self.polling = Polling(database, self.webhooks, name)
+        self.publishing = Publishing(outbox=self.outbox, webhooks=self.webhooks, runners=self.runners)
+        self.feedback = Feedback(
+            polling=self.polling, publishing=self.publishing, runners=self.runners, notifications=self.notifications
+        )
+
+        receivers = Receivers(settings.webhook, self.agents, database)
+        panes = Sessions(database, tmux.Tmux(programs))
+        adapters: dict[str, Adapter] = {"tmux": panes, "session": panes, "webhook": receivers}
+        if settings.opencode:
+            adapters["opencode"] = Opencode(settings.opencode)
+        self.dispatcher = Dispatcher(database, self.agents, adapters, name)
+
+        self.settings_watcher = SettingsWatcher(
+            settings.config, webhooks=self.webhooks, notifications=self.notifications, runners=self.runners
+        )
+        self.ticks: list[Callable[[], Awaitable[None]]] = [
+            self.settings_watcher.tick,
+            *old_settings.configure(settings, self.messages, self.queues),
+            self.agents.tick,
+            self.messages.tick,
+            self.todos.tick,
+            self.webhooks.tick,
+            self.runners.tick,
+            self.notices.tick,
+            self.dispatcher.tick,
+            receivers.tick,
+            self.polling.tick,
+            self.reservations.release_departed,
+            self.plan_upkeep.tick,
+            self.schedules.tick,
+        ]
+        self.ticker = Ticker(database, self.ticks)
+        self.background = Background()
+        self.tracer = Tracer(database, self.todos, self.messages, self.webhooks, self.runners)
+        self.activity = Activity(database)
+        self.monitor = Monitor(
+            db=database,
+            ticker=self.ticker,
+            background=self.background,
+            todos=self.todos,
+            messages=self.messages,
+            webhooks=self.webhooks,
+            runners=self.runners,
+            outbox=self.outbox,
+            polling=self.polling,
+            checks=[self.feedback.unpolled.problems, self.notifications.problems],
+        )
+
+    def find(self, kind: type[T]) -> T:
+        """Return the one service of a class, for the routes and tools of lower packages."""
+        if kind not in self._by_class:
+            [self._by_class[kind]] = (each for each in vars(self).values() if isinstance(each, kind))
+        service: T = self._by_class[kind]
+        return service
+
+    async def tick(self) -> None:
+        """Do what time does in every part."""
+        for part in self.ticks:
+            await part()
+
+    @asynccontextmanager
+    async def running(self) -> AsyncIterator[None]:
+        """Tick once, then do the background work and serve the terminal socket."""
+        with suppress(Unavailable):  # a database may come later
+            await self.tick()
+        self.background.start(
+            {
+                "tick": self.ticker.run,
+                "todo notices": self.notices.run,
+                "mail delivery": self.dispatcher.run,
+                "runners": self.runners.run,
+                "polling": self.polling.run,
+                "pull request feedback": self.feedback.unpolled.run,
+                "outbox": OutboxWorker(self.outbox).run,
+                "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,
+            }
+        )
+        try:
+            async with socket.serve(self.settings, self.agents, self.messages) as self.terminal:
+                yield
+        finally:
+            await self.background.stop()
+            await self.forges.close()
