@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator, BaseModel, Field
 
 from postroom.forges.model import ForgeKind
-from postroom.forges.tokens import GH, check_reference
+from postroom.forges.tokens import check_reference, is_gh
 
 FORGE_KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea"}
 DEFAULT_URLS = {
@@ -43,7 +43,7 @@ class ApiSettings(BaseModel):
     url: Annotated[str, AfterValidator(_check_url)] = ""
     """Web address of a self-hosted forge. Required for Gitea and Forgejo; others default to the public service."""
     token: Annotated[str, AfterValidator(check_reference)] = ""
-    """Where the API token is: `env:NAME`, `file:PATH`, or `gh` for the GitHub CLI's login."""
+    """Where the API token is: `env:NAME`, `file:PATH`, or the GitHub CLI's login: `gh` or `gh:ACCOUNT`."""
     repositories: Annotated[list[str], AfterValidator(_check_repositories)] = []
     """Repositories to poll, as `owner/name`."""
     poll: bool = False
@@ -65,7 +65,7 @@ class ApiSettings(BaseModel):
                 raise ValueError(f'{name} needs a token, such as token = "env:NAME"')
         if self.poll and not self.repositories:
             raise ValueError('poll needs repositories, such as repositories = ["acme/shop"]')
-        if self.token == GH and provider != "github":
+        if is_gh(self.token) and provider != "github":
             raise ValueError('token = "gh" works only with github')
         if self.token and not self.url and provider not in DEFAULT_URLS:
             raise ValueError('a token needs the address of the server, such as url = "https://git.example.com"')

@@ -9,7 +9,7 @@ from postroom.forges.connect import connect
 from postroom.forges.errors import BadToken
 from postroom.forges.forge import Forge
 from postroom.forges.model import Location
-from postroom.forges.tokens import GH, read_token
+from postroom.forges.tokens import is_gh, read_token
 from postroom.sources.access import FORGE_KINDS
 from postroom.sources.settings import Source
 
@@ -30,19 +30,19 @@ class Connections:
     def __init__(self, source: Callable[[str], Source]) -> None:
         self.source = source
         self._open: dict[tuple[str, Location], _Connection] = {}
-        self._gh_tokens: dict[str, tuple[str, float]] = {}
+        self._gh_tokens: dict[tuple[str, str], tuple[str, float]] = {}
 
     async def token(self, name: str) -> str:
         """Return a source's current token. Raise BadToken, or NotFound for an unknown source."""
         source = self.source(name)
         if not source.token:
             raise BadToken(f"the source {name} has no token", hint='Add token = "env:NAME" to its settings.')
-        if source.token != GH:
+        if not is_gh(source.token):
             return read_token(source.token, source.base_url)
-        token, expires_at = self._gh_tokens.get(source.base_url, ("", 0))
+        token, expires_at = self._gh_tokens.get((source.token, source.base_url), ("", 0))
         if time.monotonic() >= expires_at:
-            token = await asyncio.to_thread(read_token, GH, source.base_url)
-            self._gh_tokens[source.base_url] = (token, time.monotonic() + GH_CACHE_S)
+            token = await asyncio.to_thread(read_token, source.token, source.base_url)
+            self._gh_tokens[source.token, source.base_url] = (token, time.monotonic() + GH_CACHE_S)
         return token
 
     async def get(self, name: str, repository: str) -> Forge:

@@ -18,7 +18,8 @@ from standins.forges.driver import git
 def init(tmp_path):
     """Run the command in an environment that has only the given tokens, and a script called `fixer`."""
     (tmp_path / "bin").mkdir()
-    programs = {"fixer": "echo fixed > cart", "claude": "true", "gh": "echo $GH_LOGIN", "systemctl": "exit 1"}
+    gh = "if [ $1 = config ]; then echo bot; else echo $GH_LOGIN; fi"
+    programs = {"fixer": "echo fixed > cart", "claude": "true", "gh": gh, "systemctl": "exit 1"}
     for name, script in programs.items():
         (tmp_path / "bin" / name).write_text(f"#!/bin/sh\n{script}\n")
         (tmp_path / "bin" / name).chmod(0o755)
@@ -69,7 +70,7 @@ def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, 
     assert init(gitlab.clone(tmp_path / "blog"), "--yes", "--token-file", "~/token")[0] == 0
     settings = tomllib.loads(file.read_text())
     assert file.read_text().startswith("# mine\nport = 7000\n")
-    assert [source["token"] for source in settings["source"]] == ["gh", f"file:{tmp_path}/token"]
+    assert [source["token"] for source in settings["source"]] == ["gh:bot", f"file:{tmp_path}/token"]
     assert [[source["queue"]] for source in settings["source"]] == [runner["queues"] for runner in settings["runner"]]
     assert len({source["queue"] for source in settings["source"]}) == 2
     assert "Bash(make test)" in settings["runner"][0]["arguments"]

@@ -3,11 +3,11 @@
 import os
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from postroom.forges.errors import BadToken
 from postroom.forges.model import Location
-from postroom.forges.tokens import GH, read_token
+from postroom.forges.tokens import GH, is_gh, pin_gh, read_token
 
 VARIABLES = {
     "github": ("GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"),
@@ -33,7 +33,7 @@ def variables(location: Location) -> tuple[str, ...]:
 
 def resolve(reference: str, location: Location) -> Credential:
     """Read a token reference; raise BadToken."""
-    origin = "gh auth token" if reference == GH else reference.removeprefix("file:")
+    origin = "gh auth token" if is_gh(reference) else reference.removeprefix("file:")
     return Credential(token=read_token(reference, location.url), origin=origin, reference=reference)
 
 
@@ -44,5 +44,6 @@ def find(location: Location, known: Sequence[str]) -> Credential | None:
             return Credential(token=read_token(f"env:{name}", location.url), origin=f"${name}")
     for reference in (*known, GH) if location.kind == "github" else known:
         with suppress(BadToken):
-            return resolve(reference, location)
+            found = resolve(reference, location)
+            return replace(found, reference=pin_gh(found.token, location.url)) if reference == GH else found
     return None
