@@ -2,7 +2,9 @@
 
 import pytest
 
+from postroom.forges import errors
 from standins.forges import openapi
+from standins.forges.github import COPILOT
 from standins.forges.web import Reply
 from standins.server import Request
 
@@ -41,3 +43,40 @@ async def test_a_reply_to_a_line_comment_is_a_review(github):
     async with github.connect() as forge:
         lines = [line.body for each in await forge.activities(ref) for line in each.line_comments]
     assert lines == ["Fill it", "Still empty"]
+
+
+async def test_copilots_line_comments_belong_to_its_review_but_nobody_elses_do(github):
+    github.commit("work", {"cart": "empty"})
+    ref = github.open_pull("work")
+    github.review(ref, "Overview", verdict="commented", lines=[("cart", 1, "Fill it")], by=COPILOT)
+    [review] = github.items[ref].events
+    github.record(ref, "replied", "stranger", id=review.id, lines=[("cart", 1, "Delete it")])
+    async with github.connect() as forge:
+        found = (await forge.activities(ref))[-1]
+    assert (found.actor, [each.body for each in found.line_comments]) == (COPILOT, ["Fill it"])
+
+
+SSO = "https://github.example/orgs/acme/sso?authorization_request=AB-12"
+ALLOW_LIST = "the `acme` organization has an IP allow list enabled, and your IP address is not permitted"
+
+
+@pytest.mark.parametrize(
+    ("message", "headers", "output", "hint"),
+    [
+        (ALLOW_LIST, {}, "The repository owner has an IP allow list enabled", "VPN"),
+        (
+            "Resource protected by organization SAML enforcement.",
+            {"x-github-sso": f"required; url={SSO}"},
+            f"The 'acme' organization has enabled or enforced SAML SSO.\nremote: Visit {SSO} and try again.",
+            SSO,
+        ),
+    ],
+)
+async def test_an_allow_list_and_single_sign_on_count_as_a_bad_token(github, message, headers, output, hint):
+    github.server.intercept = lambda _: Reply(403, {"message": message}, headers)
+    async with github.connect() as forge:
+        with pytest.raises(errors.BadToken) as caught:
+            await forge.can_write("owner")
+        pushed = forge.git_error(f"remote: {output}\nfatal: The requested URL returned error: 403")
+    for error in (caught.value, pushed):
+        assert (type(error), error.hint.rstrip(".").endswith(hint)) == (errors.Blocked, True)

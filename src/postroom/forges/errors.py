@@ -34,6 +34,10 @@ class BadToken(Permanent):
     """The token is malformed, expired or revoked."""
 
 
+class Blocked(BadToken):
+    """An organisation refuses the token for now: its IP allow list, or single sign-on."""
+
+
 class Denied(Permanent):
     """The token or its account lacks a permission."""
 

@@ -1,24 +1,29 @@
 """The interface to one repository on a forge, and the logic that is the same for all forges."""
 
-import hashlib
 import time
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Self
 
 from postroom.forges import git
+from postroom.forges.accounts import has_bot_name
+from postroom.forges.attachments import Attachments
+from postroom.forges.ci import Ci
 from postroom.forges.cursor import Backlog, Cursor
-from postroom.forges.errors import BadResponse, Denied, ForgeError, Locked, Missing, Moved, RateLimited, Rejected
+from postroom.forges.errors import Denied, ForgeError, Locked, Missing, Moved, Rejected
+from postroom.forges.history import is_outdated, labellings
 from postroom.forges.http import Http, Query, exchange
-from postroom.forges.markup import marker_of, plain, shorten, with_marker
+from postroom.forges.markup import marker_of, shorten, with_marker
 from postroom.forges.model import (
     Access,
     Action,
     Activity,
+    Attachment,
     Changes,
     Check,
+    CheckResults,
     Comment,
     Issue,
     Location,
@@ -43,6 +48,8 @@ class Forge(ABC):
     """What a token needs, as a phrase for messages."""
     token_page: ClassVar[str]
     """The path of the web page that creates tokens."""
+    _ci_type: ClassVar[type[Ci]]
+    _attachments_type: ClassVar[type[Attachments]]
     _page: ClassVar[Query] = {"per_page": 100}
     _edit_method: ClassVar[str] = "PATCH"
     _color: ClassVar[str] = "#5319e7"
@@ -55,6 +62,8 @@ class Forge(ABC):
             api_url=self._api_url(), repository_path=self._repository_path(), token=self._token, scopes=self.scopes
         )
         self.usage = self._http.usage
+        self._ci = self._ci_type(self._http)
+        self._attachments = self._attachments_type(self._http, self.url)
         self._account = ""
 
     async def __aenter__(self) -> Self:
@@ -79,6 +88,10 @@ class Forge(ABC):
     @abstractmethod
     async def can_write(self, account: str) -> bool:
         """Whether an account is known to have write access now."""
+
+    async def is_bot(self, account: str) -> bool:
+        """Whether an account belongs to a program rather than a person."""
+        return has_bot_name(account)
 
     async def access(self) -> Access:
         """Check the token's rights without changing anything."""
@@ -109,7 +122,11 @@ class Forge(ABC):
 
     async def activities(self, ref: Ref, *, since: datetime = EPOCH) -> list[Activity]:
         """Return one issue's history, oldest first. Only `changes` can detect EDITED."""
-        return await self._history(await self.issue(ref), since)
+        return (await self._history(await self.issue(ref), since))[1]
+
+    async def thread(self, ref: Ref) -> tuple[Issue, list[Activity]]:
+        """Return an issue and its whole history, oldest first. The issue is at least as new as the history."""
+        return await self._history(await self.issue(ref), EPOCH)
 
     @abstractmethod
     async def edited_since(self, ref: Ref, at: datetime) -> bool:
@@ -118,30 +135,30 @@ class Forge(ABC):
         A poll sees only the current text. Read the text first, then ask this before treating a label as its approval.
         """
 
-    async def labelled(self, label: str) -> list[Activity]:
-        """Return the latest LABELLED activity of each open issue with this label. Pull requests are left out."""
-        found = []
-        for spelling in {label, *await self._label_spellings(label)}:  # Gitea does not list an organisation's labels
+    async def open_issues(self, label: str) -> list[Issue]:
+        """Return the open issues with a label in any letter case, oldest first. Pull requests are left out."""
+        found = {}
+        for spelling in await self._label_spellings(label) or [label]:  # Gitea does not list an organisation's labels
             for issue in await self._open_issues(spelling):
-                if spelling in issue.labels and not issue.ref.pull:
-                    unattributed = Activity(
-                        key=spelling,
-                        action=Action.LABELLED,
-                        issue=issue,
-                        actor="",
-                        at=issue.created_at,
-                        target=spelling,
-                    )
-                    history = [unattributed, *await self._history(issue, EPOCH)]
-                    added = [each for each in history if (each.action, each.target) == (Action.LABELLED, spelling)]
-                    found.append(added[-1])
+                if label.casefold() in map(str.casefold, issue.labels) and not issue.ref.pull:
+                    found[issue.ref.number] = issue
+        return [found[number] for number in sorted(found)]
+
+    async def labelled(self, label: str) -> list[Activity]:
+        """Return the latest LABELLED activity of each of `open_issues`."""
+        threads = [await self._history(issue, EPOCH) for issue in await self.open_issues(label)]
+        found = [each for issue, history in threads if issue.open for each in labellings(issue, history, label)]
         return sorted(found, key=lambda each: (each.at, each.issue.ref.number))
+
+    async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
+        """Download the forge's own attachments that texts of an issue embed or link. Never raises; takes under 20 s."""
+        return await self._attachments.images(ref, texts, most)
 
     async def changes(self, cursor: str | None, *, label: str = "") -> Changes:
         """Return what happened since a cursor. Repeating a call repeats its activities, with the same ids.
 
         Without a cursor, start from now: the only history returned is `labelled(label)`.
-        Checks and conflicts are not activities; ask `checks` and `pull_request`.
+        Checks and conflicts are not activities; ask `check_results` and `pull_request`.
         """
         if cursor:
             position = Cursor.model_validate_json(cursor)
@@ -180,27 +197,30 @@ class Forge(ABC):
                 return existing
             raise
 
+    async def pulls_based_on(self, branch: str) -> list[PullRequest]:
+        """Return the open pull requests that would be merged into a branch, oldest first."""
+        pulls = [each for each in await self._pulls_into(branch) if each.open and each.base == branch]
+        return sorted(pulls, key=lambda each: each.number)
+
     @abstractmethod
+    async def retarget(self, number: int, base: str) -> None:
+        """Change the base branch of a pull request. Idempotent."""
+
+    async def check_results(self, sha: str, *, pull: int | None = None) -> CheckResults:
+        """Return the latest result of each check of a commit. Name the pull request whose head it is, if any."""
+        return await self._ci.results(sha, pull)
+
     async def checks(self, sha: str) -> list[Check]:
-        """Return the latest result of each check of a commit."""
+        """Return the checks of `check_results`."""
+        return list((await self.check_results(sha)).checks)
+
+    async def failure_report(self, check: Check, *, size: int = 8000) -> str:
+        """Return a check's annotations and the failure in its log, in at most `size` bytes. Raises only RateLimited."""
+        return await self._ci.failure_report(check, size)
 
     async def log_tail(self, check: Check, *, size: int = 16_000) -> str:
-        """Return the last `size` bytes of a check's log as plain text, or "" if the forge offers no log.
-
-        A failed download gives a notice. Logs are often on another host, and a firewall there must not stall polling.
-        """
-        if check.job_id is None:
-            return ""
-        try:
-            log = await self._http.tail(self._log_path(check.job_id), size + 1)
-        except (Missing, Denied, BadResponse):
-            return ""
-        except RateLimited:
-            raise
-        except ForgeError as error:
-            return f"[the log could not be downloaded: {error}]"
-        notice = "[earlier output omitted]\n" if len(log) > size else ""
-        return notice + plain(log[-size:].decode("utf-8-sig", errors="replace"))
+        """Return the last `size` bytes of a check's log, "" if there is none, or a notice if the download fails."""
+        return await self._ci.log_tail(check, size)
 
     # Comments
 
@@ -226,7 +246,21 @@ class Forge(ABC):
         async with self._diagnosing(ref):
             return await self._http.write(self._edit_method, path, lambda raw: self._comment(ref, raw), content)
 
+    async def react(self, ref: Ref, action: Action, key: str) -> None:
+        """Add the eyes reaction to a COMMENT or REVIEW, unless it is gone or can have none. Idempotent."""
+        if action in (Action.COMMENT, Action.REVIEW) and key.isdecimal():
+            with suppress(Missing, Locked):
+                await self._react(ref, action, int(key))
+
     # Git
+
+    async def branch_head(self, branch: str) -> str:
+        """Return the commit at the tip of a branch, or "" if there is no such branch."""
+        try:
+            return await self._branch_head(branch) if branch else ""
+        except Missing:
+            await self.repository()  # raises if it is the repository that has become invisible
+            return ""
 
     @abstractmethod
     async def delete_branch(self, branch: str) -> None:
@@ -283,22 +317,27 @@ class Forge(ABC):
         found = []
         for key in waiting[:BATCH]:
             try:
-                history = await self._history(by_key[key], cursor.since)
+                issue, history = await self._history(by_key[key], cursor.since)
             except (Missing, Moved):
                 await self.repository()  # skip a deleted issue, but not a repository that became invisible
             else:
-                found += cursor.unseen(history, started=backlog.started) + cursor.edits(by_key[key])
+                found += cursor.unseen(history, started=backlog.started) + cursor.edits(issue)
             backlog.after = key
         if len(waiting) <= BATCH:
             cursor.finish_pass(backlog.started)
         return sorted(found, key=lambda each: each.at)
 
-    async def _history(self, issue: Issue, since: datetime) -> list[Activity]:
+    async def _history(self, issue: Issue, since: datetime) -> tuple[Issue, list[Activity]]:
+        """Return an issue's activities, and a copy of the issue that is at least as new as they are."""
+        timeline = await self._timeline(issue, since)
+        if is_outdated(issue, timeline):
+            issue = await self.issue(issue.ref)
+            timeline = [each.model_copy(update={"issue": issue}) for each in timeline]
         opened = Activity(
             key="0", action=Action.OPENED, issue=issue, actor=issue.author, at=issue.created_at, text=issue.body
         )
-        history = [each for each in (opened, *await self._timeline(issue, since)) if each.at >= since]
-        return sorted(history, key=lambda each: each.at)
+        history = [each for each in (opened, *timeline) if each.at >= since]
+        return issue, sorted(history, key=lambda each: each.at)
 
     async def _label_spellings(self, name: str) -> list[str]:
         labels = await self._http.pages("labels", lambda raw: str(raw["name"]), self._page)
@@ -334,7 +373,10 @@ class Forge(ABC):
     def _comment_path(self, ref: Ref, comment_id: int) -> str: ...
 
     @abstractmethod
-    def _log_path(self, job_id: int) -> str: ...
+    async def _react(self, ref: Ref, action: Action, key: int) -> None: ...
+
+    @abstractmethod
+    async def _branch_head(self, branch: str) -> str: ...
 
     @abstractmethod
     def _comment(self, ref: Ref, raw: Any) -> Comment: ...
@@ -356,6 +398,10 @@ class Forge(ABC):
         """List at least the open, or the closed and merged, pull requests from a branch."""
 
     @abstractmethod
+    async def _pulls_into(self, base: str) -> list[PullRequest]:
+        """List at least the open pull requests into a branch."""
+
+    @abstractmethod
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest: ...
 
 
@@ -366,21 +412,3 @@ def login(user: Any) -> str:
 
 def timestamp(at: datetime) -> str:
     return at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
-def comment_activities(issue: Issue, comment: Comment) -> list[Activity]:
-    """Return the creation of a comment, and its latest edit if there is one."""
-    created = Activity(
-        key=str(comment.id),
-        action=Action.COMMENT,
-        issue=issue,
-        actor=comment.author,
-        at=comment.created_at,
-        text=comment.body,
-        url=comment.url,
-        comment_id=comment.id,
-    )
-    if comment.updated_at <= comment.created_at:
-        return [created]
-    key = f"{comment.id}:{comment.updated_at.timestamp():.0f}:{hashlib.sha256(comment.body.encode()).hexdigest()[:8]}"
-    return [created, created.model_copy(update={"key": key, "action": Action.COMMENT_EDITED, "at": comment.updated_at})]

@@ -5,7 +5,7 @@ import re
 
 from postroom.forges.errors import BadToken, Denied, ForgeError, Missing, Moved, Rejected, Temporary
 from postroom.forges.markup import plain
-from postroom.forges.responses import UPDATE_LOCATION
+from postroom.forges.responses import UPDATE_LOCATION, blocked
 
 _FAILURES: list[tuple[str, type[ForgeError], str]] = [
     (r"non-fast-forward|fetch first", Rejected, "The branch has new commits. Merge them, then push again."),
@@ -42,6 +42,8 @@ def environment(url: str, token: str, *more: tuple[str, str]) -> dict[str, str]:
 def classify(output: str, token: str) -> ForgeError:
     """Return the error that the output of a failed push or fetch describes."""
     message = plain(output).replace(authorization(token).split()[1], "[token]").replace(token, "[token]").strip()
+    if refusal := blocked(message):
+        return refusal
     for pattern, error, hint in _FAILURES:
         if re.search(pattern, message):
             return error(message, hint=hint)

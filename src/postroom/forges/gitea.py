@@ -1,25 +1,62 @@
 """Gitea and Forgejo. A server describes its API at /swagger.v1.json."""
 
 import asyncio
+import re
 from contextlib import suppress
 from datetime import datetime
 from typing import Any, ClassVar
 from urllib.parse import quote
 
+from postroom.forges.attachments import UUID, Attachments
+from postroom.forges.ci import STATUSES, Ci, noting_refusal
 from postroom.forges.errors import BadResponse, Denied, Missing, Permanent, Rejected
-from postroom.forges.forge import comment_activities, login, timestamp
+from postroom.forges.forge import login, timestamp
 from postroom.forges.github_style import GitHubStyle, read_issue, read_status
+from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import MAX_PAGES, Query
-from postroom.forges.model import Action, Activity, Check, Issue, LineComment, Location, PullRequest, Ref, Verdict
+from postroom.forges.model import (
+    Action,
+    Activity,
+    Check,
+    CheckResults,
+    Issue,
+    LineComment,
+    Location,
+    PullRequest,
+    Ref,
+    Verdict,
+)
 
 CONFLICT_RECHECKS_S = (0.5, 1.5, 3.0)
 _STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
 _VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
 
 
+class GiteaCi(Ci):
+    async def results(self, sha: str, pull: int | None) -> CheckResults:
+        statuses: list[tuple[int, Check]] = []
+        refused: list[str] = []
+        query: Query = {"sort": "highestindex", "limit": 50}  # despite the name, the oldest comes first
+        with noting_refusal(STATUSES, refused):
+            path = f"statuses/{quote(sha)}"
+            statuses = await self._http.pages(path, lambda raw: (int(raw["id"]), read_status(raw)), query)
+        latest = {check.name: check for _, check in sorted(statuses, key=lambda each: each[0])}
+        return CheckResults(checks=tuple(latest.values()), refused=tuple(refused))
+
+
+class GiteaAttachments(Attachments):
+    _path = re.compile(rf"(?:[\w.-]+/[\w.-]+/)?attachments/({UUID})")
+
+    async def _addresses(self, ref: Ref, keys: list[str]) -> list[str]:
+        """Of an attachment's addresses, only this one accepts a token."""
+        return [f"{self._url}/attachments/{key}" for key in keys]
+
+
 class Gitea(GitHubStyle):
     scopes = "the scopes write:repository, write:issue and read:user"
     token_page = "/user/settings/applications"
+    _ci_type = GiteaCi
+    _attachments_type = GiteaAttachments
     _page: ClassVar[Query] = {"limit": 50}
 
     def __init__(self, location: Location, token: str) -> None:
@@ -64,13 +101,6 @@ class Gitea(GitHubStyle):
         if pull.conflict:
             self._conflicts[number] = pull.head_sha
         return pull
-
-    async def checks(self, sha: str) -> list[Check]:
-        query = {"sort": "highestindex", **self._page}  # despite the name, the oldest comes first
-        statuses = await self._http.pages(
-            f"statuses/{quote(sha)}", lambda raw: (int(raw["id"]), read_status(raw)), query
-        )
-        return list({check.name: check for _, check in sorted(statuses, key=lambda each: each[0])}.values())
 
     async def delete_branch(self, branch: str) -> None:
         with suppress(Missing):
@@ -152,17 +182,37 @@ class Gitea(GitHubStyle):
         return []
 
     async def _review(self, review: Activity) -> Activity:
-        def read_line(raw: Any) -> LineComment | None:
-            if login(raw["user"]) != review.actor:  # anybody's reply is filed under the review that it answers
-                return None
-            line = raw["position"] or raw["original_position"] or None
-            return LineComment(path=raw["path"], line=line, body=raw["body"], diff_hunk=raw["diff_hunk"])
+        path = f"pulls/{review.issue.ref.number}/reviews"
+        verdict = await self._http.get(
+            f"{path}/{review.key}", lambda raw: _VERDICTS.get(raw["state"], Verdict.COMMENTED)
+        )
+        lines = await self._http.pages(f"{path}/{review.key}/comments", _read_line)
+        for other in await self._http.pages(path, _review_with_lines) if lines else ():
+            if str(other) != review.key:
+                with suppress(Missing):
+                    lines += await self._http.pages(f"{path}/{other}/comments", _read_line)
+        own = sorted(comments_of(review, lines), key=lambda each: (each.path, each.line or 0))
+        return review.model_copy(update={"verdict": verdict, "line_comments": tuple(own)})
 
-        path = f"pulls/{review.issue.ref.number}/reviews/{review.key}"
-        verdict = await self._http.get(path, lambda raw: _VERDICTS.get(raw["state"], Verdict.COMMENTED))
-        lines = await self._http.pages(f"{path}/comments", read_line)
-        lines.sort(key=lambda each: (each.path, each.line or 0))
-        return review.model_copy(update={"verdict": verdict, "line_comments": tuple(lines)})
+    async def _react(self, ref: Ref, action: Action, key: int) -> None:
+        """A review takes reactions through its entry in the timeline."""
+
+        def read_entry(raw: Any) -> int | None:
+            return int(raw["id"]) if (raw["type"], raw["review_id"]) == ("review", key) else None
+
+        ids = [key] if action is Action.COMMENT else await self._http.pages(f"issues/{ref.number}/timeline", read_entry)
+        try:
+            for comment_id in ids[:1]:
+                await self._add_eyes(self._comment_path(ref, comment_id))
+        except Denied as error:
+            if "not an allowed reaction" not in str(error):  # a server's setting
+                raise
+
+    async def _branch_head(self, branch: str) -> str:
+        return await self._http.get(f"branches/{quote(branch)}", lambda raw: str(raw["commit"]["id"]))
+
+    async def _pulls_into(self, base: str) -> list[PullRequest]:
+        return await self._http.pages("pulls", self._pull, {"base_branch": base, "state": "open", **self._page})
 
     async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
         """Gitea cannot filter by head."""
@@ -180,3 +230,19 @@ class Gitea(GitHubStyle):
 
 def _issue_number(comment: Any) -> int:
     return int((comment["issue_url"] or comment["pull_request_url"]).rpartition("/")[2])
+
+
+def _review_with_lines(raw: Any) -> int | None:
+    return int(raw["id"]) if raw["comments_count"] and raw["state"] != "PENDING" else None
+
+
+def _read_line(raw: Any) -> Line:
+    """Gitea has no threads. It shows the comments on one line as a conversation."""
+    line = raw["position"] or raw["original_position"] or None
+    return Line(
+        id=int(raw["id"]),
+        thread=(raw["path"], raw["position"], raw["original_position"], raw["commit_id"]),
+        review=str(raw["pull_request_review_id"]),
+        author=login(raw["user"]),
+        comment=LineComment(path=raw["path"], line=line, body=raw["body"], diff_hunk=raw["diff_hunk"]),
+    )

@@ -5,10 +5,13 @@ from typing import Any
 from urllib.parse import quote
 
 from postroom.forges.errors import Denied, Missing, Rejected
-from postroom.forges.forge import comment_activities, login
-from postroom.forges.github_style import GitHubStyle, read_issue, read_status
+from postroom.forges.forge import login
+from postroom.forges.github_attachments import GitHubAttachments
+from postroom.forges.github_ci import GitHubCi
+from postroom.forges.github_style import GitHubStyle, read_issue
+from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import Query
-from postroom.forges.model import Action, Activity, Check, CheckState, Issue, LineComment, PullRequest, Ref, Verdict
+from postroom.forges.model import Action, Activity, Issue, LineComment, PullRequest, Ref, Verdict
 
 _ACTIONS = {
     "labeled": Action.LABELLED,
@@ -20,20 +23,17 @@ _ACTIONS = {
     "reopened": Action.REOPENED,
     "merged": Action.MERGED,
 }
-_CONCLUSIONS = {
-    None: CheckState.PENDING,
-    "success": CheckState.PASSED,
-    "failure": CheckState.FAILED,
-    "timed_out": CheckState.FAILED,
-}
 _LAST_EDIT = """
 query($id: ID!) { node(id: $id) { ... on Issue { lastEditedAt } ... on PullRequest { lastEditedAt } } }
 """
+_ADD_EYES = "mutation($id: ID!) { addReaction(input: {subjectId: $id, content: EYES}) { clientMutationId } }"
 
 
 class GitHub(GitHubStyle):
     scopes = "the scope repo (fine-grained: write Contents, Issues and Pull requests; read Actions and Commit statuses)"
     token_page = "/settings/tokens"
+    _ci_type = GitHubCi
+    _attachments_type = GitHubAttachments
     _color = "5319e7"
 
     async def can_write(self, account: str) -> bool:
@@ -57,19 +57,8 @@ class GitHub(GitHubStyle):
         if any(await self._http.pages(f"issues/{ref.number}/timeline", is_later_rename, self._page)):
             return True
         node = await self._http.get(f"issues/{ref.number}", lambda raw: str(raw["node_id"]))
-        url = self._api_url().removesuffix("/v3") + "/graphql"
+        url = self._graphql_url()
         return await self._http.write("POST", url, is_later_edit, {"query": _LAST_EDIT, "variables": {"id": node}})
-
-    async def checks(self, sha: str) -> list[Check]:
-        commit = f"commits/{quote(sha)}"
-        statuses = await self._http.pages(f"{commit}/status", read_status, self._page, field="statuses")
-        try:
-            runs = await self._http.pages(f"{commit}/check-runs", _read_check, self._page, field="check_runs")
-        except Denied:  # a fine-grained token may be able to read Actions but not checks
-            query, runs = {"head_sha": sha, **self._page}, []
-            for run in await self._http.pages("actions/runs", lambda raw: int(raw["id"]), query, field="workflow_runs"):
-                runs += await self._http.pages(f"actions/runs/{run}/jobs", _read_check, self._page, field="jobs")
-        return statuses + runs
 
     async def delete_branch(self, branch: str) -> None:
         try:
@@ -81,6 +70,9 @@ class GitHub(GitHubStyle):
     def _api_url(self) -> str:
         hosted = self.url == "https://github.com" or self.url.endswith(".ghe.com")
         return self.url.replace("://", "://api.") if hosted else f"{self.url}/api/v3"
+
+    def _graphql_url(self) -> str:
+        return self._api_url().removesuffix("/v3") + "/graphql"
 
     async def _warnings(self) -> list[str]:
         if "x-oauth-scopes" in (await self._http.request("GET", "/user")).headers:
@@ -109,14 +101,30 @@ class GitHub(GitHubStyle):
 
     async def _reviews(self, issue: Issue, since: datetime) -> list[Activity]:
         """The timeline is not enough: it omits reviews that only reply to line comments."""
-        path, found = f"pulls/{issue.ref.number}", []
+        path = f"pulls/{issue.ref.number}"
         reviews = await self._http.pages(f"{path}/reviews", lambda raw: _read_review(issue, raw), self._page)
         reviews = [each for each in reviews if each.at >= since]
         lines = await self._http.pages(f"{path}/comments", _read_line, self._page) if reviews else []
-        for each in reviews:
-            own = tuple(line for review, author, line in lines if (review, author) == (each.key, each.actor))
-            found.append(each.model_copy(update={"line_comments": own}))
-        return found
+        return [each.model_copy(update={"line_comments": comments_of(each, lines)}) for each in reviews]
+
+    async def _react(self, ref: Ref, action: Action, key: int) -> None:
+        """Only GraphQL can react to a review. One without a text shows no reaction, so a line comment gets it."""
+        if action is Action.COMMENT:
+            return await self._add_eyes(self._comment_path(ref, key))
+        path = f"pulls/{ref.number}/reviews/{key}"
+        if node := await self._http.get(path, lambda raw: str(raw["node_id"]) if raw["body"] else ""):
+            await self._http.write("POST", self._graphql_url(), dict, {"query": _ADD_EYES, "variables": {"id": node}})
+        elif lines := await self._http.pages(f"{path}/comments", lambda raw: int(raw["id"]), self._page):
+            await self._add_eyes(f"pulls/comments/{lines[0]}")
+        return None
+
+    async def _branch_head(self, branch: str) -> str:
+        try:
+            return await self._http.get(f"git/ref/heads/{quote(branch)}", lambda raw: str(raw["object"]["sha"]))
+        except Rejected as error:
+            if error.status == 409:  # an empty repository
+                return ""
+            raise
 
     def _entry(self, issue: Issue, raw: Any) -> list[Activity]:
         event = raw.get("event")
@@ -135,6 +143,9 @@ class GitHub(GitHubStyle):
         owner = (await self.repository()).name.partition("/")[0]  # the current one, in case of a transfer
         query = {"head": f"{owner}:{head}", "state": "closed" if closed else "open", **self._page}
         return await self._http.pages("pulls", self._pull, query)
+
+    async def _pulls_into(self, base: str) -> list[PullRequest]:
+        return await self._http.pages("pulls", self._pull, {"base": base, "state": "open", **self._page})
 
     def _head_branch(self, head: Any) -> str:
         return str(head["ref"])
@@ -158,22 +169,15 @@ def _read_review(issue: Issue, raw: Any) -> Activity | None:
     )
 
 
-def _read_line(raw: Any) -> tuple[str, str, LineComment]:
-    """Return a line comment's review, author and content."""
-    line = raw.get("line") or raw.get("original_line")
-    comment = LineComment(path=raw["path"], line=line, body=raw["body"], diff_hunk=raw["diff_hunk"])
-    return str(raw["pull_request_review_id"]), login(raw["user"]), comment
-
-
-def _read_check(raw: Any) -> Check:
-    """Read a check run or an Actions job. A job has the id of its check run."""
-    output = raw.get("output", {})
-    is_job = "run_id" in raw or (raw["app"] or {}).get("slug") == "github-actions"
-    return Check(
-        id=f"run:{raw['id']}",
-        name=raw["name"],
-        state=_CONCLUSIONS.get(raw["conclusion"], CheckState.NEUTRAL),
-        description="\n".join(filter(None, [output.get("title"), output.get("summary")])),
-        url=raw["html_url"],
-        job_id=raw["id"] if is_job else None,
+def _read_line(raw: Any) -> Line:
+    era = "" if raw.get("line") else "original_"  # an outdated comment has only its original lines
+    comment = LineComment(
+        path=raw["path"],
+        line=raw.get(f"{era}line"),
+        start_line=raw.get(f"{era}start_line"),
+        body=raw["body"],
+        diff_hunk=raw["diff_hunk"],
     )
+    thread = raw.get("in_reply_to_id") or raw["id"]  # always the thread's first comment
+    review = str(raw["pull_request_review_id"])
+    return Line(id=int(raw["id"]), thread=thread, review=review, author=login(raw["user"]), comment=comment)

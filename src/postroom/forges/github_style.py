@@ -25,6 +25,12 @@ class GitHubStyle(Forge):
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"pulls/{number}", self._pull)
 
+    async def retarget(self, number: int, base: str) -> None:
+        await self._http.write("PATCH", f"pulls/{number}", dict, {"base": base})
+
+    async def _add_eyes(self, comment_path: str) -> None:
+        await self._http.request("POST", f"{comment_path}/reactions", body={"content": "eyes"})
+
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
         return await self._http.write(
             "POST", "pulls", self._pull, {"head": head, "base": base, "title": title, "body": body}
@@ -47,9 +53,6 @@ class GitHubStyle(Forge):
 
     def _comment_path(self, ref: Ref, comment_id: int) -> str:
         return f"issues/comments/{comment_id}"
-
-    def _log_path(self, job_id: int) -> str:
-        return f"actions/jobs/{job_id}/logs"
 
     def _repository(self, raw: Any) -> Repository:
         return Repository(
@@ -88,6 +91,7 @@ class GitHubStyle(Forge):
             base=base["ref"],
             fork=not head["repo"] or head["repo"]["id"] != base["repo"]["id"] or not self._head_branch(head),
             conflict=self._conflict(raw) if raw["state"] == "open" else None,
+            closed_at=None if raw["state"] == "open" else raw["merged_at"] or raw.get("closed_at"),
         )
 
     @abstractmethod

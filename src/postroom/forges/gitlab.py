@@ -5,12 +5,14 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
+from postroom.forges.attachments import Attachments
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge, login, timestamp
-from postroom.forges.gitlab_notes import note_activities, read_note
-from postroom.forges.model import Action, Activity, Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
+from postroom.forges.gitlab_ci import GitLabCi
+from postroom.forges.gitlab_notes import note_activities, read_note, with_parents
+from postroom.forges.model import Action, Activity, Comment, Issue, Location, PullRequest, Ref, Repository
 
 DEVELOPER = 30
 TOUCH_INTERVAL = timedelta(minutes=1)
@@ -23,21 +25,33 @@ _ACTIONS = {
     "reopened": Action.REOPENED,
     "merged": Action.MERGED,
 }
-_CHECK_STATES = {
-    "success": CheckState.PASSED,
-    "failed": CheckState.FAILED,
-    "canceled": CheckState.NEUTRAL,
-    "skipped": CheckState.NEUTRAL,
-    "manual": CheckState.NEUTRAL,
-}
 _OPEN = ("opened", "locked")
 """A merge request is locked while it is being merged."""
+
+
+class GitLabAttachments(Attachments):
+    _path = re.compile(r"(?:[\w.+-]+/)*uploads/([0-9a-f]{10,32}/[^/]+)")
+
+    async def _addresses(self, ref: Ref, keys: list[str]) -> list[str]:
+        """Only the API accepts a token. By the project's id, because a renamed project redirects."""
+        project = await self._http.get("", lambda raw: int(raw["id"]))
+        return [f"/projects/{project}/uploads/{key}" for key in keys]
+
+    def _identify(self, link: str) -> str:
+        secret, _, name = unquote(super()._identify(link)).partition("/")
+        return f"{secret}/{quote(name)}" if re.fullmatch(r"(?!\.+$)[^/\\%\ud800-\udfff]+", name) else ""
 
 
 class GitLab(Forge):
     scopes = "the scope api"
     token_page = "/-/user_settings/personal_access_tokens"
+    _ci_type = GitLabCi
+    _attachments_type = GitLabAttachments
     _edit_method = "PUT"
+
+    def __init__(self, location: Location, token: str) -> None:
+        super().__init__(location, token)
+        self._bots: dict[str, bool] = {}
 
     async def repository(self) -> Repository:
         def read(raw: Any) -> Repository:
@@ -60,9 +74,19 @@ class GitLab(Forge):
 
     async def can_write(self, account: str) -> bool:
         with suppress(Missing, Denied):
-            if account and (ids := await self._http.pages("/users", lambda raw: int(raw["id"]), {"username": account})):
-                return await self._http.get(f"members/all/{ids[0]}", lambda raw: bool(raw["access_level"] >= DEVELOPER))
+            if user := await self._user_id(account):
+                return await self._http.get(f"members/all/{user}", lambda raw: bool(raw["access_level"] >= DEVELOPER))
         return False
+
+    async def is_bot(self, account: str) -> bool:
+        """A service account can have any name."""
+        if account not in self._bots:
+            is_bot = None
+            with suppress(Missing, Denied):
+                if user := await self._user_id(account):
+                    is_bot = await self._http.get(f"/users/{user}", lambda raw: raw.get("bot"))
+            self._bots[account] = await super().is_bot(account) if is_bot is None else bool(is_bot)
+        return self._bots[account]
 
     async def issue(self, ref: Ref) -> Issue:
         return await self._http.get(_path(ref), _read_issue)
@@ -76,13 +100,16 @@ class GitLab(Forge):
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"merge_requests/{number}", _read_pull)
 
-    async def checks(self, sha: str) -> list[Check]:
-        checks = await self._http.pages(f"repository/commits/{quote(sha)}/statuses", _read_check, self._page)
-        return list({check.name: check for check in sorted(checks, key=lambda each: each.job_id or 0)}.values())
+    async def retarget(self, number: int, base: str) -> None:
+        await self._http.write("PUT", f"merge_requests/{number}", dict, {"target_branch": base})
 
     async def delete_branch(self, branch: str) -> None:
         with suppress(Missing):
             await self._http.request("DELETE", f"repository/branches/{quote(branch, safe='')}")
+
+    async def _user_id(self, account: str) -> int | None:
+        ids = await self._http.pages("/users", lambda raw: int(raw["id"]), {"username": account}) if account else []
+        return ids[0] if ids else None
 
     async def _token_can_comment(self) -> bool:
         try:
@@ -102,8 +129,13 @@ class GitLab(Forge):
     def _comment_path(self, ref: Ref, comment_id: int) -> str:
         return f"{_path(ref)}/notes/{comment_id}"
 
-    def _log_path(self, job_id: int) -> str:
-        return f"jobs/{job_id}/trace"
+    async def _react(self, ref: Ref, action: Action, key: int) -> None:
+        """A review's key is its first note. GitLab answers 404 to a repetition, and for a system note."""
+        await self._http.request("POST", f"{self._comment_path(ref, key)}/award_emoji", body={"name": "eyes"})
+
+    async def _branch_head(self, branch: str) -> str:
+        path = f"repository/branches/{quote(branch, safe='')}"
+        return await self._http.get(path, lambda raw: str(raw["commit"]["id"]))
 
     def _comment(self, ref: Ref, raw: Any) -> Comment:
         return Comment(
@@ -133,6 +165,8 @@ class GitLab(Forge):
         notes = await self._http.pages(
             f"{path}/notes", lambda raw: read_note(raw, self._comment(issue.ref, raw)), query
         )
+        if any(note.line for note in notes):
+            notes = with_parents(notes, await self._http.pages(f"{path}/discussions", _note_ids, self._page))
         return found + note_activities(issue, notes, now=now)
 
     async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
@@ -141,6 +175,10 @@ class GitLab(Forge):
         )
         return [each for each in pulls if each.open != closed]
 
+    async def _pulls_into(self, base: str) -> list[PullRequest]:
+        query = {"target_branch": base, "state": "opened", "scope": "all", **self._page}
+        return await self._http.pages("merge_requests", _read_pull, query)
+
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
         content = {"source_branch": head, "target_branch": base, "title": title, "description": body}
         return await self._http.write("POST", "merge_requests", _read_pull, content)
@@ -148,6 +186,10 @@ class GitLab(Forge):
 
 def _path(ref: Ref) -> str:
     return f"{'merge_requests' if ref.pull else 'issues'}/{ref.number}"
+
+
+def _note_ids(discussion: Any) -> list[int]:
+    return [int(note["id"]) for note in discussion["notes"]]
 
 
 def _read_issue(raw: Any) -> Issue:
@@ -182,6 +224,7 @@ def _read_pull(raw: Any) -> PullRequest:
         base=raw["target_branch"],
         fork=raw["source_project_id"] != raw["target_project_id"],
         conflict=raw["has_conflicts"] if checked else None,
+        closed_at=None if raw["state"] in _OPEN else raw.get("merged_at") or raw.get("closed_at"),
     )
 
 
@@ -197,16 +240,4 @@ def _read_event(issue: Issue, raw: Any) -> Activity | None:
         actor=login(raw["user"]),
         at=raw["created_at"],
         target=label["name"],
-    )
-
-
-def _read_check(raw: Any) -> Check:
-    state = _CHECK_STATES.get(raw["status"], CheckState.PENDING)
-    return Check(
-        id=f"status:{raw['id']}",
-        name=raw["name"],
-        state=CheckState.NEUTRAL if state is CheckState.FAILED and raw["allow_failure"] else state,
-        description=raw["description"],
-        url=raw["target_url"],
-        job_id=raw["id"],
     )

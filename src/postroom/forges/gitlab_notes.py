@@ -4,9 +4,9 @@ import re
 from datetime import datetime, timedelta
 from typing import Any
 
-from postroom.forges.forge import comment_activities
+from postroom.forges.history import comment_activities
 from postroom.forges.markup import marker_of
-from postroom.forges.model import Action, Activity, Comment, Issue, LineComment, Record, Verdict
+from postroom.forges.model import Action, Activity, Comment, Issue, LineComment, Quoted, Record, Verdict
 
 REVIEW_GAP = timedelta(seconds=10)
 """Submitting a review publishes its notes one after another, with no common id."""
@@ -40,9 +40,24 @@ def read_note(raw: Any, comment: Comment) -> Note | None:
             position["new_path"] or position["old_path"],
             position.get("new_line") or position.get("old_line"),
         )
-        line = LineComment(path=path, line=number, body=comment.body)
+        start = (position.get("line_range") or {}).get("start") or {}
+        first = start.get("new_line") or start.get("old_line")
+        line = LineComment(path=path, line=number, start_line=None if first == number else first, body=comment.body)
     verdict = _VERDICTS.get(comment.body) if raw["system"] else None
     return Note(comment=comment, system=raw["system"], line=line, verdict=verdict)
+
+
+def with_parents(notes: list[Note], threads: list[list[int]]) -> list[Note]:
+    """Give each line comment the earlier notes of its thread. A thread is a list of ids, oldest first."""
+    by_id = {note.comment.id: note for note in notes}
+    for thread in threads:
+        parents: tuple[Quoted, ...] = ()
+        for note in [by_id[each] for each in thread if each in by_id and not by_id[each].system]:
+            if note.line:
+                line = note.line.model_copy(update={"parents": parents})
+                by_id[note.comment.id] = note.model_copy(update={"line": line})
+            parents += (Quoted(author=note.comment.author, body=note.comment.body),)
+    return list(by_id.values())
 
 
 def note_activities(issue: Issue, notes: list[Note], *, now: datetime) -> list[Activity]:

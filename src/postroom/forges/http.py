@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 import httpx2
 
-from postroom.forges.errors import BadResponse, BadToken, Moved, Temporary
+from postroom.forges.errors import BadResponse, BadToken, Missing, Moved, Rejected, Temporary
 from postroom.forges.model import Quota
 from postroom.forges.responses import CHECK_URL, UPDATE_LOCATION, Response
 
@@ -44,15 +44,25 @@ def create_client() -> httpx2.AsyncClient:
     return httpx2.AsyncClient(verify=_ssl_context(), timeout=None, headers={"user-agent": "postroom"})
 
 
-async def exchange(client: httpx2.AsyncClient, request: httpx2.Request, *, name: str, tail: int = 0) -> Response:
-    """Send one request within the deadline. With `tail`, keep only that many final bytes of a successful response."""
+async def exchange(
+    client: httpx2.AsyncClient, request: httpx2.Request, *, name: str, tail: int = 0, limit: int = 0
+) -> Response:
+    """Send one request within the deadline.
+
+    With `tail`, keep only that many final bytes of a successful response. With `limit`, refuse a larger one.
+    """
     body = bytearray()
     try:
         async with asyncio.timeout(TIMEOUT_S):
             response = await client.send(request, stream=True)
             try:
-                async for chunk in response.aiter_bytes():
+                declared = response.headers.get("content-length", "")
+                if limit and declared.isdecimal() and int(declared) > limit:
+                    raise _too_large(limit)
+                async for chunk in response.aiter_raw() if limit else response.aiter_bytes():
                     body += chunk
+                    if limit and len(body) > limit:
+                        raise _too_large(limit)
                     if tail and response.is_success:
                         del body[:-tail]
                     if len(body) > MAX_BODY_BYTES:
@@ -74,6 +84,10 @@ async def exchange(client: httpx2.AsyncClient, request: httpx2.Request, *, name:
     )
 
 
+def _too_large(limit: int) -> Rejected:
+    return Rejected(f"it is larger than {limit / 1e6:g} MB")
+
+
 class Http:
     """Requests with one token. A path is below the repository, below the API if it starts with a slash, or a URL."""
 
@@ -91,8 +105,9 @@ class Http:
         self._cache: OrderedDict[httpx2.URL, Response] = OrderedDict()
         self.client = create_client()
 
-    async def get(self, path: str, parse: Callable[[Any], T], query: Query | None = None) -> T:
-        response = await self.request("GET", path, query=query)
+    async def get(self, path: str, parse: Callable[[Any], T], query: Query | None = None, *, accept: str = "") -> T:
+        """`accept` asks for another media type, which is never cached."""
+        response = await self._follow("GET", self._url(path, query), path=path, accept=accept)
         with response.parsing():
             return parse(response.json())
 
@@ -113,6 +128,7 @@ class Http:
         query: Query | None = None,
         *,
         field: str = "",
+        accept: str = "",
         until: Callable[[T], bool] = lambda _: False,
     ) -> list[T]:
         """Read all pages of a list, or stop before the first item that meets `until`. Skip items parsed as None."""
@@ -121,7 +137,7 @@ class Http:
         visited = set()
         while True:
             visited.add(url)
-            response = await self._follow("GET", url, path=path)
+            response = await self._follow("GET", url, path=path, accept=accept)
             with response.parsing():
                 items = response.json()[field] if field else response.json()
                 if not isinstance(items, list | None):  # Gitea sends null for an empty list
@@ -148,19 +164,50 @@ class Http:
         """Download the end of a file. A redirect to a storage host is followed without the token."""
         return (await self._follow("GET", self._url(path, None), path=path, tail=size)).body
 
+    async def download(self, path: str, *, limit: int, with_token: bool) -> bytes:
+        """Download a file of at most `limit` bytes. Only the first host may redirect, and a redirect gets no token."""
+        try:
+            url = first = self._url(path, None)
+        except httpx2.InvalidURL:
+            raise Missing("the file's address is invalid") from None
+        for hop in range(MAX_REDIRECTS):
+            request = self.client.build_request("GET", url, headers={"accept-encoding": "identity"})
+            request.headers.pop("cookie", None)
+            if with_token and not hop and _origin(url) == self._origin:
+                request.headers["authorization"] = f"Bearer {self._token}"
+            response = await exchange(self.client, request, name="the download", limit=limit)
+            self.usage.requests += 1
+            if response.status == 200:
+                return response.body
+            if response.status in (404, 410):  # a web page, without the message of an API error
+                raise Missing("the file does not exist", status=response.status)
+            if response.status not in _REDIRECTS:
+                raise response.error(token=self._token, scopes=self._scopes)
+            source, url = url, _join(url, response.headers.get("location", ""), response)
+            if _origin(source) != _origin(first) or url.scheme not in ("https", first.scheme):
+                break
+        raise BadResponse("the download was redirected too far")
+
     def _url(self, path: str, query: Query | None) -> httpx2.URL:
         if path.startswith(("http://", "https://")):
-            return httpx2.URL(path, params=query)
+            return httpx2.URL(path, params=query) if query else httpx2.URL(path)
         absolute = path if path.startswith("/") else f"{self._repository_path}/{path}".rstrip("/")
         return httpx2.URL(self._api_url + absolute, params=query)
 
     async def _follow(
-        self, method: str, url: httpx2.URL, *, path: str, body: Mapping[str, Any] | None = None, tail: int = 0
+        self,
+        method: str,
+        url: httpx2.URL,
+        *,
+        path: str,
+        body: Mapping[str, Any] | None = None,
+        tail: int = 0,
+        accept: str = "",
     ) -> Response:
         name = f"{method} {url.copy_with(query=None, userinfo=b'')}"
         suffix = httpx2.URL("/" + path.lstrip("/")).path.rstrip("/")
         for _ in range(MAX_REDIRECTS):
-            response = await self._send(method, url, name=name, body=body, tail=tail)
+            response = await self._send(method, url, name=name, body=body, tail=tail, accept=accept)
             if 200 <= response.status < 300:
                 self.date = response.date
                 return response
@@ -180,10 +227,12 @@ class Http:
         raise BadResponse(f"{name} was redirected {MAX_REDIRECTS} times", hint=CHECK_URL)
 
     async def _send(
-        self, method: str, url: httpx2.URL, *, name: str, body: Mapping[str, Any] | None, tail: int
+        self, method: str, url: httpx2.URL, *, name: str, body: Mapping[str, Any] | None, tail: int, accept: str
     ) -> Response:
         headers = {"authorization": f"Bearer {self._token}"} if _origin(url) == self._origin else {}
-        cacheable = method == "GET" and not tail
+        if accept:
+            headers["accept"] = accept
+        cacheable = method == "GET" and not tail and not accept
         if cached := self._cache.get(url) if cacheable else None:
             headers["if-none-match"] = cached.headers["etag"]
         request = self.client.build_request(method, url, headers=headers, json=body)

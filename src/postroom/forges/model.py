@@ -94,6 +94,8 @@ class PullRequest(Record):
     fork: bool
     conflict: bool | None
     """None while unknown. Reliable only in the result of `Forge.pull_request`."""
+    closed_at: AwareDatetime | None = None
+    """When it was merged or closed."""
 
     @property
     def ref(self) -> Ref:
@@ -109,11 +111,22 @@ class Comment(Record):
     updated_at: AwareDatetime
 
 
+class Quoted(Record):
+    """Somebody's words, given as context. The author may be untrusted."""
+
+    author: Text
+    body: Text
+
+
 class LineComment(Record):
     path: Text
     line: int | None
     body: Text
     diff_hunk: Text = ""
+    start_line: int | None = None
+    """Set if the comment concerns a range, which ends at `line`."""
+    parents: tuple[Quoted, ...] = ()
+    """The earlier comments of its thread, oldest first."""
 
 
 class Verdict(StrEnum):
@@ -198,3 +211,23 @@ class Check(Record):
     url: Text
     job_id: int | None = None
     """Set if the forge may have a log."""
+    ran: bool = True
+    """False if it failed without running a step, so that no commit can fix it. The description has the reason."""
+
+
+class CheckResults(Record):
+    checks: tuple[Check, ...]
+    refused: tuple[str, ...]
+    """The kinds of results that the token may not read, as phrases such as "commit statuses"."""
+
+
+class Attachment(Record):
+    """An image that was uploaded to the forge."""
+
+    url: str
+    """Exactly as written in the text."""
+    name: str
+    """A safe file name with the extension of the real type. Two links to one attachment have the same name."""
+    content: bytes
+    problem: str
+    """Why the content is empty."""

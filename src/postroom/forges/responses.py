@@ -70,6 +70,8 @@ class Response:
             return errors.Temporary(message, retry_after_s=wait, status=status)
         if status == 401:
             return errors.BadToken(message, hint=f"Replace the token with a new one that has {scopes}.", status=status)
+        if status == 403 and (refusal := blocked(message, self.headers.get("x-github-sso", ""), status=status)):
+            return refusal
         if not reason:  # a proxy's 404 page must not pass for a deleted issue
             return errors.BadResponse(f"{message} without an API error message", hint=CHECK_URL, status=status)
         if status == 423 or (status == 403 and re.search(r"\b(locked|archived)", reason)):
@@ -101,6 +103,18 @@ class Response:
         else:
             return 0
         return min(max(seconds, 1), MAX_WAIT_S)
+
+
+def blocked(message: str, sso_header: str = "", *, status: int | None = None) -> errors.Blocked | None:
+    """Recognise the refusal of an IP allow list or of single sign-on, in the API's words or in git's."""
+    if "has an IP allow list enabled" in message:
+        hint = "Connect from an address on the organisation's IP allow list, such as through its VPN."
+    elif sso_header.startswith("required") or re.search("SAML (SSO|enforcement)", message):
+        link = re.search(r"https?://[!-~]{1,200}/sso\b[\w?=&%-]*", f"{sso_header} {message}")
+        hint = "Authorise the token for the organisation's single sign-on" + (f": {link[0]}" if link else ".")
+    else:
+        return None
+    return errors.Blocked(message, hint=hint, status=status)
 
 
 def _date(header: str) -> datetime | None:

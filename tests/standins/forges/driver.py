@@ -16,6 +16,7 @@ from postroom.forges.git import environment
 from postroom.forges.model import Location, Ref
 
 ACCOUNTS = ("owner", "bot", "stranger")
+PNG = b"\x89PNG\r\n\x1a\n" + bytes(16)
 
 
 class SeenComment(NamedTuple):
@@ -31,6 +32,11 @@ class SeenPull(NamedTuple):
     head: str
     state: str
     """open, closed or merged"""
+    base: str = "main"
+
+
+def line_range(line):
+    return line if isinstance(line, tuple) else (None, line)
 
 
 def git(folder, *arguments, env=None, author="owner"):
@@ -94,7 +100,7 @@ class Hosted(ABC):
     def open_issue(self, title="Fix the cart", body="", *, by="owner") -> Ref: ...
 
     @abstractmethod
-    def open_pull(self, head, title="A change", body="", *, by="owner") -> Ref: ...
+    def open_pull(self, head, title="A change", body="", *, by="owner", base="main") -> Ref: ...
 
     @abstractmethod
     def open_fork_pull(self, head, title="A change", body="") -> Ref:
@@ -131,7 +137,26 @@ class Hosted(ABC):
 
     @abstractmethod
     def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
-        """Submit a review. `lines` holds (path, line, text); the other verdicts are approved and commented."""
+        """Submit a review. `lines` holds (path, line, text); the other verdicts are approved and commented.
+
+        A line can be a pair (first, last), of which Gitea keeps the last.
+        """
+
+    @abstractmethod
+    def reply(self, ref, path, line, text, *, by="owner"):
+        """Answer the comments on a line, in a review of its own."""
+
+    @abstractmethod
+    def reactions(self, ref) -> list[tuple[str, str]]:
+        """The account and the name of each reaction to a comment or review."""
+
+    @abstractmethod
+    def upload(self, ref, content=PNG, name="screenshot.png") -> str:
+        """Attach a file, and return the link that the forge's editor would insert. Put it in a text of `ref`."""
+
+    @abstractmethod
+    def make_private(self):
+        """Hide the repository's attachments from visitors. On Gitea, `commit` and `branches` stop working."""
 
     @abstractmethod
     def set_status(self, sha, state, *, name="ci", description="", log=None):

@@ -3,17 +3,18 @@
 import itertools
 import os
 import shutil
+import sqlite3
 import subprocess
 import tempfile
 import time
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 import httpx2
 
 from postroom.forges.model import Ref
 from processes import free_port
-from standins.forges.driver import Hosted, SeenComment, SeenPull
+from standins.forges.driver import PNG, Hosted, SeenComment, SeenPull, line_range
 
 PASSWORD = "pass-word-123"
 UID_MAP = Path("/proc/self/uid_map")
@@ -73,7 +74,7 @@ def serve_gitea(program):
                         timeout=60,
                         **options,
                     )
-                    yield GiteaServer(f"http://127.0.0.1:{port}", http)
+                    yield GiteaServer(f"http://127.0.0.1:{port}", http, folder)
             finally:
                 process.kill()
                 process.wait(20)
@@ -90,8 +91,8 @@ def _wait_until_ready(http, process, log):
 
 
 class GiteaServer:
-    def __init__(self, url, http):
-        self.url, self.http = url, http
+    def __init__(self, url, http, folder):
+        self.url, self.http, self.folder = url, http, folder
         self.numbers = itertools.count(1)
         self.tokens = {"root": self.create_token("root", "all")}
         for name, scopes in {
@@ -147,9 +148,9 @@ class GiteaRepository(Hosted):
     def open_issue(self, title="Fix the cart", body="", *, by="owner"):
         return Ref(number=self.api("POST", "issues", by=by, title=title, body=body)["number"])
 
-    def open_pull(self, head, title="A change", body="", *, by="owner"):
+    def open_pull(self, head, title="A change", body="", *, by="owner", base="main"):
         return Ref(
-            number=self.api("POST", "pulls", by=by, head=head, base="main", title=title, body=body)["number"], pull=True
+            number=self.api("POST", "pulls", by=by, head=head, base=base, title=title, body=body)["number"], pull=True
         )
 
     def open_fork_pull(self, head, title="A change", body=""):
@@ -194,8 +195,31 @@ class GiteaRepository(Hosted):
 
     def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
         event = {"changes_requested": "REQUEST_CHANGES", "approved": "APPROVED", "commented": "COMMENT"}[verdict]
-        comments = [{"path": path, "new_position": line, "body": text} for path, line, text in lines]
+        comments = [{"path": path, "new_position": line_range(line)[1], "body": text} for path, line, text in lines]
         self.api("POST", f"pulls/{ref.number}/reviews", by=by, event=event, body=body, comments=comments)
+
+    def reply(self, ref, path, line, text, *, by="owner"):
+        self.review(ref, verdict="commented", lines=[(path, line, text)], by=by)
+
+    def reactions(self, ref):
+        """The API lists only those of plain comments, so read the database."""
+        query = """
+            SELECT user.name, reaction.type FROM reaction JOIN user ON user.id = user_id
+            WHERE issue_id = ? AND comment_id ORDER BY reaction.id
+        """
+        with closing(sqlite3.connect(f"file:{self.server.folder}/data/gitea.db?mode=ro", uri=True)) as db:
+            return db.execute(query, [self.api("GET", f"issues/{ref.number}")["id"]]).fetchall()
+
+    def upload(self, ref, content=PNG, name="screenshot.png"):
+        path, headers = (
+            f"repos/{self.name}/issues/{ref.number}/assets",
+            {"authorization": f"token {self.tokens['owner']}"},
+        )
+        response = self.server.http.post(path, files={"attachment": (name, content)}, headers=headers)
+        return f"/attachments/{response.raise_for_status().json()['uuid']}"
+
+    def make_private(self):
+        self.api("PATCH", "", private=True)
 
     def set_status(self, sha, state, *, name="ci", description="", log=None):
         state = {"pending": "pending", "passed": "success", "failed": "failure"}[state]
@@ -240,6 +264,7 @@ class GiteaRepository(Hosted):
                 body=each["body"],
                 head=each["head"]["label"],
                 state="merged" if each["merged"] else each["state"],
+                base=each["base"]["ref"],
             )
             for each in sorted(self.api("GET", "pulls?state=all"), key=lambda each: each["number"])
         ]

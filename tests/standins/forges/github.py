@@ -1,15 +1,32 @@
 """A stand-in for GitHub Enterprise Server. Each routed request and its reply are validated in `openapi.py`."""
 
 import re
+import zlib
 from contextlib import contextmanager
 
 from postroom.forges.forge import timestamp
 from postroom.forges.model import Ref
 from standins.forges import openapi
+from standins.forges.driver import line_range
 from standins.forges.standin import StandIn, refuse, route
 from standins.forges.web import Reply, serve
 
 STATES = {"pending": "pending", "passed": "success", "failed": "failure"}
+CONCLUSIONS = STATES | {
+    "pending": None,
+    "cancelled": "cancelled",
+    "timed_out": "cancelled",
+    "unstarted": "failure",
+    "invalid": "failure",
+    "unapproved": "action_required",
+}
+REASONS = {
+    "cancelled": "The run was canceled by @owner.",
+    "timed_out": "The job has exceeded the maximum execution time of 15m0s",
+    "unstarted": "The job was not started because recent account payments have failed "
+    "or your spending limit needs to be increased.",
+}
+COPILOT = "copilot-pull-request-reviewer[bot]"
 NOT_ACCESSIBLE = "Resource not accessible by personal access token"
 
 
@@ -30,22 +47,42 @@ class GitHubServer(StandIn):
             yield server
 
     def storage(self, request):
-        """The separate host that serves logs."""
+        """The separate host that serves logs and attachments."""
         assert "authorization" not in request.headers
+        if request.path == "/upload":
+            return Reply(200, self.lookup(request.query["repository"]).uploads[request.query["key"]])
         return self.job_log(self.lookup(request.query["repository"]), request.query["job"])
 
-    def last_edit(self, request):
-        """Answer the client's only GraphQL query, which the OpenAPI description does not cover."""
+    def graphql(self, request):
+        """Answer the client's query and its mutation, which the OpenAPI description does not cover."""
         call = self._authenticate(request)
         repository, number = call.body["variables"]["id"].split(":")
         call.repository = self.lookup(repository)
+        if "addReaction" in call.body["query"]:
+            call.repository.add_reaction(number, call.account, "eyes")
+            return Reply(200, {"data": {"addReaction": {"clientMutationId": None}}})
         edits = [timestamp(each.at) for each in find(call, number).events if each.kind == "edited"]
         return Reply(200, {"data": {"node": {"lastEditedAt": max(edits, default=None)}}})
 
     def answer(self, request):
-        reply = self.last_edit(request) if request.path == "/api/graphql" else super().answer(request)
+        reply = self.graphql(request) if request.path == "/api/graphql" else super().answer(request)
         reply.headers["x-github-request-id"] = len(self.requests)
         return reply
+
+    def upload_link(self, uuid, name):
+        return str(uuid), f"{self.url}/user-attachments/assets/{uuid}"
+
+    def web(self, request):
+        """A private attachment needs the signed link, which github.com has on a host of its own."""
+        if not (found := re.fullmatch(r"/(?:user-attachments/assets/|1/2-)([\w-]+)(?:\.png)?", request.path)):
+            return super().web(request)
+        assert "authorization" not in request.headers
+        for each in self.repositories:
+            if found[1] in each.uploads and (not each.private or request.query.get("jwt") == "signed"):
+                return Reply(
+                    302, headers={"location": f"{self.storage_url}/upload?repository={each.id}&key={found[1]}"}
+                )
+        return Reply(404, b"Not Found")
 
     def select_repository(self, call, path):
         if not (found := re.fullmatch(r"/(?:repos/([^/]+/[^/]+)|repositories/(\d+))(.*)", path)):
@@ -143,7 +180,10 @@ class GitHubServer(StandIn):
 
     @route("GET", "pulls")
     def list_pulls(self, call):
-        pulls = [show_pull(call, item) for item in in_state(call, call.repository.find(pull=True))]
+        pulls = [
+            show_pull(call, item)
+            for item in in_state(call, call.repository.find(pull=True, base=call.query.get("base")))
+        ]
         return self.page(call, [each for each in pulls if call.query.get("head") in (None, each["head"]["label"])])
 
     @route("POST", "pulls")
@@ -162,6 +202,29 @@ class GitHubServer(StandIn):
             raise refuse(404, "Not Found")
         return Reply(200, show_pull(call, item) | {"mergeable": bool(call.repository.merged_tree(item))})
 
+    @route("PATCH", "pulls/{pull_number}")
+    def update_pull(self, call, number):
+        self.change_base(call, item := find(call, number), call.body["base"])
+        return Reply(200, show_pull(call, item))
+
+    @route("POST", "issues/comments/{comment_id}/reactions")
+    def react_to_comment(self, call, comment_id):
+        if (is_new := call.repository.add_reaction(comment_id, call.account, call.body["content"])) is None:
+            raise refuse(404, "Not Found")
+        return Reply(201 if is_new else 200, call.body)
+
+    @route("POST", "pulls/comments/{comment_id}/reactions")
+    def react_to_line_comment(self, call, comment_id):
+        return self.react_to_comment(call, comment_id)
+
+    @route("GET", "pulls/{pull_number}/reviews/{review_id}")
+    def get_review(self, call, number, review_id):
+        return Reply(200, show_review(call, find(call, number), find_review(call, number, review_id)))
+
+    @route("GET", "pulls/{pull_number}/reviews/{review_id}/comments")
+    def list_review_comments(self, call, number, review_id):
+        return self.page(call, show_lines(call, find_review(call, number, review_id)))
+
     @route("GET", "pulls/{pull_number}/reviews")
     def list_reviews(self, call, number):
         item = find(call, number)
@@ -169,15 +232,12 @@ class GitHubServer(StandIn):
 
     @route("GET", "pulls/{pull_number}/comments")
     def list_line_comments(self, call, number):
-        comments = [
-            {"pull_request_review_id": event.id, "user": {"login": event.by}, "path": path, "line": line, "body": body}
-            for event in find(call, number).events
-            for path, line, body in event.lines
-        ]
-        return self.page(call, comments)
+        return self.page(call, [each for event in find(call, number).events for each in show_lines(call, event)])
 
     @route("GET", "commits/{ref}/status")
     def list_statuses(self, call, sha):
+        if "statuses" in self.refused:
+            raise refuse(403, NOT_ACCESSIBLE)
         statuses = [
             {"id": each.id, "context": each.name, "state": STATES[each.state], "description": each.description}
             for each in call.repository.statuses.get(sha, ())
@@ -189,22 +249,45 @@ class GitHubServer(StandIn):
     def list_check_runs(self, call, sha):
         if self.fine_grained:
             raise refuse(403, NOT_ACCESSIBLE)
-        app = {"slug": "github-actions"}
-        runs = [show_job(each) | {"app": app, "output": {"title": each.description}} for each in jobs(call, sha)]
-        return self.page(call, runs, "check_runs")
+        return self.page(call, [show_check_run(each) for each in jobs(call, sha)], "check_runs")
+
+    @route("GET", "check-runs/{check_run_id}/annotations")
+    def list_annotations(self, call, job_id):
+        if self.fine_grained:
+            raise refuse(403, NOT_ACCESSIBLE)
+        job = find_job(call, job_id)
+        reasons = [(".github", 1, job.reason or REASONS[job.state])] if job.state in REASONS else []
+        shown = [
+            {"path": path, "start_line": line, "annotation_level": "failure", "title": "", "message": message}
+            for path, line, message in (*reasons, *job.annotations)
+        ]
+        return self.page(call, shown)
 
     @route("GET", "actions/runs")
     def list_runs(self, call):
-        return self.page(call, [{"id": each.id} for each in jobs(call, call.query["head_sha"])], "workflow_runs")
+        if "runs" in self.refused:
+            raise refuse(403, NOT_ACCESSIBLE)
+        runs = [show_run(call, each) for each in call.repository.runs if each.sha == call.query["head_sha"]]
+        return self.page(call, runs[::-1], "workflow_runs")
 
     @route("GET", "actions/runs/{run_id}/jobs")
     def list_jobs(self, call, run_id):
-        found = [each for sha in list(call.repository.statuses) for each in jobs(call, sha) if each.id == int(run_id)]
-        return self.page(call, [show_job(each) for each in found], "jobs")
+        [run] = [each for each in call.repository.runs if each.id == int(run_id)]
+        return self.page(call, [show_job(each) for each in call.repository.jobs(run)], "jobs")
+
+    @route("GET", "actions/jobs/{job_id}")
+    def get_job(self, call, job_id):
+        return Reply(200, show_job(find_job(call, job_id)))
 
     @route("GET", "actions/jobs/{job_id}/logs")
     def get_log(self, call, job_id):
         return Reply(302, headers={"location": f"{self.storage_url}/log?repository={call.repository.id}&job={job_id}"})
+
+    @route("GET", "git/ref/{ref}")
+    def get_ref(self, call, ref):
+        if sha := call.repository.branches().get(ref.removeprefix("heads/")):
+            return Reply(200, {"ref": f"refs/{ref}", "object": {"type": "commit", "sha": sha}})
+        return refuse(404, "Not Found")
 
     @route("DELETE", "git/refs/{ref}")
     def delete_ref(self, call, ref):
@@ -224,6 +307,21 @@ def find(call, number):
         if Ref(number=number) in call.repository.deleted
         else refuse(404, "Not Found")
     )
+
+
+def find_review(call, number, review_id):
+    for event in find(call, number).events:
+        if event.id == int(review_id) and event.verdict:
+            return event
+    raise refuse(404, "Not Found")
+
+
+def find_job(call, job_id):
+    for sha in list(call.repository.statuses):
+        for job in jobs(call, sha):
+            if job.id == int(job_id):
+                return job
+    raise refuse(404, "Not Found")
 
 
 def in_state(call, items):
@@ -259,21 +357,32 @@ def show_item(call, item):
 
 
 def show_issue(call, item):
-    return show_item(call, item) | ({"pull_request": {"html_url": link(call, item)}} if item.ref.pull else {})
+    pull = {"pull_request": {"html_url": link(call, item)}} if item.ref.pull else {}
+    return show_item(call, item) | rendered(call, item.body) | pull
 
 
 def show_pull(call, item):
     owner, source = ("stranger", 1) if item.fork else ("owner", call.repository.id)
     return show_item(call, item) | {
         "draft": False,
-        "merged_at": timestamp(item.updated_at) if item.state == "merged" else None,
+        "merged_at": timestamp(item.closed_at or item.updated_at) if item.state == "merged" else None,
+        "closed_at": item.closed_at and timestamp(item.closed_at),
         "head": {"ref": item.head, "label": f"{owner}:{item.head}", "sha": item.sha, "repo": {"id": source}},
         "base": {"ref": item.base, "repo": {"id": call.repository.id}},
     }
 
 
+def rendered(call, text):
+    """The part of `body_html` that matters: links, which are signed for a private repository's attachments."""
+    if call.request.headers.get("accept") != "application/vnd.github.full+json":
+        return {}
+    if call.repository.private:
+        text = re.sub(r"/user-attachments/assets/([\w-]+)", r"/1/2-\1.png?jwt=signed", text)
+    return {"body_html": "".join(f'<img src="{each}">' for each in re.findall(r"http[^\s\"')>]+", text))}
+
+
 def show_comment(call, item, event):
-    return {
+    return rendered(call, event.body) | {
         "id": event.id,
         "user": {"login": event.by},
         "body": event.body,
@@ -283,8 +392,26 @@ def show_comment(call, item, event):
     }
 
 
+def show_lines(call, event):
+    return [
+        {
+            "id": number,
+            "pull_request_review_id": event.id,
+            "user": {"login": "Copilot" if event.by == COPILOT else event.by},
+            "path": path,
+            "start_line": line_range(line)[0],
+            "line": line_range(line)[1],
+            "body": body,
+            **rendered(call, body),
+            **({"in_reply_to_id": event.thread} if event.thread else {}),
+        }
+        for number, (path, line, body) in enumerate(event.lines, event.id)
+    ]
+
+
 def show_review(call, item, event):
-    return {
+    return rendered(call, event.body) | {
+        "node_id": f"{call.repository.id}:{event.id}",
         "id": event.id,
         "user": {"login": event.by},
         "state": event.verdict.upper(),
@@ -313,6 +440,30 @@ def show_event(call, item, event):
     return "state-change-issue-event", shown
 
 
-def show_job(status):
-    phase, conclusion = ("in_progress", None) if status.state == "pending" else ("completed", STATES[status.state])
-    return {"id": status.id, "name": status.name, "status": phase, "conclusion": conclusion}
+def show_result(state):
+    return {"status": "in_progress" if state == "pending" else "completed", "conclusion": CONCLUSIONS[state]}
+
+
+def show_run(call, run):
+    states = {each.state for each in call.repository.jobs(run)}
+    state = run.state or next((each for each in ("pending", *sorted(states - {"passed"})) if each in states), "passed")
+    return show_result(state) | {
+        "id": run.id,
+        "name": run.workflow,
+        "path": f".github/workflows/{run.workflow}.yml",
+        "workflow_id": zlib.crc32(run.workflow.encode()),
+        "event": run.event,
+        "check_suite_id": run.id + 1,
+    }
+
+
+def show_check_run(job):
+    output = {"title": job.description or None, "summary": None}
+    shown = {"app": {"slug": "github-actions"}, "check_suite": {"id": job.run.id + 1}, "output": output}
+    return {"id": job.id, "name": job.name} | show_result(job.state) | shown
+
+
+def show_job(job):
+    steps = [] if job.state in ("unstarted", "unapproved") else [{"name": "Set up job"}]
+    shown = {"run_id": job.run.id, "labels": ["ubuntu-latest"], "steps": steps}
+    return {"id": job.id, "name": job.name} | show_result(job.state) | shown

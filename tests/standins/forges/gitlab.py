@@ -6,12 +6,17 @@ from urllib.parse import unquote
 
 from postroom.forges.gitlab_notes import REVIEW_GAP
 from postroom.forges.model import Ref
-from standins.forges.driver import ACCOUNTS
+from standins.forges.driver import ACCOUNTS, git, line_range
 from standins.forges.standin import StandIn, refuse, route
 from standins.forges.web import Reply
 
 ROLES = {"owner": {"access_level": 50}, "bot": {"access_level": 30}, "stranger": {"access_level": 20}}
-STATES = {"pending": "running", "passed": "success", "failed": "failed"}
+STATES = {"pending": "running", "passed": "success", "failed": "failed", "cancelled": "canceled"}
+FAILURE_REASONS = {"failed": "script_failure", "timed_out": "job_execution_timeout", "unstarted": "ci_quota_exceeded"}
+SERVICE_ACCOUNT = "reviewer"
+"""A developer whose record says that it is a bot."""
+USERS = (*ACCOUNTS, SERVICE_ACCOUNT)
+ROLES[SERVICE_ACCOUNT] = {"access_level": 30}
 SYSTEM_NOTES = {
     "renamed": "<p>changed title from a to b</p>",
     "edited": "changed the description",
@@ -34,11 +39,14 @@ class GitLabServer(StandIn):
     """The clock jumps after a note on a merge request, so that tests need not wait for the rest of a review."""
 
     def touch(self, item, event):
-        note = event.kind in ("commented", "reviewed")
+        note = event.kind in ("commented", "reviewed", "replied")
         if not note or self.now() - item.updated_at > timedelta(minutes=1):  # GitLab's ThrottledTouch
             super().touch(item, event)
         if note and item.ref.pull:
             self.let_pass(self.settle_s)
+
+    def upload_link(self, uuid, name):
+        return f"{uuid.hex}/{name}", f"/uploads/{uuid.hex}/{name}"
 
     def select_repository(self, call, path):
         if not (found := re.fullmatch("/projects/([^/]+)(.*)", path)):
@@ -66,9 +74,12 @@ class GitLabServer(StandIn):
 
     @route("GET", "/users")
     def list_users(self, call):
-        return self.page(
-            call, [show_user(name) for name in ACCOUNTS if name == call.query.get("username", name).lower()]
-        )
+        return self.page(call, [show_user(name) for name in USERS if name == call.query.get("username", name).lower()])
+
+    @route("GET", "/users/{user_id}")
+    def get_other_user(self, call, user_id):
+        name = USERS[int(user_id) - 1]
+        return Reply(200, show_user(name) | {"bot": name == SERVICE_ACCOUNT})
 
     @route("GET", "/personal_access_tokens/self")
     def get_token(self, call):
@@ -77,10 +88,12 @@ class GitLabServer(StandIn):
     @route("GET", "")
     def get_project(self, call):
         project = {
+            "id": call.repository.id,
+            "builds_access_level": "enabled",
             "path_with_namespace": call.repository.name,
             "web_url": f"{self.url}/{call.repository.name}",
             "default_branch": "main",
-            "visibility": "public",
+            "visibility": "private" if call.repository.private else "public",
             "archived": call.repository.archived,
             "permissions": {"project_access": ROLES[call.account], "group_access": None},
         }
@@ -88,7 +101,7 @@ class GitLabServer(StandIn):
 
     @route("GET", "members/all/{user_id}")
     def get_member(self, call, user_id):
-        return Reply(200, ROLES[ACCOUNTS[int(user_id) - 1]])
+        return Reply(200, ROLES[USERS[int(user_id) - 1]])
 
     @route("GET", "labels")
     def list_labels(self, call):
@@ -105,6 +118,7 @@ class GitLabServer(StandIn):
     def list_items(self, call, kind):
         query = call.query
         items = call.repository.find(pull=kind != "issues", label=query.get("labels"), head=query.get("source_branch"))
+        items = [item for item in items if query.get("target_branch") in (None, item.base)]
         since = datetime.fromisoformat(query.get("updated_after", "1970-01-01T00:00Z"))
         shown = [show_item(call, item) for item in items if item.updated_at >= since]
         return self.page(call, [each for each in shown if query.get("state") in (None, each["state"])])
@@ -116,7 +130,38 @@ class GitLabServer(StandIn):
         if item.ref.pull:
             conflict = not call.repository.merged_tree(item)
             shown |= {"has_conflicts": conflict, "detailed_merge_status": "conflict" if conflict else "mergeable"}
+            heads = [item.sha, *git(call.repository.folder, "rev-list", item.sha, "--not", "main").split()]
+            runs = [run for run in call.repository.runs if (run.merges or run.sha) in heads and not run.parent]
+            if "runs" not in self.refused:
+                shown["head_pipeline"] = show_pipeline(call, runs[-1]) if runs else None
         return Reply(200, shown)
+
+    @route("PUT", "merge_requests/{iid}")
+    def update_merge_request(self, call, number):
+        self.change_base(call, item := find(call, "merge_requests", number), call.body["target_branch"])
+        return Reply(200, show_item(call, item))
+
+    @route("GET", "{kind}/{iid}/discussions")
+    def list_discussions(self, call, kind, number):
+        threads = {}
+        for event in find(call, kind, number).events:
+            for note in show_notes(event):
+                threads.setdefault(event.thread or note["id"], []).append(note)
+        return self.page(call, [{"id": f"{key:040x}", "notes": notes} for key, notes in threads.items()])
+
+    @route("POST", "{kind}/{iid}/notes/{note_id}/award_emoji")
+    def award_emoji(self, call, kind, number, note_id):
+        notes = [note for event in find(call, kind, number).events for note in show_notes(event)]
+        if not any(note["id"] == int(note_id) and not note["system"] for note in notes):
+            raise refuse(404, "404 Award Emoji Not Found")
+        if not call.repository.add_reaction(note_id, call.account, call.body["name"]):
+            raise refuse(404, "404 Award Emoji Name has already been taken Not Found")
+        return Reply(201, call.body)
+
+    @route("GET", "uploads/{secret}/{filename}")
+    def get_upload(self, call, secret, name):
+        content = call.repository.uploads.get(f"{secret}/{name}")
+        return refuse(404, "404 Not found") if content is None else Reply(200, content)
 
     @route("GET", "{kind}/{iid}/resource_label_events")
     def list_label_events(self, call, kind, number):
@@ -162,15 +207,49 @@ class GitLabServer(StandIn):
 
     @route("GET", "repository/commits/{sha}/statuses")
     def list_statuses(self, call, sha):
-        statuses = [
-            {"id": each.id, "name": each.name, "status": STATES[each.state], "description": each.description or None}
-            for each in call.repository.statuses.get(sha, ())
-        ]
-        return self.page(call, [each | {"target_url": None, "allow_failure": False} for each in statuses])
+        """Child pipelines are left out."""
+        if "statuses" in self.refused:
+            raise refuse(403, "403 Forbidden")
+        statuses = [each for each in call.repository.statuses.get(sha, ()) if not (each.run and each.run.parent)]
+        return self.page(
+            call,
+            [show_status(each) | {"description": each.description or None, "target_url": None} for each in statuses],
+        )
+
+    @route("GET", "repository/commits/{sha}")
+    def get_commit(self, call, sha):
+        [head] = {run.merges for run in call.repository.runs if run.sha == sha}
+        return Reply(200, {"id": sha, "parent_ids": [call.repository.branches()["main"], head]})
+
+    @route("GET", "pipelines")
+    def list_pipelines(self, call):
+        if "runs" in self.refused:
+            raise refuse(403, "403 Forbidden")
+        runs = [each for each in call.repository.runs if each.sha == call.query["sha"] and not each.parent]
+        return self.page(call, [show_pipeline(call, each) for each in reversed(runs)])
+
+    @route("GET", "pipelines/{pipeline_id}")
+    def get_pipeline(self, call, run_id):
+        run = find_run(call, run_id)
+        errors = "jobs:test config contains unknown keys: scrip" if run.state == "invalid" else None
+        return Reply(200, show_pipeline(call, run) | {"yaml_errors": errors})
+
+    @route("GET", "pipelines/{pipeline_id}/jobs")
+    def list_jobs(self, call, run_id):
+        return self.page(call, [show_job(each) for each in call.repository.jobs(find_run(call, run_id))])
+
+    @route("GET", "pipelines/{pipeline_id}/bridges")
+    def list_bridges(self, call, run_id):
+        return self.page(call, [show_bridge(call, each) for each in children(call, find_run(call, run_id))])
 
     @route("GET", "jobs/{job_id}/trace")
     def get_trace(self, call, job_id):
         return self.job_log(call.repository, job_id)
+
+    @route("GET", "repository/branches/{branch}")
+    def get_branch(self, call, branch):
+        sha = call.repository.branches().get(branch)
+        return Reply(200, {"name": branch, "commit": {"id": sha}}) if sha else refuse(404, "404 Branch Not Found")
 
     @route("DELETE", "repository/branches/{branch}")
     def delete_branch(self, call, branch):
@@ -184,7 +263,7 @@ def find(call, kind, number):
 
 
 def show_user(name):
-    return {"id": ACCOUNTS.index(name) + 1, "username": name}
+    return {"id": USERS.index(name) + 1, "username": name}
 
 
 def show_item(call, item):
@@ -206,6 +285,11 @@ def show_item(call, item):
         shown |= {"source_branch": item.head, "target_branch": item.base, "sha": item.sha, "draft": False}
         shown |= {"source_project_id": 1 if item.fork else repository.id, "target_project_id": repository.id}
         shown |= {"has_conflicts": False, "detailed_merge_status": "unchecked"}
+        at = item.closed_at and item.closed_at.isoformat()
+        shown |= {
+            "merged_at": at if item.state == "merged" else None,
+            "closed_at": at if item.state == "closed" else None,
+        }
     return shown
 
 
@@ -213,9 +297,57 @@ def show_event(event, **fields):
     return {"id": event.id, "user": show_user(event.by), "created_at": event.at.isoformat(), **fields}
 
 
+def find_run(call, run_id):
+    [run] = [each for each in call.repository.runs if each.id == int(run_id)]
+    return run
+
+
+def children(call, run):
+    return [each for each in call.repository.runs if each.parent is run]
+
+
+def show_pipeline(call, run):
+    states = {STATES.get(each.state, "failed") for each in call.repository.jobs(run)}
+    states |= {show_pipeline(call, each)["status"] for each in children(call, run)}
+    state = next((each for each in ("running", "failed", "canceled") if each in states), "success")
+    return {
+        "id": run.id,
+        "project_id": call.repository.id,
+        "sha": run.sha,
+        "ref": "refs/merge-requests/1/merge" if run.merges else "work",
+        "status": STATES.get(run.state, "failed") if run.state else state,
+        "source": "parent_pipeline" if run.parent else "push",
+        "web_url": f"{call.repository.url}/{call.repository.name}/-/pipelines/{run.id}",
+    }
+
+
+def show_status(status):
+    return {"id": status.id, "name": status.name, "status": STATES.get(status.state, "failed"), "allow_failure": False}
+
+
+def show_job(job):
+    shown = show_status(job) | {
+        "web_url": None,
+        "started_at": None if job.state == "unstarted" else "2026-01-01T00:00Z",
+    }
+    return shown | ({"failure_reason": FAILURE_REASONS[job.state]} if job.state in FAILURE_REASONS else {})
+
+
+def show_bridge(call, child):
+    """As with `strategy: depend`, the bridge mirrors its pipeline."""
+    downstream = show_pipeline(call, child)
+    shown = {"id": child.id, "name": child.workflow, "status": downstream["status"], "allow_failure": False}
+    return shown | {"pipeline": show_pipeline(call, child.parent), "downstream_pipeline": downstream}
+
+
+def show_position(path, first, last):
+    line_range = {"start": {"new_line": first or last, "old_line": None}, "end": {"new_line": last, "old_line": None}}
+    return {"old_path": path, "new_path": path, "new_line": last, "line_range": line_range}
+
+
 def show_notes(event):
     notes = [
-        {"type": "DiffNote", "body": body, "position": {"old_path": path, "new_path": path, "new_line": line}}
+        {"type": "DiffNote", "body": body, "position": show_position(path, *line_range(line))}
         for path, line, body in event.lines
     ]
     if event.body:

@@ -91,7 +91,7 @@ def check_request(template, request):
     parameters = {each["name"]: each["schema"] for each in operation.get("parameters", ()) if each["in"] == "query"}
     for name, value in request.query.items():
         schema = parameters[name]
-        jsonschema_rs.Draft4Validator(schema).validate(int(value) if schema["type"] == "integer" else value)
+        jsonschema_rs.Draft4Validator(schema).validate(value if schema["type"] == "string" else json.loads(value))
     if "requestBody" in operation or request.body:
         schema = operation["requestBody"]["content"][request.headers["content-type"]]["schema"]
         jsonschema_rs.Draft4Validator(schema | {"additionalProperties": False}).validate(json.loads(request.body))

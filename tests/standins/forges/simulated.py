@@ -2,11 +2,12 @@
 
 import itertools
 import re
+import uuid
 from dataclasses import dataclass, field
 from datetime import datetime
 
 from postroom.forges.model import Ref
-from standins.forges.driver import Hosted, SeenComment, SeenPull, git
+from standins.forges.driver import PNG, Hosted, SeenComment, SeenPull, git, line_range
 
 ids = itertools.count(1000)
 
@@ -24,6 +25,8 @@ class Event:
     body: str = ""
     verdict: str = ""
     lines: tuple = ()
+    thread: int | None = None
+    """For a reply, the id of the line comment that began the thread."""
 
 
 @dataclass(kw_only=True)
@@ -43,6 +46,9 @@ class Item:
     base: str = "main"
     sha: str = ""
     fork: bool = False
+    closed_at: datetime | None = None
+    reactions: list = field(default_factory=list)
+    """The id of a comment or review, the account and the reaction's name."""
 
 
 @dataclass(kw_only=True)
@@ -52,6 +58,26 @@ class Status:
     state: str
     description: str
     log: str | None
+    """A status with a log is a job of the forge's own CI."""
+    annotations: tuple = ()
+    reason: str = ""
+    run: "Run | None" = None
+
+
+@dataclass(kw_only=True)
+class Run:
+    """A workflow run on GitHub, or a pipeline on GitLab."""
+
+    id: int = field(default_factory=lambda: next(ids))
+    sha: str
+    workflow: str = "ci"
+    event: str = "pull_request"
+    state: str = ""
+    """For a run without jobs: pending, invalid or unapproved."""
+    parent: "Run | None" = None
+    """GitLab: the pipeline that triggered this one, by a bridge named after the workflow."""
+    merges: str = ""
+    """GitLab: the head commit, if the pipeline runs on merged results."""
 
 
 class SimulatedRepository(Hosted):
@@ -61,6 +87,7 @@ class SimulatedRepository(Hosted):
         self.former_name = None
         self.archived = False
         self.items, self.deleted, self.statuses, self.label_names = {}, set(), {}, []
+        self.runs, self.uploads, self.private = [], {}, False
         self.folder = server.folder / f"{self.id}.git"
         work = server.folder / str(self.id)
         git("/", "init", "--initial-branch=main", work)
@@ -162,23 +189,80 @@ class SimulatedRepository(Hosted):
     def review(self, ref, body="", *, verdict="changes_requested", lines=(), by="owner"):
         self.record(ref, "reviewed", by, body=body, verdict=verdict, lines=tuple(lines))
 
+    def reply(self, ref, path, line, text, *, by="owner"):
+        thread = next(
+            number
+            for event in self.items[ref].events
+            for number, (other_path, other_line, _) in enumerate(event.lines, event.id)
+            if (other_path, line_range(other_line)[1]) == (path, line_range(line)[1])
+        )
+        self.record(ref, "replied", by, verdict="commented", lines=((path, line, text),), thread=thread)
+
+    def reactions(self, ref):
+        return [(account, name) for _, account, name in self.items[ref].reactions]
+
+    def add_reaction(self, target, account, name):
+        """Return whether the reaction is new, or None if there is no such comment."""
+        for item in self.find():
+            if any(event.id == int(target) // 1000 * 1000 for event in item.events):
+                if is_new := (int(target), account, name) not in item.reactions:
+                    item.reactions.append((int(target), account, name))
+                return is_new
+        return None
+
+    def upload(self, ref, content=PNG, name="screenshot.png"):
+        key, link = self.server.upload_link(uuid.uuid4(), name)
+        self.uploads[key] = content
+        return link
+
+    def make_private(self):
+        self.private = True
+
     def set_status(self, sha, state, *, name="ci", description="", log=None):
         status = Status(id=next(ids), name=name, state=state, description=description, log=log)
+        if log is not None:
+            status.run = self._current_run(sha)
         self.statuses[sha] = [*(each for each in self.statuses.get(sha, ()) if each.name != name), status]
 
+    def start_run(self, sha, **fields):
+        """Start a workflow run or pipeline. It supersedes earlier ones, whose jobs the forge still lists."""
+        self.runs.append(Run(sha=sha, **fields))
+        return self.runs[-1]
+
+    def _current_run(self, sha):
+        runs = [each for each in self.runs if (each.sha, each.workflow, each.parent) == (sha, "ci", None)]
+        return runs[-1] if runs else self.start_run(sha)
+
+    def add_job(self, sha, state, *, name="ci", log="", annotations=(), reason="", run=None):
+        """Add a job. Further states are cancelled, timed_out, unstarted (a billing stop) and, on GitHub, unapproved.
+
+        `annotations` holds (path, line, message), which only GitHub has. `reason` replaces GitHub's usual one.
+        """
+        status = Status(id=next(ids), name=name, state=state, description="", log=log, reason=reason)
+        status.annotations, status.run = tuple(annotations), run or self._current_run(sha)
+        others = [each for each in self.statuses.get(sha, ()) if (each.name, each.run) != (name, status.run)]
+        self.statuses[sha] = [*others, status]
+
+    def break_ci(self, sha):
+        """Fail a run for an invalid workflow file or .gitlab-ci.yml."""
+        self.start_run(sha, state="invalid")
+
+    def jobs(self, run):
+        return [each for statuses in list(self.statuses.values()) for each in statuses if each.run is run]
+
     def close(self, ref, *, by="owner"):
-        self.items[ref].state = "closed"
+        self.items[ref].state, self.items[ref].closed_at = "closed", self.server.now()
         self.record(ref, "closed", by)
 
     def reopen(self, ref, *, by="owner"):
-        self.items[ref].state = "open"
+        self.items[ref].state, self.items[ref].closed_at = "open", None
         self.record(ref, "reopened", by)
 
     def merge(self, ref, *, by="owner"):
         item = self.items[ref]
         sha = git(self.folder, "commit-tree", "-p", item.base, "-m", item.title, self.merged_tree(item)).strip()
         git(self.folder, "update-ref", f"refs/heads/{item.base}", sha)
-        item.state = "merged"
+        item.state, item.closed_at = "merged", self.server.now()
         self.record(ref, "merged", by)
         for number in re.findall(r"(?i)\b(?:close|fixe?|resolve)[sd]?:? \S*(?:#|/issues/)(\d+)", item.body):
             for issue in self.find(ref=Ref(number=number), state="open"):
@@ -208,6 +292,6 @@ class SimulatedRepository(Hosted):
 
     def pulls(self):
         return [
-            SeenPull(ref=each.ref, title=each.title, body=each.body, head=each.head, state=each.state)
+            SeenPull(ref=each.ref, title=each.title, body=each.body, head=each.head, state=each.state, base=each.base)
             for each in reversed(self.find(pull=True))
         ]

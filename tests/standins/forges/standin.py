@@ -70,6 +70,8 @@ class StandIn:
         self.intercept = lambda request: None
         """Replace this to inject faults: return a Reply, raise Cut, or return None to go on."""
         self.remaining = 5000
+        self.refused = set()
+        """The kinds of results that tokens may not read: statuses, runs."""
         self._ahead = timedelta()
         self._lock = threading.RLock()
         self._handlers = [each for each in vars(type(self)).values() if hasattr(each, "route")]
@@ -98,7 +100,7 @@ class StandIn:
     def answer(self, request):
         with self._lock:
             try:
-                reply = self._api(request) if request.path.startswith(self.api) else self._git(request)
+                reply = self._api(request) if request.path.startswith(self.api) else self.web(request)
             except Reply as refusal:
                 reply = refusal
             self.remaining -= reply.status != 304
@@ -107,6 +109,14 @@ class StandIn:
             reply.headers["date"] = format_datetime(self.now(), usegmt=True)
             self.requests.append((request.method, request.path, reply.status))
             return reply
+
+    def web(self, request):
+        """Answer a request outside the API."""
+        return self._git(request)
+
+    def upload_link(self, uuid, name):
+        """Return the key of a new attachment, and its link."""
+        raise NotImplementedError
 
     def select_repository(self, call, path):
         """Set `call.repository` if the path names one, and return the rest of the path."""
@@ -142,6 +152,11 @@ class StandIn:
             raise missing
         git(call.repository.folder, "branch", "-D", branch)
         return Reply(204)
+
+    def change_base(self, call, item, base):
+        if base not in call.repository.branches():
+            raise refuse(422, f"Proposed base branch '{base}' was not found")
+        item.base, item.updated_at = base, self.now()
 
     def job_log(self, repository, job_id):
         for statuses in list(repository.statuses.values()):

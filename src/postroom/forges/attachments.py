@@ -1,0 +1,85 @@
+"""Download the images that people uploaded to a forge.
+
+Anybody may have written the text, so a link is never requested as written. It only names an attachment, whose address
+each forge builds itself.
+"""
+
+import asyncio
+import re
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from urllib.parse import urlsplit
+
+from postroom.forges.errors import ForgeError, Missing
+from postroom.forges.http import Http
+from postroom.forges.model import Attachment, Ref
+
+MAX_BYTES = 5_000_000
+DEADLINE_S = 19.0
+UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_WORD = re.compile(r"""(?:(?i:src|href)=)?([^\s<>"'`()\[\]]+)""")
+_TYPES = {"png": rb"\x89PNG\r\n\x1a\n", "jpg": rb"\xff\xd8\xff", "gif": rb"GIF8[79]a", "webp": rb"(?s)RIFF....WEBP"}
+_NO_IMAGE = "it is not a PNG, JPEG, GIF or WebP image"
+
+
+class Attachments(ABC):
+    _path: re.Pattern[str]
+    """Matches an attachment's path below the forge's address. The first group identifies the attachment."""
+
+    def __init__(self, http: Http, url: str) -> None:
+        self._http = http
+        self._url = url
+
+    async def images(self, ref: Ref, texts: Sequence[str], most: int) -> list[Attachment]:
+        words = (word.rstrip(".,;:!?*") for text in texts for word in _WORD.findall(text))
+        keys = {link: key for link in words if (key := self._identify(link))}
+        distinct = list(dict.fromkeys(keys.values()))
+        wanted = distinct[: max(most, 0)]
+        results = dict.fromkeys(distinct, (b"", f"only the first {most} attachments are downloaded"))
+        results |= dict.fromkeys(wanted, (b"", "the download took too long"))
+
+        async def download(key: str, address: str) -> None:
+            try:
+                content = await self._download(address)
+                results[key] = (content, "") if _extension(content) else (b"", _NO_IMAGE)
+            except ForgeError as error:
+                results[key] = (b"", _problem(error))
+
+        try:
+            async with asyncio.timeout(DEADLINE_S):
+                addresses = await self._addresses(ref, wanted) if wanted else []
+                await asyncio.gather(*map(download, wanted, addresses))
+        except TimeoutError:
+            pass
+        except ForgeError as error:
+            results |= dict.fromkeys(wanted, (b"", _problem(error)))
+        found = []
+        numbers = {key: number for number, key in enumerate(distinct, 1)}
+        for link, key in keys.items():
+            content, problem = results[key]
+            name = f"image-{numbers[key]}{_extension(content)}"
+            found.append(Attachment(url=link, name=name, content=content, problem=problem))
+        return found
+
+    def _identify(self, link: str) -> str:
+        """Return the key of the attachment that a link names, or ""."""
+        path = re.split("[?#]", link, maxsplit=1)[0]
+        for prefix in (f"{self._url}/", f"{urlsplit(self._url).path}/", "/", "./", ""):
+            if path.lower().startswith(prefix.lower()) and (found := self._path.fullmatch(path[len(prefix) :])):
+                return found[1]
+        return ""
+
+    @abstractmethod
+    async def _addresses(self, ref: Ref, keys: list[str]) -> list[str]:
+        """Return where to download each attachment."""
+
+    async def _download(self, address: str) -> bytes:
+        return await self._http.download(address, limit=MAX_BYTES, with_token=True)
+
+
+def _extension(content: bytes) -> str:
+    return next((f".{name}" for name, start in _TYPES.items() if re.match(start, content)), "")
+
+
+def _problem(error: ForgeError) -> str:
+    return "it does not exist, or the token cannot see it" if isinstance(error, Missing) else str(error)

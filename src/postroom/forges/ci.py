@@ -1,0 +1,75 @@
+"""The CI results of a repository: what is the same for all forges."""
+
+import asyncio
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from postroom.forges import logs
+from postroom.forges.errors import BadResponse, Denied, ForgeError, Missing, RateLimited
+from postroom.forges.http import Http
+from postroom.forges.markup import plain
+from postroom.forges.model import Check, CheckResults
+
+SEARCHED_BYTES = 2**21
+"""How much of a log's end is searched for the failure. Service containers can log a lot after it."""
+STATUSES = "commit statuses"
+
+
+class Ci(ABC):
+    def __init__(self, http: Http) -> None:
+        self._http = http
+
+    @abstractmethod
+    async def results(self, sha: str, pull: int | None) -> CheckResults: ...
+
+    async def log_tail(self, check: Check, size: int) -> str:
+        log, notice = await self._log(check, size + 1)
+        if len(log) > size:
+            notice = logs.EARLIER
+        return notice + plain(log[-size:].decode("utf-8-sig", errors="replace"))
+
+    async def failure_report(self, check: Check, size: int) -> str:
+        try:
+            annotations = await self._annotations(check)
+        except RateLimited:
+            raise
+        except ForgeError:
+            annotations = []
+        log, notice = await self._log(check, SEARCHED_BYTES)
+        text = await asyncio.to_thread(self._failure, log.decode("utf-8-sig", errors="replace"))
+        if len(log) == SEARCHED_BYTES:
+            text = logs.EARLIER + text.partition("\n")[2]
+        return logs.report(annotations, notice or text, size)
+
+    async def _log(self, check: Check, size: int) -> tuple[bytes, str]:
+        """Return the end of a log, or a notice. A firewall before the logs' host must not stall polling."""
+        if check.job_id is None:
+            return b"", ""
+        try:
+            return await self._http.tail(self._log_path(check.job_id), size), ""
+        except (Missing, Denied, BadResponse):
+            return b"", ""
+        except RateLimited:
+            raise
+        except ForgeError as error:
+            return b"", f"[the log could not be downloaded: {error}]"
+
+    async def _annotations(self, check: Check) -> list[str]:
+        return []
+
+    def _log_path(self, job_id: int) -> str:
+        return f"actions/jobs/{job_id}/logs"
+
+    def _failure(self, log: str) -> str:
+        """Return a log as plain text, up to its failure."""
+        return logs.actions_failure(log)
+
+
+@contextmanager
+def noting_refusal(kind: str, refused: list[str]) -> Iterator[None]:
+    """Go on without a kind of results that the token may not read."""
+    try:
+        yield
+    except Denied:
+        refused.append(kind)

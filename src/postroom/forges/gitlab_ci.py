@@ -1,0 +1,150 @@
+"""GitLab's results: a commit's statuses, and a pipeline with its child pipelines."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import quote
+
+from postroom.forges import logs
+from postroom.forges.ci import STATUSES, Ci, noting_refusal
+from postroom.forges.errors import Missing
+from postroom.forges.http import Query
+from postroom.forges.model import Check, CheckResults, CheckState
+
+MAX_DEPTH = 2
+"""GitLab's limit for nested child pipelines."""
+_PAGE: Query = {"per_page": 100}
+_STATES = {
+    "success": CheckState.PASSED,
+    "failed": CheckState.FAILED,
+    "canceled": CheckState.NEUTRAL,
+    "skipped": CheckState.NEUTRAL,
+    "manual": CheckState.NEUTRAL,
+}
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Pipeline:
+    id: int
+    sha: str
+    ref: str
+    failed: bool
+    """False for a pipeline that only collects the statuses of an external CI."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Bridge:
+    """A job that triggers another pipeline."""
+
+    check: Check
+    may_fail: bool
+    child: _Pipeline | None
+    """None for another project's pipeline, whose logs may not be meant for this project's readers."""
+
+
+class GitLabCi(Ci):
+    async def results(self, sha: str, pull: int | None) -> CheckResults:
+        checks: list[Check] = []
+        refused: list[str] = []
+        with noting_refusal(STATUSES, refused):
+            checks += await self._http.pages(f"repository/commits/{quote(sha)}/statuses", _read_status, _PAGE)
+            checks.sort(key=lambda each: each.job_id or 0)
+        with noting_refusal("pipelines", refused), suppress(Missing):
+            if pipeline := await self._head_pipeline(sha, pull) or await self._latest_pipeline(sha):
+                described = {each.id: each.description for each in checks}  # only its status has a job's description
+                for each in await self._checks(pipeline):
+                    checks.append(
+                        each.model_copy(update={"description": each.description or described.get(each.id, "")})
+                    )
+        if refused and await self._http.get("", lambda raw: raw.get("builds_access_level") == "disabled"):
+            refused = []
+        return CheckResults(checks=tuple({check.name: check for check in checks}.values()), refused=tuple(refused))
+
+    async def _head_pipeline(self, sha: str, pull: int | None) -> _Pipeline | None:
+        """After a push, the head pipeline is still that of the commit before. Merged results run on a merge commit."""
+        if pull is None:
+            return None
+        pipeline = await self._http.get(f"merge_requests/{pull}", lambda raw: _read_pipeline(raw.get("head_pipeline")))
+        if not pipeline or pipeline.sha == sha:
+            return pipeline
+        if not pipeline.ref.startswith("refs/merge-requests/") or pipeline.ref.endswith("/head"):
+            return None
+        path = f"repository/commits/{quote(pipeline.sha)}"
+        return pipeline if await self._http.get(path, lambda raw: sha in raw["parent_ids"][1:]) else None
+
+    async def _latest_pipeline(self, sha: str) -> _Pipeline | None:
+        query: Query = {"sha": sha, "per_page": 1}
+        return await self._http.get("pipelines", lambda raw: _read_pipeline(raw[0]) if raw else None, query)
+
+    async def _checks(self, pipeline: _Pipeline, depth: int = 0) -> list[Check]:
+        path = f"pipelines/{pipeline.id}"
+        checks = await self._http.pages(f"{path}/jobs", _read_job, _PAGE)
+        bridges = await self._http.pages(f"{path}/bridges", _read_bridge, _PAGE)
+        if pipeline.failed and not checks and not bridges:
+            return [await self._http.get(path, _read_empty_pipeline)]
+        for bridge in bridges:
+            children = await self._checks(bridge.child, depth + 1) if bridge.child and depth < MAX_DEPTH else []
+            repeats = bridge.check.state is CheckState.FAILED and any(c.state is CheckState.FAILED for c in children)
+            checks.append(_excused(bridge.check) if repeats else bridge.check)
+            for child in map(_excused, children) if bridge.may_fail else children:
+                checks.append(child.model_copy(update={"name": f"{bridge.check.name} / {child.name}"}))
+        return checks
+
+    def _log_path(self, job_id: int) -> str:
+        return f"jobs/{job_id}/trace"
+
+    def _failure(self, log: str) -> str:
+        return logs.gitlab_failure(log)
+
+
+def _excused(check: Check) -> Check:
+    return check.model_copy(update={"state": CheckState.NEUTRAL}) if check.state is CheckState.FAILED else check
+
+
+def _read_pipeline(raw: Any) -> _Pipeline | None:
+    if not raw:
+        return None
+    failed = raw["status"] == "failed" and raw.get("source") != "external"
+    return _Pipeline(id=int(raw["id"]), sha=str(raw["sha"]), ref=str(raw["ref"]), failed=failed)
+
+
+def _read_empty_pipeline(raw: Any) -> Check:
+    errors = raw.get("yaml_errors")
+    invalid = f"The CI configuration (.gitlab-ci.yml) is invalid: {errors}"
+    return Check(
+        id=f"pipeline:{raw['id']}",
+        name="pipeline",
+        state=CheckState.FAILED,
+        description=invalid if errors else "GitLab did not start the pipeline.",
+        url=raw["web_url"],
+        ran=bool(errors),
+    )
+
+
+def _read_status(raw: Any) -> Check:
+    """Read a commit status, a job or a bridge, which share their ids."""
+    state, reason = _STATES.get(raw["status"], CheckState.PENDING), raw.get("failure_reason") or ""
+    check = Check(
+        id=f"status:{raw['id']}",
+        name=raw["name"],
+        state=state,
+        description=raw.get("description") or ("" if reason == "script_failure" else reason.replace("_", " ")),
+        url=raw.get("target_url") or raw.get("web_url"),
+        job_id=raw["id"],
+    )
+    return _excused(check) if raw["allow_failure"] else check
+
+
+def _read_job(raw: Any) -> Check:
+    check = _read_status(raw)
+    return check.model_copy(update={"ran": check.state is not CheckState.FAILED or bool(raw["started_at"])})
+
+
+def _read_bridge(raw: Any) -> _Bridge:
+    downstream = raw.get("downstream_pipeline")
+    is_child = downstream and downstream["project_id"] == raw["pipeline"]["project_id"]
+    return _Bridge(
+        check=_read_status(raw).model_copy(update={"job_id": None}),
+        may_fail=bool(raw["allow_failure"]),
+        child=_read_pipeline(downstream) if is_child else None,
+    )
