@@ -44,7 +44,7 @@ def release_day(expected, monkeypatch):
         database.clock_offset_ms = expected["written_at_ms"] - int(1000 * time.time())
         return database
 
-    monkeypatch.setattr(postroom.app, "connect", connect_in_the_past)
+    monkeypatch.setattr(postroom.server.app, "connect", connect_in_the_past)
 
 
 @pytest.fixture

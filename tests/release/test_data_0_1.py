@@ -33,7 +33,7 @@ def settings(expected, database_url, tmp_path, monkeypatch):
         database.clock_offset_ms = expected["written_at_ms"] - int(1000 * time.time())
         return database
 
-    monkeypatch.setattr(postroom.app, "connect", connect_in_the_past)
+    monkeypatch.setattr(postroom.server.app, "connect", connect_in_the_past)
     enable()
     return load({}, {"POSTROOM_DATA": str(tmp_path), "POSTROOM_DATABASE": database_url})
 

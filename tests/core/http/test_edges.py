@@ -287,10 +287,10 @@ async def test_prompts_and_resources_are_refused_without_a_line_in_the_log(
 
 
 async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(postroom.serve, "PATIENCE", 3)
-    monkeypatch.setattr(postroom.serve.Server, "capture_signals", lambda _: nullcontext())
+    monkeypatch.setattr(postroom.server.serve, "PATIENCE", 3)
+    monkeypatch.setattr(postroom.server.serve.Server, "capture_signals", lambda _: nullcontext())
     listener = socket.create_server(("127.0.0.1", 0))
-    server = postroom.serve.Server(uvicorn.Config(post.app, lifespan="off", log_level="error"))
+    server = postroom.server.serve.Server(uvicorn.Config(post.app, lifespan="off", log_level="error"))
     serving = asyncio.create_task(server.serve([listener]))
     daemon = Daemon(f"http://127.0.0.1:{listener.getsockname()[1]}", post.settings.token_file.read_text(), "anna")
     async with Client(daemon) as anna:
