@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
-from tempfile import TemporaryDirectory
+
+from leftovers import temporary_folder
 
 LIMIT_S = 60
 USER = "nobody" if os.geteuid() == 0 else None
@@ -48,7 +49,7 @@ def control(verb: str, folder: Path, *flags: str) -> None:
 @contextmanager
 def serve_postgres() -> Iterator[str]:
     """Run a new server, and give the URL of its first database."""
-    with TemporaryDirectory(prefix="postroom-") as name:
+    with temporary_folder() as name:
         create(folder := Path(name))
         control("start", folder)
         try:

@@ -3,7 +3,6 @@
 import asyncio
 import subprocess
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 import psycopg
 import pytest
@@ -11,6 +10,7 @@ from psycopg.conninfo import conninfo_to_dict
 
 from commands import postroom, refuse
 from conftest import create_database
+from leftovers import temporary_folder
 from postgres import USER
 from postroom.core.db import connect
 from processes import client, serve, until
@@ -31,7 +31,7 @@ default_pool_size = {size}
 async def pooled(postgres, request):
     """Give the URL of an empty database behind PgBouncer. The parameter is the size of its pool."""
     program, server = require("pgbouncer"), conninfo_to_dict(create_database(postgres))
-    with TemporaryDirectory(prefix="postroom-") as name:
+    with temporary_folder() as name:
         folder = Path(name)
         folder.chmod(0o777)
         (folder / "ini").write_text(CONFIG.format(folder=folder, size=getattr(request, "param", 4), **server))

@@ -5,13 +5,13 @@ import os
 import shutil
 import sqlite3
 import subprocess
-import tempfile
 import time
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 import httpx2
 
+from leftovers import temporary_folder
 from postroom.forges.model import Ref
 from processes import free_port
 from standins.forges.driver import PNG, Hosted, SeenComment, SeenPull, line_range
@@ -52,7 +52,7 @@ LEVEL = Warn
 @contextmanager
 def serve_gitea(program):
     # Not in /dev/shm, which is often mounted noexec: git must be able to run Gitea's hooks.
-    with tempfile.TemporaryDirectory(prefix="postroom-", dir="/tmp", ignore_cleanup_errors=True) as name:
+    with temporary_folder(dir="/tmp", ignore_cleanup_errors=True) as name:
         folder, port = Path(name), free_port()
         (folder / "custom/conf").mkdir(parents=True)
         (folder / "custom/conf/app.ini").write_text(CONFIG.format(port=port))
