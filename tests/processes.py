@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from postroom.client import Client
@@ -19,7 +19,7 @@ from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 def serve(
     data: Path, *flags: str, python: str = sys.executable, **environment: str
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Run `postroom serve` on this data folder, and give its process when it listens. It is killed at the end."""
+    """Run `postroom serve` on this data folder, and give its process when it answers. It is killed at the end."""
     settings = {"POSTROOM_DATA": str(data), "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", **environment}
     deadline = time.monotonic() + 5
     while _listens(data / SOCKET) and time.monotonic() < deadline:
@@ -27,9 +27,9 @@ def serve(
     daemon = subprocess.Popen([python, "-m", "postroom", "serve", *flags], env={**os.environ, **settings})
     try:
         deadline = time.monotonic() + 30
-        while not (data / ADMIN_TOKEN).exists() or not _listens(data / SOCKET):
+        while not (data / ADMIN_TOKEN).exists() or not _answers(data / SOCKET):
             assert daemon.poll() is None, "the daemon has ended"
-            assert time.monotonic() < deadline, "the daemon does not listen"
+            assert time.monotonic() < deadline, "the daemon does not answer"
             time.sleep(0.02)
         yield daemon
     finally:
@@ -47,6 +47,16 @@ def free_port() -> int:
 def _listens(path: Path) -> bool:
     with socket.socket(socket.AF_UNIX) as connection:
         return connection.connect_ex(str(path)) == 0
+
+
+def _answers(path: Path) -> bool:
+    """A daemon accepts connections early, but answers only when its services and its other sockets are ready."""
+    with suppress(OSError), socket.socket(socket.AF_UNIX) as connection:
+        connection.settimeout(30)
+        connection.connect(str(path))
+        connection.sendall(b"GET /health HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
+        return bool(connection.recv(4096))
+    return False
 
 
 def client(data: Path, agent: str) -> Client:

@@ -1,8 +1,10 @@
 """`postroom replay` reports damaged lines of a capture."""
 
 import json
+import socket
 
 from cli.test_commands import run
+from postroom.core.address import ADMIN_TOKEN, TERMINAL_SOCKET
 from processes import serve
 
 
@@ -22,3 +24,10 @@ def test_malformed_lines_fail_the_replay(tmp_path):
     ]
     assert rows[1]["message"].startswith("invalid JSON at column 4")
     assert ran.returncode == 1
+
+
+def test_a_restarted_daemon_is_ready_for_a_replay(tmp_path):
+    """The token of the earlier daemon exists, and the main socket accepts connections, before the services start."""
+    (tmp_path / ADMIN_TOKEN).write_text("pr_" + "a" * 40)
+    with serve(tmp_path), socket.socket(socket.AF_UNIX) as connection:
+        connection.connect(str(tmp_path / TERMINAL_SOCKET))
