@@ -97,11 +97,11 @@ def create_app(settings: Settings) -> FastAPI:
     """Return the app. Its database is open for as long as the app runs. Raise ValueError for a mistake in a file."""
     old_settings.prepare(settings)
     programs = load_programs(settings.data / "programs.toml")
+    built = [mcp.build_tool(tool) for part in TOOLS for tool in part.TOOLS]
     # Claude Code would wait half a minute for subscriptions before it uses the tools.
-    tools = ToolServer("postroom", instructions=INSTRUCTIONS, version=VERSION, log_level="WARNING", subscriptions=False)
-    for part in TOOLS:
-        for tool in part.TOOLS:
-            tools.add_tool(tool)
+    tools = ToolServer(
+        "postroom", instructions=INSTRUCTIONS, version=VERSION, tools=built, log_level="WARNING", subscriptions=False
+    )
 
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncIterator[None]:

@@ -6,6 +6,7 @@ import logging
 import re
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
+from functools import cache
 from io import FileIO
 from pathlib import Path
 from typing import Annotated, Any, Literal
@@ -101,8 +102,13 @@ class Operations:
         self.gita_required = gita_required
         methods: list[Method] = [self.ping, self.endpoints, self.send, self.message, self.history, self.ack, self.retry]
         methods += [self.register, self.heartbeat, self.unregister]
-        check = validate_call(config=ConfigDict(strict=True))
-        self.methods = {each.__name__: (check(each), inspect.signature(each).parameters.keys()) for each in methods}
+        self.methods = {each.__name__: each for each in methods}
+        self._validating = cache(self._add_validation)  # on first use: most daemons never get such a request
+
+    def _add_validation(self, name: str) -> tuple[Method, list[str]]:
+        """Return a method that checks its arguments, and their names."""
+        method = self.methods[name]
+        return validate_call(config=ConfigDict(strict=True))(method), list(inspect.signature(method).parameters)
 
     async def answer(self, line: bytes, operate: Method | None = None) -> Answer:
         """Do what a line asks for, and return the answer or refusal. `operate` replaces the method of that name."""
@@ -128,7 +134,7 @@ class Operations:
 
     async def operate(self, request: dict[str, Any]) -> Answer:
         """Call the method with the fields that it knows. A later minor version may have more."""
-        method, fields = self.methods[request["op"]]
+        method, fields = self._validating(request["op"])
         try:
             return await method(**{key: request[key] for key in fields if request.get(key) is not None})
         except ValidationError as error:

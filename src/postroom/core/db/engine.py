@@ -4,6 +4,7 @@ import asyncio
 import re
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
+from functools import cache
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, Protocol, TypeVar
 
@@ -117,7 +118,11 @@ def bind(values: dict[str, Any], clock_offset_ms: int) -> dict[str, Any]:
 
 def load_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
     """Read the `.sql` file of every part, and put the dialect's SQL in the place of the marks."""
+    return dict(_read_statements(dialect, marks))
 
+
+@cache
+def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
     def fill(sql: str) -> str:
         sql = sql.replace("{now}", marks.now).replace("{for update}", marks.for_update)
         sql = ILIKE.sub(marks.ilike, sql)

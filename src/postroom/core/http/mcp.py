@@ -12,6 +12,7 @@ from fastapi import FastAPI, Request
 from mcp import MCPError
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
+from mcp.server.mcpserver.tools import Tool as FunctionTool
 from mcp.server.transport_security import TransportSecuritySettings
 from mcp_types import INVALID_PARAMS, CallToolResult, TextContent, Tool
 from pydantic import TypeAdapter, ValidationError
@@ -34,6 +35,8 @@ PART = 8000
 CUT = "This was cut, since it is too long. To read all, call get_todo, get_event or swarm_read with its id and part=1."
 
 _adapter = cache(TypeAdapter)
+build_tool = cache(FunctionTool.from_function)
+"""The apps of one process share the tools, whose schemas take longer to build than the rest of an app."""
 
 
 def answer(value: object, part: int | None = None) -> CallToolResult:
