@@ -19,6 +19,7 @@ from postroom.client import Client
 from postroom.core.settings import load
 from postroom.errors import PostroomError
 
+pytestmark = pytest.mark.no_tables
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/backup.db"))
 VOLATILE = {"alive", "expires_in_s", "seen_at", "status", "status_since", "waiting_for"}
 """Fields that describe the present moment, such as an agent's presence."""

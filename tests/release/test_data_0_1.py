@@ -13,6 +13,7 @@ from postroom.core.settings import load
 from postroom.errors import Forbidden, NotFound, Unauthenticated
 from release.data_0_1 import install
 
+pytestmark = pytest.mark.no_tables
 TODO_FIELDS = """id queue title kind state priority lease_expires_at attempt max_attempts reason source event_id
     idempotency_key created_by created_at updated_at payload result"""
 MESSAGE_FIELDS = "id channel kind priority reply_to metadata idempotency_key correlation_id created_by created_at"
