@@ -28,7 +28,7 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="session"),
     pytest.mark.timeout(300),
 ]
-fixture = pytest_asyncio.fixture(loop_scope="session", scope="session")
+fixture = pytest_asyncio.fixture(loop_scope="session", scope="module")
 expect.set_options(timeout=30_000)
 
 
