@@ -11,20 +11,23 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from forkserver import Forked, ForkServer
 from postroom.client import Client
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
+
+fork_server = ForkServer()
 
 
 @contextmanager
 def serve(
     data: Path, *flags: str, python: str = sys.executable, **environment: str
-) -> Iterator[subprocess.Popen[bytes]]:
+) -> Iterator[subprocess.Popen[bytes] | Forked]:
     """Run `postroom serve` on this data folder, and give its process when it answers. It is killed at the end."""
     settings = {"POSTROOM_DATA": str(data), "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", **environment}
     deadline = time.monotonic() + 5
     while _listens(data / SOCKET) and time.monotonic() < deadline:
         time.sleep(0.02)  # a child that a killed daemon had just forked holds its socket until it calls exec
-    daemon = subprocess.Popen([python, "-m", "postroom", "serve", *flags], env={**os.environ, **settings})
+    daemon = _start(python, ["serve", *map(str, flags)], {**os.environ, **settings})
     try:
         deadline = time.monotonic() + 30
         while not (data / ADMIN_TOKEN).exists() or not _answers(data / SOCKET):
@@ -36,6 +39,13 @@ def serve(
         if daemon.poll() is None:
             daemon.send_signal(signal.SIGKILL)
         daemon.wait(20)
+
+
+def _start(python: str, arguments: list[str], variables: dict[str, str]) -> subprocess.Popen[bytes] | Forked:
+    """Fork the daemon in tests. Benchmarks measure one that was started as a user would."""
+    if "PYTEST_CURRENT_TEST" in os.environ and python == sys.executable and fork_server.suits(variables):
+        return fork_server.start(arguments, variables)
+    return subprocess.Popen([python, "-m", "postroom", *arguments], env=variables)
 
 
 def free_port() -> int:
