@@ -76,6 +76,13 @@ async def test_an_invalid_configuration_is_a_failure(hosted, forge):
     assert "ci.yml" in check.description
 
 
+async def test_a_run_that_the_forge_refuses_to_start_did_not_run(hosted, forge):
+    hosted.start_run(SHA, state="unstarted")
+    assert [(each.state, each.ran) for each in (await forge.check_results(SHA)).checks] == [("failed", False)]
+    hosted.add_job(SHA, "passed", run=hosted.start_run(SHA))
+    assert await states(forge) == [("ci", "passed")]
+
+
 @on_github
 async def test_what_waits_for_approval_did_not_run(hosted, forge):
     hosted.add_job(SHA, "unapproved")
@@ -107,6 +114,7 @@ async def test_a_quiet_commit_and_a_quiet_label_use_no_quota(hosted, forge):
     hosted.server.requests.clear()
     assert (await forge.check_results(SHA), await forge.open_issues("Postroom")) == first
     assert {status for *_, status in hosted.server.requests} == {304}
+    assert not [path for _, path, _ in hosted.server.requests if "/actions/jobs/" in path or "annotations" in path]
 
 
 @on_gitlab
@@ -116,6 +124,25 @@ async def test_a_child_pipelines_failure_has_its_log(hosted, forge):
     hosted.add_job(SHA, "failed", name="test", log="1 failed", run=hosted.start_run(SHA, workflow="api", parent=parent))
     assert await states(forge) == [("api", "neutral"), ("api / test", "failed"), ("test", "passed")]
     assert await forge.failure_report((await forge.check_results(SHA)).checks[-1]) == "1 failed"
+
+
+@on_gitlab
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"downstream_pipeline": {"project_id": 1, "web_url": "URL"}}, ("failed", True, "another project: URL")),
+        ({"failure_reason": "insufficient_bridge_permissions"}, ("failed", False, "insufficient bridge permissions")),
+        ({"failure_reason": "downstream_pipeline_creation_failed"}, ("failed", True, "creation failed")),
+        ({"allow_failure": True}, ("neutral", True, "")),
+    ],
+)
+async def test_a_bridge_without_a_child_pipeline_is_the_check(hosted, forge, fields, expected):
+    hosted.start_run(SHA)
+    bridge = {"id": 1, "name": "e2e", "status": "failed", "allow_failure": False, "pipeline": {"project_id": hosted.id}}
+    hosted.server.intercept = lambda request: request.path.endswith("/bridges") and Reply(200, [bridge | fields])
+    [check] = await forge.checks(SHA)
+    assert (check.state, check.ran, check.job_id) == (*expected[:2], None)
+    assert check.description.endswith(expected[2])
 
 
 @on_gitlab

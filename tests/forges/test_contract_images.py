@@ -97,6 +97,11 @@ async def test_only_the_forges_own_redirect_is_followed_and_without_credentials(
     assert ("redirected" in found.problem, tokens[0], any(tokens[1:])) == (True, True, False)
 
 
+@pytest.mark.parametrize("location", ["http://127.0.0.1:99999/", "http://[", "file:///nowhere", ""])
+async def test_an_impossible_redirect_is_a_problem(download, location):
+    assert (await download(lambda request: Reply(302, headers={"location": location}))).problem
+
+
 async def test_a_huge_file_is_refused_by_its_header(download):
     found = await download(lambda request: Reply(200, PNG, {"content-length": 50_000_000}))
     assert found.problem == "it is larger than 5 MB"

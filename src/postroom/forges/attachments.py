@@ -17,7 +17,7 @@ from postroom.forges.model import Attachment, Ref
 MAX_BYTES = 5_000_000
 DEADLINE_S = 19.0
 UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-_WORD = re.compile(r"""(?:(?i:src|href)=)?([^\s<>"'`()\[\]]+)""")
+_WORD = re.compile(r"""(?:(?i:src|href)=)?([^\s<>"'`()\[\]\ud800-\udfff]+)""")
 _TYPES = {"png": rb"\x89PNG\r\n\x1a\n", "jpg": rb"\xff\xd8\xff", "gif": rb"GIF8[79]a", "webp": rb"(?s)RIFF....WEBP"}
 _NO_IMAGE = "it is not a PNG, JPEG, GIF or WebP image"
 
@@ -42,7 +42,7 @@ class Attachments(ABC):
             try:
                 content = await self._download(address)
                 results[key] = (content, "") if _extension(content) else (b"", _NO_IMAGE)
-            except ForgeError as error:
+            except Exception as error:  # a redirect to an impossible address fails deep in the network stack
                 results[key] = (b"", _problem(error))
 
         try:
@@ -81,5 +81,7 @@ def _extension(content: bytes) -> str:
     return next((f".{name}" for name, start in _TYPES.items() if re.match(start, content)), "")
 
 
-def _problem(error: ForgeError) -> str:
-    return "it does not exist, or the token cannot see it" if isinstance(error, Missing) else str(error)
+def _problem(error: Exception) -> str:
+    if isinstance(error, Missing):
+        return "it does not exist, or the token cannot see it"
+    return str(error) if isinstance(error, ForgeError) else f"the download failed: {type(error).__name__}"

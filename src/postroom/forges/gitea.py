@@ -155,10 +155,12 @@ class Gitea(GitHubStyle):
     async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
         """Ask without paging, because Gitea filters each page after cutting it."""
         path, found = f"issues/{issue.ref.number}/timeline", []
-        for entry in await self._http.pages(path, lambda raw: self._entry(issue, raw), {"since": timestamp(since)}):
-            for activity in entry:
-                with suppress(Missing):  # a deleted review
-                    found.append(await self._review(activity) if activity.action is Action.REVIEW else activity)
+        entries = await self._http.pages(path, lambda raw: self._entry(issue, raw), {"since": timestamp(since)})
+        activities = [each for entry in entries for each in entry]
+        lines = await self._lines(issue.ref) if any(each.action is Action.REVIEW for each in activities) else []
+        for each in activities:
+            with suppress(Missing):  # a deleted review
+                found.append(await self._review(each, lines) if each.action is Action.REVIEW else each)
         return found
 
     def _entry(self, issue: Issue, raw: Any) -> list[Activity]:
@@ -181,18 +183,18 @@ class Gitea(GitHubStyle):
                 return [Activity(action=_STATE_CHANGES[kind], **fields)]
         return []
 
-    async def _review(self, review: Activity) -> Activity:
-        path = f"pulls/{review.issue.ref.number}/reviews"
-        verdict = await self._http.get(
-            f"{path}/{review.key}", lambda raw: _VERDICTS.get(raw["state"], Verdict.COMMENTED)
-        )
-        lines = await self._http.pages(f"{path}/{review.key}/comments", _read_line)
-        for other in await self._http.pages(path, _review_with_lines) if lines else ():
-            if str(other) != review.key:
-                with suppress(Missing):
-                    lines += await self._http.pages(f"{path}/{other}/comments", _read_line)
+    async def _review(self, review: Activity, lines: list[Line]) -> Activity:
+        path = f"pulls/{review.issue.ref.number}/reviews/{review.key}"
+        verdict = await self._http.get(path, lambda raw: _VERDICTS.get(raw["state"], Verdict.COMMENTED))
         own = sorted(comments_of(review, lines), key=lambda each: (each.path, each.line or 0))
         return review.model_copy(update={"verdict": verdict, "line_comments": tuple(own)})
+
+    async def _lines(self, ref: Ref) -> list[Line]:
+        path, lines = f"pulls/{ref.number}/reviews", []
+        for review in await self._http.pages(path, _review_with_lines):
+            with suppress(Missing):
+                lines += await self._http.pages(f"{path}/{review}/comments", _read_line)
+        return lines
 
     async def _react(self, ref: Ref, action: Action, key: int) -> None:
         """A review takes reactions through its entry in the timeline."""

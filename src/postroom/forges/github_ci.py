@@ -15,6 +15,7 @@ from postroom.forges.http import Http, Query
 from postroom.forges.model import Check, CheckResults, CheckState
 
 ASK_AGAIN_S = 3600
+MAX_EXPLAINED = 2000
 _PAGE: Query = {"per_page": 100}
 _CONCLUSIONS = {
     None: CheckState.PENDING,
@@ -36,6 +37,8 @@ class _Run:
     suite: int | None
     series: str
     """The workflow and the event. A later run of a series supersedes an earlier one."""
+    has_file: bool
+    """False for the run that GitHub makes up when it refuses to start any workflow, as for a locked account."""
     check: Check
     """What stands for the run if it has no jobs."""
 
@@ -48,6 +51,7 @@ class _Job:
     suite: int | None
     app: str
     cancelled: bool
+    annotations: int
     check: Check
 
 
@@ -56,6 +60,8 @@ class GitHubCi(Ci):
         super().__init__(http)
         self._unavailable: dict[str, float] = {}
         """When to ask again for what can be done without. Unlike a 304, an error uses quota."""
+        self._explanations: dict[tuple[_Job, bool, bool], Check] = {}
+        """By the job and what the token could read. A large matrix would otherwise take a request for each job."""
 
     async def results(self, sha: str, pull: int | None) -> CheckResults:
         checks: list[Check] = []
@@ -65,11 +71,18 @@ class GitHubCi(Ci):
             checks += await self._http.pages(f"commits/{quote(sha)}/status", read_status, _PAGE, field="statuses")
         with noting_refusal("Actions runs", refused):
             runs = await self._runs(sha)
+        runs = [run for run in runs if run.has_file or not any(each.id > run.id for each in runs)]
         jobs = await self._jobs(sha, runs)
         latest = {run.series: run for run in sorted(runs, key=lambda run: run.id)}
         failing = {job.suite for job in jobs if job.check.state is CheckState.FAILED}
         for job in _without_superseded(jobs, runs, latest):
-            checks.append(await self._explained(job))
+            key = job, bool(runs), self._is_unavailable("check runs")
+            check = self._explanations.get(key) or await self._explained(job)
+            checks.append(check)
+            if job.cancelled or check.state is CheckState.FAILED:
+                self._explanations[key] = check
+                if len(self._explanations) > MAX_EXPLAINED:
+                    del self._explanations[next(iter(self._explanations))]
             if job.cancelled and job.suite not in failing and self._is_unavailable("check runs"):
                 refused.append("the reasons of cancelled jobs")
         with_jobs = {job.suite for job in jobs}
@@ -148,23 +161,24 @@ def _without_superseded(jobs: list[_Job], runs: list[_Run], latest: dict[str, _R
 
 def _read_run(raw: Any) -> _Run:
     state, path = _CONCLUSIONS.get(raw["conclusion"], CheckState.NEUTRAL), str(raw["path"])
-    ran, description = True, ""
+    ran, description, has_file = True, "", path != "BuildFailed"
     if raw["conclusion"] == "action_required":
         ran, description = False, _NEEDS_A_PERSON
-    elif state is CheckState.FAILED and path.startswith(".github/"):
+    elif state is CheckState.FAILED and has_file:
         description = f"The workflow failed before it had any job, so {path} is probably invalid."
-    elif state is CheckState.FAILED:  # no file is to blame
-        ran, description = False, "GitHub did not start the workflow."
+    elif state is CheckState.FAILED:
+        ran, description = False, "GitHub did not start any workflow. Check the account's billing."
     check = Check(
         id=f"workflow:{raw['id']}:{raw.get('run_attempt', 1)}",
-        name=raw.get("name") or path,
+        name=raw.get("name") or (path if has_file else "Actions"),
         state=state,
         description=description,
         url=raw["html_url"],
         ran=ran,
     )
     series = f"{raw['workflow_id']}:{raw['event']}"
-    return _Run(id=int(raw["id"]), suite=raw.get("check_suite_id", -raw["id"]), series=series, check=check)
+    suite = raw.get("check_suite_id", -raw["id"])
+    return _Run(id=int(raw["id"]), suite=suite, series=series, has_file=has_file, check=check)
 
 
 def _read_job(raw: Any, run: _Run | None = None) -> _Job:
@@ -181,7 +195,8 @@ def _read_job(raw: Any, run: _Run | None = None) -> _Job:
         ran=not waits,
     )
     suite = run.suite if run else (raw["check_suite"] or {}).get("id")
-    return _Job(id=int(raw["id"]), suite=suite, app=app, cancelled=raw["conclusion"] == "cancelled", check=check)
+    cancelled, annotations = raw["conclusion"] == "cancelled", int(output.get("annotations_count", 0))
+    return _Job(id=int(raw["id"]), suite=suite, app=app, cancelled=cancelled, annotations=annotations, check=check)
 
 
 def _never_started(job: Any) -> bool:

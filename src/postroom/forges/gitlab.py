@@ -39,7 +39,7 @@ class GitLabAttachments(Attachments):
 
     def _identify(self, link: str) -> str:
         secret, _, name = unquote(super()._identify(link)).partition("/")
-        return f"{secret}/{quote(name)}" if re.fullmatch(r"(?!\.+$)[^/\\%\ud800-\udfff]+", name) else ""
+        return f"{secret}/{quote(name)}" if re.fullmatch(r"(?!\.+$)[^/\\%]+", name) else ""
 
 
 class GitLab(Forge):

@@ -1,5 +1,6 @@
 """GitLab's results: a commit's statuses, and a pipeline with its child pipelines."""
 
+import re
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
@@ -21,6 +22,8 @@ _STATES = {
     "skipped": CheckState.NEUTRAL,
     "manual": CheckState.NEUTRAL,
 }
+_NOT_TRIGGERED = re.compile("permissions|protected_environment|quota|rate_limit|user_blocked")
+"""The reasons for a bridge's failure that do not lie in the configuration."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -143,8 +146,12 @@ def _read_job(raw: Any) -> Check:
 def _read_bridge(raw: Any) -> _Bridge:
     downstream = raw.get("downstream_pipeline")
     is_child = downstream and downstream["project_id"] == raw["pipeline"]["project_id"]
+    check = _read_status(raw)
+    changes: dict[str, object] = {"job_id": None, "ran": not _NOT_TRIGGERED.search(raw.get("failure_reason") or "")}
+    if downstream and not is_child:
+        changes["description"] = f"It triggers a pipeline of another project: {downstream['web_url']}"
     return _Bridge(
-        check=_read_status(raw).model_copy(update={"job_id": None}),
+        check=check.model_copy(update=changes),
         may_fail=bool(raw["allow_failure"]),
         child=_read_pipeline(downstream) if is_child else None,
     )

@@ -5,6 +5,7 @@ Nothing is retried here, because callers keep their backoff in the database.
 
 import asyncio
 import re
+import zlib
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
@@ -103,6 +104,7 @@ class Http:
         self._token = token
         self._scopes = scopes
         self._cache: OrderedDict[httpx2.URL, Response] = OrderedDict()
+        """Responses with compressed bodies: a list of workflow runs repeats the whole repository for each run."""
         self.client = create_client()
 
     async def get(self, path: str, parse: Callable[[Any], T], query: Query | None = None, *, accept: str = "") -> T:
@@ -244,10 +246,10 @@ class Http:
             merged = cached.headers.copy()
             merged.pop("date", None)
             merged.update(response.headers)
-            response = replace(cached, headers=merged)
-            self._remember(url, response)
+            self._remember(url, replace(cached, headers=merged))
+            response = replace(cached, headers=merged, body=zlib.decompress(cached.body))
         elif cacheable and response.status == 200 and _can_revalidate(url, response):
-            self._remember(url, response)
+            self._remember(url, replace(response, body=zlib.compress(response.body, 1)))
         return response
 
     def _remember(self, url: httpx2.URL, response: Response) -> None:

@@ -447,7 +447,7 @@ def show_result(state):
 def show_run(call, run):
     states = {each.state for each in call.repository.jobs(run)}
     state = run.state or next((each for each in ("pending", *sorted(states - {"passed"})) if each in states), "passed")
-    return show_result(state) | {
+    shown = show_result(state) | {
         "id": run.id,
         "name": run.workflow,
         "path": f".github/workflows/{run.workflow}.yml",
@@ -455,10 +455,16 @@ def show_run(call, run):
         "event": run.event,
         "check_suite_id": run.id + 1,
     }
+    made_up = {"name": "", "path": "BuildFailed", "workflow_id": 1, "conclusion": "startup_failure"}
+    return shown | made_up if run.state == "unstarted" else shown
 
 
 def show_check_run(job):
-    output = {"title": job.description or None, "summary": None}
+    output = {
+        "title": job.description or None,
+        "summary": None,
+        "annotations_count": len(job.annotations) + (job.state in REASONS),
+    }
     shown = {"app": {"slug": "github-actions"}, "check_suite": {"id": job.run.id + 1}, "output": output}
     return {"id": job.id, "name": job.name} | show_result(job.state) | shown
 
