@@ -55,6 +55,14 @@ class Site:
             async with client(self.data, "boss") as self.boss:
                 yield
 
+    def bubblewrap(self):
+        """Return the guide's wrapper, with the programs and their settings."""
+        require("bwrap")
+        guide = (Path(__file__).parents[2] / "docs/sandbox.md").read_text()
+        recipe = tomllib.loads(guide.partition("```toml")[2].partition("```")[0])["wrapper"]
+        home = str(self.home.shop.parent)
+        return [*recipe, "--ro-bind", str(CACHE), str(CACHE), "--bind", home, home]
+
     def shell(self, command):
         """Return the step in which the model runs a command."""
         tool, argument = SHELL_TOOLS[self.program]
@@ -107,16 +115,6 @@ async def test_after_setup_an_issue_becomes_a_branch_and_complete_is_offered_onc
     assert site.cart(run) == "full"
     call, result, text = [entry for entry in site.transcript(run) if entry.kind != "plain"][-3:]
     assert (call.tool.endswith("complete"), result.kind, text.text) == (True, "tool_result", "It is fixed.")
-
-
-@only("claude")
-async def test_after_setup_a_message_reaches_a_working_run(site):
-    site.model.script = [*[site.shell("true")] * 3, COMPLETE, "It is fixed."]
-    async with site.serving():
-        site.home.run("postroom setup claude")
-        await site.boss.request("POST", "/v1/messages", {"recipient": "fixer", "body": "Use a mutex"})
-        await site.work()
-    assert "Use a mutex" in site.heard("user", "system", "tool")
 
 
 @only("claude")
@@ -237,12 +235,8 @@ async def test_the_allow_rules_of_a_trusted_repository_apply(site):
 
 
 async def test_the_program_and_its_tools_work_inside_the_bubblewrap_recipe(site):
-    require("bwrap")
-    guide = (Path(__file__).parents[2] / "docs/sandbox.md").read_text()
-    recipe = tomllib.loads(guide.partition("```toml")[2].partition("```")[0])["wrapper"]
-    home = str(site.home.shop.parent)
     site.model.script = [site.shell(f"test -e {site.data / ADMIN_TOKEN} || echo full > cart"), COMPLETE, "It is fixed."]
-    async with site.serving(wrapper=[*recipe, "--ro-bind", str(CACHE), str(CACHE), "--bind", home, home]):
+    async with site.serving(wrapper=site.bubblewrap()):
         todo, run = await site.work()
     assert (todo["state"], todo["result"], site.cart(run)) == ("done", "built", "full")
 
@@ -260,9 +254,8 @@ async def test_codex_writes_only_as_described_and_is_not_done_without_a_change(s
 
 
 async def test_tools_and_shell_use_the_runs_token_and_not_the_users(site):
-    """The user's own MCP entries have the admin token, with which `claim_next` would get the other todo."""
-    tokens = site.shell(f"{sys.executable} -m postroom token list > cart 2>&1")
-    site.model.script = [tokens, ("claim_next", {"queues": ["other"], "wait_s": 0}), "That is all."]
+    """The user's own MCP entries have the admin token, which would be offered `claim_next`."""
+    site.model.script = [site.shell(f"{sys.executable} -m postroom token list > cart 2>&1"), "That is all."]
     async with site.serving():
         admin = {"POSTROOM_TOKEN": (site.data / ADMIN_TOKEN).read_text().strip()}
         for name, codec, servers, variables in [
@@ -274,11 +267,12 @@ async def test_tools_and_shell_use_the_runs_token_and_not_the_users(site):
             config = codec.loads(file.read_text())
             config[servers]["postroom"][variables] = admin
             file.write_text(codec.dumps(config))
-        other = await site.boss.create("other", "Not for this run")
         _, run = await site.work()
-        assert (await site.boss.get(other["id"]))["state"] == "pending"
     assert "run's token" in site.cart(run)
-    assert any("run's token" in entry.text for entry in site.transcript(run) if entry.kind == "error")
+    assert [any(tool.endswith(name) for tool in site.model.tools) for name in ("_complete", "_claim_next")] == [
+        True,
+        False,
+    ]
 
 
 @only("claude")

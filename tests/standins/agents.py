@@ -81,7 +81,13 @@ class Home:
         provider = {
             "npm": "@ai-sdk/openai-compatible",
             "options": {"baseURL": f"{model}/v1", "apiKey": "none"},
-            "models": {"stand-in": {"tool_call": True, "limit": {"context": 200_000, "output": 8_000}}},
+            "models": {
+                "stand-in": {
+                    "tool_call": True,
+                    "modalities": {"input": ["text", "image"], "output": ["text"]},
+                    "limit": {"context": 200_000, "output": 8_000},
+                }
+            },
         }
         opencode = {
             "provider": {"here": provider},

@@ -125,8 +125,12 @@ class Model:
 
 def _text(content: Any) -> str:
     if isinstance(content, list):
-        return "\n".join(part.get("text") or _text(part.get("content")) for part in content)
+        return "\n".join(part.get("text") or _image(part) or _text(part.get("content")) for part in content)
     return content or ""
+
+
+def _image(part: Event) -> str:
+    return f"<image {part.get('source') or part.get('image_url')}>" if "image" in part.get("type", "") else ""
 
 
 def _messages(wanted: dict[str, Any]) -> tuple[list[Turn], list[str], Any]:

@@ -40,6 +40,8 @@ class Job:
     prompt: str = ""
     history: str = ""
     """A summary of the subject's earlier runs, for a new conversation."""
+    attachments: str = ""
+    """The absolute path of a folder outside the repository, with files that the prompt refers to."""
     session: str | None = None
     spent: dict[str, Any] = field(default_factory=dict)
     """The fields of `Usage`, summed over the earlier runs of `session`."""

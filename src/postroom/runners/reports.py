@@ -8,6 +8,7 @@ from postroom.queue.todos.model import Lease, Outcome
 from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import Progress, Report, Run
+from postroom.runners.programs import program_for
 from postroom.runners.redaction import Redactor
 from postroom.runners.scheduler import Scheduler
 
@@ -25,13 +26,23 @@ class Reports:
         for run in await self.store.find("by_token", digest=digest):
             member = self.scheduler.fleet.members.get(run.runner)
             delegate_to = frozenset(member.settings.delegate_to if member else ())
-            scope = RunScope(id=run.id, runner=run.runner, todo_id=run.todo_id, delegate_to=delegate_to)
+            scope = RunScope(
+                id=run.id,
+                runner=run.runner,
+                todo_id=run.todo_id,
+                delegate_to=delegate_to,
+                has_mail_hook=program_for(run.program or "").is_known,
+            )
             return Caller(name=run.agent, role="agent", token=f"run:{run.agent}", run=scope, trusted_only=True)
         return None
 
     async def propose(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals | None:
         """Store a run's outcomes instead of applying them. Return None for any other caller."""
         return [await self._propose(caller.run, outcome) for outcome in outcomes] if caller.run else None
+
+    async def count_proposals(self, run_id: str) -> int:
+        """Return how many outcomes a run's agent has proposed, in all its turns."""
+        return (await self.store.proposal(run_id))[0]
 
     async def renew(self, run: Run) -> ClaimState:
         """Renew the run's lease. A stopped run keeps it until its work is saved."""

@@ -23,7 +23,9 @@ def share_socket(data: Path) -> None:
         link.hardlink_to(data / RUNS_SOCKET)
 
 
-def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: str) -> list[str]:
+def expand(
+    wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: str, attachments: str = ""
+) -> list[str]:
     """Fill in the placeholders. An item with a list placeholder is split at spaces and repeated for each path."""
     mounts = workspace.mounts()
     installation = dict.fromkeys([Path(sys.base_prefix), Path(sys.prefix), Path(__file__).parents[1]])
@@ -35,6 +37,7 @@ def expand(wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: 
         "{read_only}": [
             *(path for path in installation if not data.is_relative_to(path.resolve())),
             *mounts.read_only,
+            *([Path(attachments)] if attachments else []),
             (data / SHARED_SOCKET).parent,
         ],
     }

@@ -33,6 +33,7 @@ from postroom.queue.todos.notices import Notices
 from postroom.queue.todos.search import TodoSearch
 from postroom.runners.service import Runners
 from postroom.server.core_services import CoreServices
+from postroom.server.hooks.run_mail import RunMail
 from postroom.server.hooks.service import Hooks
 from postroom.server.monitoring.activity import Activity
 from postroom.server.monitoring.background import Background
@@ -73,6 +74,7 @@ class Services(CoreServices):
         self.notifications = Notifications(self.outbox, settings)
         self.runners = Runners(auth=self.auth, blocking=self.blocking, settings=settings)
         self.hooks = Hooks(database, self.agents, self.messages, self.todos)
+        self.run_mail = RunMail(self.messages, self.runners.reports)
 
         self.webhooks = OldWebhooks(database, self.todos, settings.config, settings.hooks_port)
         self.forges = self.webhooks.forges

@@ -102,9 +102,12 @@ class Messages:
         """Return what waits for an agent, and wait for the first message. From then on it is delivered.
 
         If the caller leaves before it has the answer, everything waits on. With `since`, return what has arrived after
-        that message instead, and change nothing. Since "" that is everything.
+        that message instead, and change nothing. Since "" that is everything. A run with a mail hook only peeks, since
+        the reader may be a subagent.
         """
         name = await self._inbox(caller, agent, reads_only=since is not None)
+        if since is None and caller.run and caller.run.has_mail_hook:
+            return await self.peek(caller, limit, wait_s)
         has_more = False
 
         async def look() -> list[Message]:
@@ -153,6 +156,10 @@ class Messages:
         found = await self.db.transaction(lambda tx: MessageStore(tx).fetch(agent, ids)) if ids else []
         self.db.signals.publish([change for each in found for change in changes(each.id, "delivered", [agent])])
         return bool(found)
+
+    async def give_back(self, agent: str, ids: Sequence[str]) -> None:
+        """Queue delivered messages again that have not reached the agent after all."""
+        await self.store.give_back(agent, ids)
 
     async def load(self, ids: Sequence[str]) -> list[Receipt]:
         """Return messages in this order. The caller has checked who may see them."""

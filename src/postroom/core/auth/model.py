@@ -28,6 +28,8 @@ class RunScope:
     todo_id: str
     delegate_to: frozenset[str]
     """The queues in which the run may create trusted todos."""
+    has_mail_hook: bool = False
+    """Whether its program gets mail after each tool call. Nothing else then marks its mail as delivered."""
 
 
 @dataclass

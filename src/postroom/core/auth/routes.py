@@ -17,7 +17,7 @@ RUN_REQUESTS = re.compile(
     r"|GET /v1/reservations|POST /v1/reservations(/release)?"
     r"|GET /v1/plans(/[^/]+)?|POST /v1/plans"
     r"|GET (/swarm/inbox|/metrics)"
-    r"|POST (/mcp|/swarm/send|/v1/hooks/[^/]+/[^/]+|/v1/messages(/[^/]+/(ack|cancel|retry))?)"
+    r"|POST (/mcp|/swarm/send|/v1/hooks/(mail|[^/]+/[^/]+)|/v1/messages(/[^/]+/(ack|cancel|retry))?)"
     r"|POST /v1/todos(/batch|/outcomes|/heartbeats|/[^/]+/(heartbeat|complete|fail|release|ask|cancel|retry))?"
 )
 """All that a run's token may request, so that a new route is closed to runs until it is listed here."""

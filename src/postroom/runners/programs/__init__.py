@@ -30,6 +30,10 @@ __all__ = [
 KNOWN: dict[str, type[Program]] = {"claude": ClaudeCode, "codex": Codex, "opencode": Opencode}
 
 
-def program_for(executable: str, arguments: Sequence[str] = (), *, repository: str | None = None) -> Program:
+def program_for(
+    executable: str, arguments: Sequence[str] = (), *, repository: str | None = None, attachments: str = ""
+) -> Program:
     """Return the adapter for a runner's `program` setting, chosen by the executable's file name."""
-    return KNOWN.get(PurePath(executable).name, CustomProgram)(executable, arguments, repository=repository)
+    return KNOWN.get(PurePath(executable).name, CustomProgram)(
+        executable, arguments, repository=repository, attachments=attachments
+    )

@@ -106,14 +106,18 @@ class Program(ABC):
     """An agent program with a runner's arguments."""
 
     is_known: ClassVar[bool] = True
-    """Whether the program gets Postroom's MCP tools, reports its progress and can resume a conversation."""
+    """Whether the program gets Postroom's MCP tools and mail hook, reports its progress and can resume."""
     parser_class: ClassVar[type[Parser]]
 
-    def __init__(self, executable: str, arguments: Sequence[str], *, repository: str | None) -> None:
+    def __init__(
+        self, executable: str, arguments: Sequence[str], *, repository: str | None, attachments: str = ""
+    ) -> None:
         self.executable = executable
         self.arguments = list(arguments)
         self.repository = repository
         """The user's checkout, from which the workspace is cloned."""
+        self.attachments = attachments
+        """A folder outside the workspace that the agent must be able to read, or ""."""
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:

@@ -1,8 +1,10 @@
 """Claude Code, run as `claude -p --output-format stream-json`."""
 
 import json
+import shlex
 from collections.abc import Mapping
 
+from postroom.runners.programs import mail
 from postroom.runners.programs.base import MAX_DENIALS, MAX_TAIL, MCP_COMMAND, Parser, Program, option_value
 from postroom.runners.programs.claude_rules import narrowest_rules, repository_rules
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
@@ -112,7 +114,7 @@ class ClaudeCode(Program):
     parser_class = ClaudeParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Add the MCP server, and hide its copy in the plugin from `postroom setup`, whose hooks deliver mail."""
+        """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
         rules = repository_rules(self.repository, environment) if self.repository else []
         settings = {"permissions": {"allow": rules}}
@@ -120,13 +122,17 @@ class ClaudeCode(Program):
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
             *("--settings", json.dumps(settings)),
-            # A `--settings` among the arguments replaces the one above, whereas these two options accumulate.
+            # A `--settings` among the arguments replaces the one above, whereas the following options accumulate.
+            *("--plugin-dir", str(mail.CLAUDE_PLUGIN)),
+            *(("--add-dir", self.attachments) if self.attachments else ()),
             *("--allowedTools", "mcp__postroom", "--disallowedTools", "mcp__plugin_postroom_postroom"),
             *("--output-format", "stream-json", "--verbose"),
             *(("--resume", session) if session else ()),
             *self.arguments,
         ]
-        return Invocation(command=command, environment=dict(environment))
+        return Invocation(
+            command=command, environment={**environment, "POSTROOM_MAIL_HOOK": shlex.join(mail.HOOK_COMMAND)}
+        )
 
     def permissions(self) -> str:
         """Describe the permission mode."""

@@ -2,9 +2,12 @@
 
 import json
 import re
+import shlex
 from collections.abc import Mapping
 from datetime import datetime
+from hashlib import sha256
 
+from postroom.runners.programs import mail
 from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
 from postroom.runners.programs.model import Entry, EntryKind, Invocation, Usage
@@ -16,6 +19,9 @@ SANDBOXES = {
     "danger-full-access": "all that you may do",
 }
 DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its own settings allow"
+MAIL_ROOM = 200_000
+MAIL_HOOK_KEY = "/<session-flags>/config.toml:post_tool_use:0:0"
+"""How Codex names the first such hook on its command line."""
 RESET_TIME = re.compile(r"[Tt]ry again at (?:(\w{3} \d+)\w\w, (\d{4}) )?(\d+:\d\d [AP]M)")
 
 
@@ -65,9 +71,10 @@ class Codex(Program):
     parser_class = CodexParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Add the MCP server, and disable the user's own entry and the plugin from `postroom setup`.
+        """Add the MCP server and the mail hook, and disable the user's own entry and the plugin from `postroom setup`.
 
         The server has a name of its own, because Codex would merge in the user's entry, with any token in it.
+        Every sandbox mode can read the attachments; `--add-dir` would make them writable.
         """
         overrides = {
             "mcp_servers.postroom_run.command": MCP_COMMAND[0],
@@ -81,6 +88,7 @@ class Codex(Program):
         command = [self.executable, "exec", *self.arguments, "--json"]
         for key, value in overrides.items():
             command += ["-c", f"{key}={json.dumps(value, ensure_ascii=False)}"]  # this JSON is also valid TOML
+        command += _mail_hook_options()
         command += ["resume", session, "-"] if session else ["-"]
         return Invocation(command=command, environment=dict(environment))
 
@@ -110,6 +118,19 @@ class Codex(Program):
             case "thread.started" | "turn.started" | "item.updated" | "turn.completed" | "turn.failed":
                 return []  # an error event precedes `turn.failed` with the same message
         return None
+
+
+def _mail_hook_options() -> list[str]:
+    """Declare the hook, and trust it by its hash. The option that trusts all hooks would run a repository's too."""
+    command = shlex.join([*mail.HOOK_COMMAND, str(MAIL_ROOM)])
+    hook = {"type": "command", "command": command, "timeout": 30, "async": False, "additionalContextLimit": MAIL_ROOM}
+    identity = {"event_name": "post_tool_use", "hooks": [hook]}
+    digest = sha256(json.dumps(identity, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode())
+    fields = ", ".join(f"{key}={json.dumps(value, ensure_ascii=False)}" for key, value in hook.items())
+    return [
+        *("-c", f"hooks.PostToolUse=[{{hooks=[{{{fields}}}]}}]"),
+        *("-c", f'hooks.state={{"{MAIL_HOOK_KEY}"={{trusted_hash="sha256:{digest.hexdigest()}"}}}}'),
+    ]
 
 
 def _started_entries(item: Event) -> list[Entry]:

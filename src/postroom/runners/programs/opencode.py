@@ -3,7 +3,9 @@
 import json
 import re
 from collections.abc import Mapping
+from typing import Any
 
+from postroom.runners.programs import mail
 from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_arguments
 from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
@@ -92,13 +94,16 @@ class Opencode(Program):
     parser_class = OpencodeParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Add the MCP server to the inline configuration, and print the log, the only sign of a retried error."""
+        """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""
         # The values are explicit, because opencode merges in the user's entry, with any token in it.
         variables = {name: f"{{env:{name}}}" for name in MCP_VARIABLES}
         server = {"type": "local", "command": MCP_COMMAND, "environment": variables, "enabled": True}
         try:
             config = json.loads(environment.get(CONFIG) or "{}")
             config.setdefault("mcp", {})["postroom"] = server
+            config.setdefault("plugin", []).append(mail.OPENCODE_PLUGIN.as_uri())
+            if self.attachments:
+                self._allow_attachments(config)
         except (ValueError, AttributeError, TypeError) as error:
             raise ValueError(f"{CONFIG} must be a JSON object: {error}") from error
         command = [
@@ -108,6 +113,16 @@ class Opencode(Program):
             *self.arguments,
         ]
         return Invocation(command=command, environment={**environment, CONFIG: json.dumps(config)})
+
+    def _allow_attachments(self, config: dict[str, Any]) -> None:
+        """Use a rule of the agent, which adds to the user's rules."""
+        name = option_value(self.arguments, "--agent") or config.get("default_agent", "build")
+        table = config
+        for key in ("agent", name, "permission", "external_directory"):
+            if isinstance(table.setdefault(key, {}), str):  # short for one rule that matches everything
+                table[key] = {"*": table[key]}
+            table = table[key]
+        table[f"{self.attachments}/*"] = "allow"
 
     def permissions(self) -> str:
         """Report that opencode allows every tool by default."""

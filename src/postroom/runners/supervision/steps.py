@@ -53,7 +53,8 @@ class Steps:
         self.job = job
         self.seen = Observations()
         self.heartbeat = Heartbeat(job, self.seen)
-        self.program = program_for(job.program, job.arguments, repository=job.repository)
+        self._attachments = job.attachments if os.path.isdir(job.attachments) else ""  # else a mount would fail
+        self.program = program_for(job.program, job.arguments, repository=job.repository, attachments=self._attachments)
         self.redactor = Redactor([*environment.secrets, job.token])
         self.workspace = Workspace(
             repository=job.repository,
@@ -84,7 +85,11 @@ class Steps:
         self.warn(prepared.warnings)
         if self.job.wrapper:
             self._wrapper = sandbox.expand(
-                self.job.wrapper, workspace=self.workspace, data=Path(self.job.data), runner=self.job.runner
+                self.job.wrapper,
+                workspace=self.workspace,
+                data=Path(self.job.data),
+                runner=self.job.runner,
+                attachments=self._attachments,
             )
         return prepared
 
@@ -132,9 +137,10 @@ class Steps:
 
     def _invoke(self, prompt: str) -> Turn:
         program, heartbeat = self.program, self.heartbeat
-        invocation = program.invocation(environment=self._variables, session=self._session)
         parser = program.parser(spent=self._session_usage)
         proposals, exit_by, answered = heartbeat.directive.proposals, math.inf, not program.is_known
+        variables = self._variables | {"POSTROOM_PROPOSALS": str(proposals)}  # after one more, hooks bring no mail
+        invocation = program.invocation(environment=variables, session=self._session)
 
         def receive(text: str) -> None:
             nonlocal answered

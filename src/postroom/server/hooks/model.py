@@ -36,3 +36,21 @@ class Session(BaseModel):
     """The queues of whose work it knows, or the lease of the unfinished todo that it was asked about."""
     turns: int = 0
     """How often messages kept it from ending its turn since a person spoke."""
+
+
+class MailRequest(BaseModel):
+    """What a run's hook says after a tool call."""
+
+    call: Annotated[str, Field(max_length=1000)]
+    """Differs from one tool call to the next."""
+    proposals: Annotated[int, Field(ge=0)]
+    """How many outcomes the agent had proposed when its turn began."""
+    room: Annotated[int, Field(ge=4000, le=1_000_000)]
+    """How many bytes of text the program passes on uncut."""
+
+
+class Mail(BaseModel):
+    """The answer to a run's hook."""
+
+    text: str
+    """Empty if there is nothing to show to the model."""

@@ -1,6 +1,7 @@
 """HTTP for the lifecycle hooks of agent programs."""
 
 import asyncio
+import re
 from dataclasses import replace
 from typing import Any
 
@@ -15,10 +16,17 @@ from postroom.core.http.services import services_of
 from postroom.errors import Invalid
 from postroom.queue.reservations.service import Reservations
 from postroom.server.hooks.edits import check_edit
-from postroom.server.hooks.model import Client, Event, Said
+from postroom.server.hooks.model import Client, Event, Mail, MailRequest, Said
+from postroom.server.hooks.run_mail import RunMail
 from postroom.server.hooks.service import Hooks
 
 router = APIRouter(prefix="/v1/hooks", route_class=StrictRoute, tags=["agents"])
+
+
+@router.post("/mail")
+async def take_mail(wanted: MailRequest, caller: postroom.core.auth.routes.Caller, request: Request) -> Mail:
+    """Deliver queued mail to a run's agent. Called by the hook that a runner gives its program."""
+    return Mail(text=await services_of(request).find(RunMail).take(caller, wanted, request.is_disconnected))
 
 
 @router.post("/{client}/{event}", response_model=None)
@@ -55,7 +63,10 @@ async def hook(
         inboxes["codex"] = " ".join(origin.ids[:2])
     is_here = request.client is None and not caller.run  # else a token could have the daemon write to any socket
     inbox = inboxes.get(client) if is_here else None
-    text = "" if said.agent_id else await hooks.answer(caller, event, said, inbox, request.is_disconnected)
+    if said.agent_id:
+        return Response()
+    with_mail = await _brings_mail(request, caller, environment)
+    text = await hooks.answer(caller, event, said, inbox, request.is_disconnected, with_mail=with_mail)
     if not text:
         return Response()
     if event == "Stop":
@@ -63,6 +74,16 @@ async def hook(
     if client == "copilot":
         return {"additionalContext": text}
     return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
+
+
+async def _brings_mail(request: Request, caller: Caller, environment: dict[str, str]) -> bool:
+    """Leave a run's mail to the run's own hook. This one may belong to a program that the agent has started."""
+    if not caller.run:
+        return True
+    if caller.run.has_mail_hook:
+        return False
+    proposals = re.fullmatch(r"[0-9]{1,9}", environment.get("POSTROOM_PROPOSALS", ""))
+    return not await services_of(request).find(RunMail).is_ending(caller.run, int(proposals[0]) if proposals else 0)
 
 
 async def _before_edit(request: Request, caller: Caller, said: Said, own: set[str]) -> dict[str, Any] | Response:

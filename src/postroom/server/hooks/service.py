@@ -36,7 +36,14 @@ class Hooks:
         """Tools that run side by side have their hooks side by side too."""
 
     async def answer(
-        self, caller: Caller, event: Event, said: Said, inbox: str | None, has_left: Callable[[], Awaitable[bool]]
+        self,
+        caller: Caller,
+        event: Event,
+        said: Said,
+        inbox: str | None,
+        has_left: Callable[[], Awaitable[bool]],
+        *,
+        with_mail: bool = True,
     ) -> str:
         """Return what the agent shall read. If the hook has left before it has that, its messages wait on."""
         async with self.answering[caller.name]:
@@ -55,7 +62,7 @@ class Hooks:
             if event == "SessionStart":
                 session = Session(inbox=inbox)
                 lines = [f"On Postroom you are {caller.name}."]
-            elif event != "Stop" or session.turns < MOST_TURNS:
+            elif with_mail and (event != "Stop" or session.turns < MOST_TURNS):
                 found = (await self.messages.read_inbox(caller, limit=MOST)).messages
                 session.brought = [message.id for message in found]
                 lines = [plain(message, LONGEST) for message in found]
@@ -64,7 +71,7 @@ class Hooks:
             if event == "Stop":
                 session.working, session.turns = int(bool(lines)), session.turns + bool(lines)
             if await has_left():
-                await self.messages.store.give_back(caller.name, session.brought)
+                await self.messages.give_back(caller.name, session.brought)
                 return ""
             if session != before:
                 await self.db.run("sessions.save", agent=caller.name, memory=vars(session), **vars(session))
