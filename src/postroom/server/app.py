@@ -55,6 +55,7 @@ from postroom.core.machine import store_machine_id
 from postroom.core.settings import Settings
 from postroom.server.monitoring.metrics import MeasureRequests
 from postroom.server.pages import view
+from postroom.server.run_tools import narrow_for_runs
 from postroom.server.services import Services
 
 INSTRUCTIONS = """\
@@ -100,7 +101,13 @@ def create_app(settings: Settings) -> FastAPI:
     built = [mcp.build_tool(tool) for part in TOOLS for tool in part.TOOLS]
     # Claude Code would wait half a minute for subscriptions before it uses the tools.
     tools = ToolServer(
-        "postroom", instructions=INSTRUCTIONS, version=VERSION, tools=built, log_level="WARNING", subscriptions=False
+        "postroom",
+        instructions=INSTRUCTIONS,
+        version=VERSION,
+        tools=built,
+        log_level="WARNING",
+        subscriptions=False,
+        middleware=[narrow_for_runs],
     )
 
     @asynccontextmanager
