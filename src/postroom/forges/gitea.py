@@ -247,4 +247,5 @@ def _read_line(raw: Any) -> Line:
         review=str(raw["pull_request_review_id"]),
         author=login(raw["user"]),
         comment=LineComment(path=raw["path"], line=line, body=raw["body"], diff_hunk=raw["diff_hunk"]),
+        updated_at=datetime.fromisoformat(raw["updated_at"]),
     )

@@ -180,4 +180,11 @@ def _read_line(raw: Any) -> Line:
     )
     thread = raw.get("in_reply_to_id") or raw["id"]  # always the thread's first comment
     review = str(raw["pull_request_review_id"])
-    return Line(id=int(raw["id"]), thread=thread, review=review, author=login(raw["user"]), comment=comment)
+    return Line(
+        id=int(raw["id"]),
+        thread=thread,
+        review=review,
+        author=login(raw["user"]),
+        comment=comment,
+        updated_at=datetime.fromisoformat(raw["updated_at"]),
+    )

@@ -56,7 +56,7 @@ def with_parents(notes: list[Note], threads: list[list[int]]) -> list[Note]:
             if note.line:
                 line = note.line.model_copy(update={"parents": parents})
                 by_id[note.comment.id] = note.model_copy(update={"line": line})
-            parents += (Quoted(author=note.comment.author, body=note.comment.body),)
+            parents += (Quoted(author=note.comment.author, body=note.comment.body, updated_at=note.comment.updated_at),)
     return list(by_id.values())
 
 

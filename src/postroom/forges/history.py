@@ -3,6 +3,7 @@
 import hashlib
 from collections.abc import Hashable
 from dataclasses import dataclass
+from datetime import datetime
 
 from postroom.forges.accounts import spellings
 from postroom.forges.model import Action, Activity, Comment, Issue, LineComment, Quoted
@@ -17,6 +18,7 @@ class Line:
     review: str
     author: str
     comment: LineComment
+    updated_at: datetime
 
 
 def comments_of(review: Activity, lines: list[Line]) -> tuple[LineComment, ...]:
@@ -25,7 +27,9 @@ def comments_of(review: Activity, lines: list[Line]) -> tuple[LineComment, ...]:
     for own in lines:
         if own.review == review.key and own.author in logins:
             earlier = [each for each in lines if each.thread == own.thread and each.id < own.id]
-            parents = tuple(Quoted(author=each.author, body=each.comment.body) for each in earlier)
+            parents = tuple(
+                Quoted(author=each.author, body=each.comment.body, updated_at=each.updated_at) for each in earlier
+            )
             found.append(own.comment.model_copy(update={"parents": parents}))
     return tuple(found)
 

@@ -116,6 +116,7 @@ class Quoted(Record):
 
     author: Text
     body: Text
+    updated_at: AwareDatetime | None = None
 
 
 class LineComment(Record):

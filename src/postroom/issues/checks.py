@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Draft, NewTodo
-from postroom.sources.intake import Intake, Planned
+from postroom.sources.intake import Intake, RuleTodo
 from postroom.sources.model import EventTodo, Facts, OpenTodo
 from postroom.sources.providers.provider import values
 from postroom.sources.rules import fit_key
@@ -24,7 +24,7 @@ class CommitChecks:
         self._name = facts.title or facts.kind
         self._key = fit_key(f"{source.provider}:{facts.repository}@{facts.ref}:checks")
 
-    async def apply(self, planned: list[Planned]) -> list[EventTodo]:
+    async def apply(self, planned: list[RuleTodo]) -> list[EventTodo]:
         """Return the todos that the event has created or given new content."""
         if self._facts.outcome == "success" and self._facts.action != "rerequested":
             await self._succeed()
@@ -33,7 +33,7 @@ class CommitChecks:
             links += await (self._fail(each) if each.rule == RULE else self._intake.receive([each]))
         return links
 
-    async def _fail(self, planned: Planned) -> list[EventTodo]:
+    async def _fail(self, planned: RuleTodo) -> list[EventTodo]:
         """Add a failure. Untrusted text never enters a trusted todo."""
         earlier, new = await self._intake.store.waiting(self._source.queue, self._key), planned.todo
         known, payload = _failures(earlier), dict(new.payload)

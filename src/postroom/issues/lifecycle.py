@@ -4,18 +4,27 @@ from dataclasses import replace
 from functools import cached_property
 
 from postroom.forges.model import Action
+from postroom.issues import decide
+from postroom.issues.model import ISSUE, SECOND_MS, Disposition, Request, Work
+from postroom.issues.publishing.origin import parse_origin
+from postroom.issues.publishing.replies import Replies
+from postroom.issues.state import comment_key
+from postroom.issues.store import IssueStore, look_soon
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.sources.intake import Intake, Planned, plan
+from postroom.sources.arrival import Arrival
+from postroom.sources.intake import Intake, RuleTodo, plan
 from postroom.sources.issues import is_own
-from postroom.sources.model import EventTodo, Facts, IssueTodo
+from postroom.sources.model import EventTodo, Facts
 from postroom.sources.providers.provider import prose, text
 from postroom.sources.rules import Decision, make_payload
-from postroom.sources.settings import Source
 from postroom.sources.store import WebhookStore
+from postroom.sources.trust import has_name
 
+AGAIN = ":again"
+"""Ends the key of a second event for a label whose first one release 0.3 judged by outdated facts."""
 COVERED = ("item", "title", "text", "ref")
 """A label approves this issue or pull request with its current text and commit, and none of its comments."""
 
@@ -23,15 +32,19 @@ COVERED = ("item", "title", "text", "ref")
 class Lifecycle:
     """Applies one new event, inside its transaction."""
 
-    def __init__(self, todos: Todos, tx: TodoTransaction, *, source: Source, event_id: str, facts: Facts) -> None:
+    def __init__(self, todos: Todos, tx: TodoTransaction, event: Arrival, *, replies: Replies) -> None:
         self.todos = todos
         self.tx = tx
+        self.replies = replies
         self.store = WebhookStore(tx)
+        self.issues = IssueStore(tx, event.source.name)
         self.changes = TodoChanges(todos, tx)
-        self.source = source
-        self.event_id = event_id
-        self.facts = facts
-        self.actor = f"{source.name}:{facts.provenance.actor}"
+        self.source = event.source
+        self.event_id = event.id
+        self.key = event.genuine.key
+        self.facts = event.genuine.facts
+        self.actor = f"{self.source.name}:{self.facts.provenance.actor}"
+        self.is_followed = self.source.is_forge and self.source.is_followed
         self.notes: list[str] = []
         """What happened besides the rules, for the event's `decision`."""
 
@@ -40,86 +53,124 @@ class Lifecycle:
         """The facts without hidden comments."""
         return self.source.visible(self.facts)
 
-    def only_creates(self, planned: list[Planned]) -> bool:
+    @property
+    def sets_label(self) -> bool:
+        """Whether the event has added the trigger label."""
+        return self.facts.issue.did(Action.LABELLED) and has_name(self.facts.issue.added, self.source.trust.label)
+
+    def only_creates(self, planned: list[RuleTodo]) -> bool:
         """Return whether, on an issue without earlier todos, `apply` would create these todos and do nothing else."""
-        return not (
-            self.source.trust.approves(self.facts.provenance) or any(self._is_repeat(each, []) for each in planned)
-        )
+        is_special = self.source.trust.approves(self.facts.provenance) or (self.is_followed and self.sets_label)
+        return not (is_special or any(self._is_repeat(each, []) for each in planned))
 
     async def apply(self, decision: Decision) -> list[EventTodo]:
         """Return the todos that the event has created or given new content."""
-        if any(is_own(action, self.facts.text) for action in self.facts.issue.actions):
+        facts = self.facts
+        if any(is_own(action, facts.text) for action in facts.issue.actions):
             return []
-        earlier = await self.store.issue_todos(self.source.name, self.facts.subject)
-        await self._cancel([todo for todo in earlier if todo.is_live])
+        await self.issues.lock(facts.subject)
+        earlier = [each for each in await self.issues.work(facts.subject) if each.todo.source == self.source.name]
+        await self._cancel([each for each in earlier if each.is_live])
         links = [] if await self._answer(earlier) else await self._create(decision, earlier)
-        if not links and self.facts.issue.did(Action.EDITED, Action.COMMENT_EDITED):
+        if not links and facts.issue.did(Action.EDITED, Action.COMMENT_EDITED):
             links = await self._update(earlier)
         if self.notes:
             summary = ", ".join(dict.fromkeys([*(link.rule for link in links), *self.notes]))
-            await self.store.decide_again(self.event_id, self.facts.kind, self.facts.title, summary)
+            await self.store.decide_again(self.event_id, facts.kind, facts.title, summary)
+        if self.is_followed and facts.issue.did(Action.COMMENT) and not self.source.polls(facts.repository):
+            for _, subject, _ in await self.issues.subjects_of(facts.repository, [facts.number]):
+                await look_soon(self.tx, self.source.name, subject)
         return links
 
-    async def _cancel(self, live: list[IssueTodo]) -> None:
+    async def _cancel(self, live: list[Work]) -> None:
         policy, facts = self.source.issues, self.facts
         reason = policy.withdrawal(facts.issue)
         if not reason and policy.is_unassigned(facts.issue):
-            reason, live = "was unassigned", [todo for todo in live if todo.was_assigned]
+            reason, live = "was unassigned", [each for each in live if each.was_assigned]
         by_agent = policy.is_agent(facts.author) or self.source.ignores(facts.author)
-        for todo in live if reason else ():
-            # An agent may close its issue just before it reports the todo as done.
-            if todo.is_about(facts.subject) and not (by_agent and todo.is_started):
-                await self.changes.cancel(todo.id, note=f"cancelled by {self.actor}: {facts.number} {reason}")
+        for each in live if reason else ():
+            # An agent may close its issue just before it reports the todo as done. A run has no token to do so.
+            if each.is_about(facts.subject) and not (by_agent and each.is_started and not each.in_run):
+                await self.changes.cancel(each.todo.id, note=f"cancelled by {self.actor}: {facts.number} {reason}")
                 self.notes.append(f"cancels the work: {facts.number} {reason}")
 
-    async def _answer(self, earlier: list[IssueTodo]) -> bool:
-        """Take a trusted comment as the answer to the oldest open question that was asked before it."""
+    async def _answer(self, earlier: list[Work]) -> bool:
+        """Take a trusted comment as the answer to a question."""
         facts, source = self.facts, self.source
         is_reply = source.replies and facts.issue.did(Action.COMMENT) and not source.ignores(facts.author)
         if not (is_reply and source.trust.trusts_actor(facts.provenance)):
             return False
+        if self.is_followed and await self.issues.known([comment_key(facts.repository, facts.number, facts.item)]):
+            return False  # a look was faster
         answer = self.visible.text.strip()
-        questions = await self.store.questions([todo.id for todo in earlier if todo.is_live], before=facts.issue.at)
-        for id in [id for id, given in questions if given is None and answer]:
-            if await self.changes.answer(id, answer, by=self.actor):
-                self.notes.append(f"answers the question of {id}")
-                return True
-        if is_repeated := any(given == answer for _, given in questions):  # Slack sends a mention as two events
-            self.notes.append("repeats an answer")
+        found = decide.answer(source, earlier, answer, at=facts.issue.at)
+        if found and await self.changes.answer((todo := found.work.todo).id, answer, by=self.actor):
+            self.notes.append(f"answers the question of {todo.id}")
+            await self._dispose("answered", todo_id=todo.id, subject=todo.subject)
+            if source.respond_to and (origin := parse_origin(source, facts.subject)):
+                await self.replies.react(self.tx, origin, Action.COMMENT, facts.item)
+            return True
+        if is_repeated := await self.issues.was_answered([each.todo.id for each in earlier if each.is_live], answer):
+            self.notes.append("repeats an answer")  # Slack sends a mention as two events
         return is_repeated
 
-    async def _create(self, decision: Decision, earlier: list[IssueTodo]) -> list[EventTodo]:
+    async def _create(self, decision: Decision, earlier: list[Work]) -> list[EventTodo]:
         wanted = plan(decision, event_id=self.event_id, source=self.source.name)
         planned = [each for each in wanted if not self._is_repeat(each, earlier)]
         if len(planned) < len(wanted):
             self.notes.append(f"asks for no new work on {self.facts.number}")
-        limit = self.source.todos_per_issue
-        is_capped = self.source.is_forge and sum(todo.counts_today for todo in earlier) >= limit
+        is_capped = decide.is_capped(self.source, earlier)
         if is_capped and planned:
             planned = [replace(each, todo=each.todo.model_copy(update={"trusted": False})) for each in planned]
-            self.notes.append(f"needs approval: over todos_per_issue ({limit} a day)")
+            self.notes.append(f"needs approval: over todos_per_issue ({self.source.todos_per_issue} a day)")
         links = await Intake(self.todos, self.tx).receive(planned)
         if self.source.trust.approves(self.facts.provenance) and not is_capped:
             await self._approve()
+        if links and (self.source.issues.is_request(self.facts.issue) or self.facts.issue.did(Action.COMMENT)):
+            has_joined = any(each.todo.id == links[0].id for each in earlier)
+            disposition: Disposition = "joined" if has_joined else "started"
+            await self._dispose(disposition, todo_id=links[0].id, subject=planned[0].todo.subject)
+        elif self.sets_label and wanted and (live := [each.todo for each in earlier if each.is_live]):
+            await self._dispose("joined", todo_id=live[0].id, subject=live[0].subject)
+        elif self.sets_label:
+            await self._dispose("declined", reason=", ".join(self.notes) or decision.summary)
         return links
 
-    def _is_repeat(self, new: Planned, earlier: list[IssueTodo]) -> bool:
+    async def _dispose(
+        self, disposition: Disposition, *, reason: str = "", todo_id: str | None = None, subject: str | None = None
+    ) -> None:
+        """Store what became of a request, and look at its subject from then on."""
+        if not self.is_followed:
+            return
+        facts, is_comment = self.facts, self.facts.issue.did(Action.COMMENT)
+        made_at = facts.issue.at and facts.issue.at - SECOND_MS
+        if origin := parse_origin(self.source, subject or facts.subject):
+            await self.issues.track(origin, since=made_at)
+        request = Request(
+            source=self.source.name,
+            key=comment_key(facts.repository, facts.number, facts.item) if is_comment else self.key.removesuffix(AGAIN),
+            subject=subject or facts.subject,
+            kind="comment" if is_comment else "label",
+            actor=facts.provenance.actor,
+            made_at=made_at,
+            url=facts.url,
+            disposition=disposition,
+            reason=reason,
+            todo_id=todo_id,
+        )
+        await self.issues.dispose(request)
+
+    def _is_repeat(self, new: RuleTodo, earlier: list[Work]) -> bool:
         """Return whether a preset rule would start again what is under way or finished."""
-        if not self.source.is_preset(new.rule):
+        source, issue = self.source, self.facts.issue
+        if not source.is_preset(new.rule):
             return False
-        issue, same = self.facts.issue, [todo for todo in earlier if todo.kind == new.todo.kind]
-        if issue.did(Action.EDITED, Action.COMMENT_EDITED) and new.todo.kind == "mention":
-            return any(text(todo.payload, "item") == self.facts.item for todo in earlier)
-        if new.todo.kind != "issue":
-            return False
-        if self.source.issues.withdrawal(issue):
-            return True
-        live = next((todo for todo in same if todo.is_live), None)
-        if live and not live.is_started:
-            return False  # the event only updates it
-        if not self.source.issues.is_request(issue):
-            return bool(same) or self.source.require_label
-        return live is not None and all(prose(live.payload, n) == prose(new.todo.payload, n) for n in ("title", "text"))
+        if new.todo.kind == "mention" and issue.did(Action.EDITED, Action.COMMENT_EDITED):
+            return any(text(each.facts, "item") == self.facts.item for each in earlier)
+        if new.todo.kind == "mention" and issue.did(Action.COMMENT):  # the conversation takes it
+            is_ours = has_name(issue.labels, source.trust.label) and any(each.todo.trusted for each in earlier)
+            return bool(source.respond_to and is_ours)
+        return new.todo.kind == ISSUE and decide.is_repeat(source, issue, new.todo.payload, earlier)
 
     async def _approve(self) -> None:
         """Approve the todos that have the labelled text, whichever rules created them."""
@@ -127,25 +178,24 @@ class Lifecycle:
             if all(prose(todo.payload, name) == getattr(self.visible, name) for name in COVERED):
                 await self.changes.approve(todo.id, event_id=todo.event_id, by=self.actor)
 
-    async def _update(self, earlier: list[IssueTodo]) -> list[EventTodo]:
+    async def _update(self, earlier: list[Work]) -> list[EventTodo]:
         """Give edited text to the waiting todos made from it. An untrusted edit never reaches a trusted todo."""
         if self.source.ignores(self.facts.author) or not self.source.preset:
             return []
         is_trusted, links = not self.source.trust.objection(self.facts.provenance), []
-        for todo in earlier:
-            if not (
-                todo.is_live and todo.kind in ("issue", "mention") and text(todo.payload, "item") == self.facts.item
-            ):
+        for each in earlier:
+            todo = each.todo
+            if not (each.is_live and todo.kind in (ISSUE, "mention") and text(each.facts, "item") == self.facts.item):
                 continue
-            waiting = await self.store.waiting(todo.queue, todo.key)
+            waiting = await self.store.waiting(todo.queue, todo.idempotency_key)
             if waiting is None or (waiting.trusted and not is_trusted):
                 continue
-            prefix = todo.title.removesuffix(text(todo.payload, "title"))
+            prefix = todo.title.removesuffix(text(each.facts, "title"))
             new = NewTodo(
                 queue=todo.queue,
                 title=todo.title if prefix == todo.title else (prefix + self.facts.title)[:500] or todo.title,
                 payload=make_payload(self.visible),
-                idempotency_key=todo.key,
+                idempotency_key=todo.idempotency_key,
                 trusted=waiting.trusted,
             )
             name = self.source.name

@@ -51,6 +51,10 @@ class Job:
     fetch: bool = False
     merge: list[str] = field(default_factory=list)
     inherited: list[Inherited] = field(default_factory=list)
+    published: list[str] = field(default_factory=list)
+    is_merged: bool = False
+    may_decline: bool = False
+    """For these three, see `StartDecision`."""
     copy: list[str] = field(default_factory=list)
     setup: str = ""
     check: str = ""
@@ -132,6 +136,8 @@ class RunFiles:
         """Exists once a supervisor has started."""
         self.report = self.job.with_suffix(".report")
         """The report, until the daemon has it."""
+        self.images = self.job.with_suffix(".images")
+        """A folder with the images of the task, outside the workspace."""
 
     def write_job(self, job: Job) -> None:
         self.job.parent.mkdir(exist_ok=True)

@@ -3,6 +3,7 @@
 import fcntl
 import json
 import os
+import shutil
 import subprocess
 import sys
 import time
@@ -43,8 +44,9 @@ def ensure_supervisor(data: Path, run_id: str, environment: Callable[[], Environ
 
 
 def delete_old_files(data: Path) -> None:
-    """Delete logs after 14 days. The log of a run that has not reported is kept."""
+    """Delete logs and images after 14 days. The log of a run that has not reported is kept."""
     for log in data.glob("runs/*.log"):
         with suppress(FileNotFoundError):
             if log.stat().st_mtime < time.time() - KEEP_S and not RunFiles(data, log.stem).job.exists():
+                shutil.rmtree(RunFiles(data, log.stem).images, ignore_errors=True)
                 log.unlink()

@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from postroom.core.fields import Input, Note, Time, to_datetime
+from postroom.forges.model import Attachment
 
 Phase = Literal["prepare", "setup", "agent", "check", "save"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -149,6 +150,17 @@ class StartDecision:
     """Revisions to merge into the branch first. The agent resolves conflicts."""
     fetch_variables: dict[str, str] = field(default_factory=dict, repr=False)
     """Credentials for `git fetch`, which only the supervisor gets."""
+    task: str = ""
+    """The todo with its context, as Markdown."""
+    guidance: str = ""
+    """Postroom's own words about this todo, such as what the result will be used for."""
+    images: Sequence[Attachment] = field(default=(), repr=False)
+    may_decline: bool = False
+    """Whether ending without a change or a report counts as done."""
+    published: Sequence[str] = ()
+    """The commits that have been the head of the subject's branch on the forge."""
+    is_merged: bool = False
+    """Whether the subject's last pull request was merged."""
 
 
 class Progress(Input):

@@ -23,7 +23,8 @@ from postroom.runners.environment import Secrets
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import Environment, RunFiles
 from postroom.runners.model import Pause, Run, StartDecision
-from postroom.runners.planning import plan
+from postroom.runners.planning import build_job
+from postroom.runners.prompt import save_images
 from postroom.runners.store import RunStore
 
 LEASE_S = 300
@@ -165,9 +166,10 @@ class Scheduler:
     async def _launch(self, agent: Caller, runner: Runner, todo: Todo, decision: StartDecision) -> None:
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
-        job = plan(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, merge=decision.merge)
+        job = build_job(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, start=decision)
         job = replace(job, inherited=inherited)
         await asyncio.to_thread(job.files.write_job, job)
+        await asyncio.to_thread(save_images, decision.images, job.files.images)
         if refusal := await self.store.start(runner, job, todo, digest=digest_of(job.token)):
             job.files.job.unlink()
             await self._release(agent, todo, note=refusal, delay_s=0)

@@ -21,15 +21,18 @@ from postroom.runners.scheduler import Scheduler
 SHOWN_LOG = 64 * 1024
 PAGE = 50
 ALL = 2**31 - 1
+StartHook = Callable[[Runner, Todo], Awaitable[StartDecision]]
 
 
 class Runners:
     """The runners of the settings. Each run is a process that needs the daemon only now and then."""
 
-    def __init__(self, *, auth: Auth, blocking: Blocking, settings: Settings) -> None:
+    def __init__(
+        self, *, auth: Auth, blocking: Blocking, settings: Settings, before_start: StartHook | None = None
+    ) -> None:
         self.db = blocking.db
         self.data = settings.data.resolve()
-        self.before_start: Callable[[Runner, Todo], Awaitable[StartDecision]] | None = None
+        self.before_start = before_start
         """Asked with each claimed todo. If it raises or times out, the todo is released for a minute."""
         self._scheduler = Scheduler(
             todos=blocking.todos, fleet=Fleet(settings.runner), data=self.data, decide=self._decide
@@ -54,6 +57,10 @@ class Runners:
         """Return each agent of each runner."""
         members = self._scheduler.fleet.members.values()
         return [self._view(agent, member) for member in members for agent in member.agents]
+
+    def repositories(self) -> set[Path]:
+        """Return the folders that this daemon's runners work on."""
+        return {member.settings.repository.resolve() for member in self._scheduler.fleet.members.values()}
 
     async def list_unroutable(self) -> list[Unroutable]:
         """Return the waiting todos that no runner of their queue may take."""

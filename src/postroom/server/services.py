@@ -17,15 +17,15 @@ from postroom.agents.delivery.session import Sessions
 from postroom.agents.identity.model import local_reach
 from postroom.compat.settings import daemon as old_settings
 from postroom.compat.settings.receivers import Receivers
-from postroom.compat.settings.webhooks import OldWebhooks
+from postroom.compat.settings.webhooks import OldSources, OldWebhooks
 from postroom.core.auth.routes import identify
 from postroom.core.auth.service import Auth
 from postroom.core.db import Database
 from postroom.core.http.limits import Admission
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
-from postroom.issues.feedback.service import Feedback
-from postroom.issues.publishing.service import Publishing
+from postroom.issues.publishing.service import register_handlers
+from postroom.issues.service import Issues
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.outbox.worker import OutboxWorker
@@ -72,17 +72,18 @@ class Services(CoreServices):
         self.notices = Notices(database)
         self.outbox = Outbox(self.todos, name)
         self.notifications = Notifications(self.outbox, settings)
-        self.runners = Runners(auth=self.auth, blocking=self.blocking, settings=settings)
         self.hooks = Hooks(database, self.agents, self.messages, self.todos)
-        self.run_mail = RunMail(self.messages, self.runners.reports)
 
-        self.webhooks = OldWebhooks(database, self.todos, settings.config, settings.hooks_port)
-        self.forges = self.webhooks.forges
-        self.polling = Polling(database, self.webhooks, name)
-        self.publishing = Publishing(outbox=self.outbox, webhooks=self.webhooks, runners=self.runners)
-        self.feedback = Feedback(
-            polling=self.polling, publishing=self.publishing, runners=self.runners, notifications=self.notifications
+        self.sources = OldSources(database, settings.config)
+        self.forges = self.sources.forges
+        self.issues = Issues(sources=self.sources, outbox=self.outbox, notifications=self.notifications)
+        self.webhooks = OldWebhooks(self.todos, self.sources, self.issues, settings.hooks_port)
+        self.polling = Polling(todos=self.todos, sources=self.sources, issues=self.issues, daemon=name)
+        self.runners = Runners(
+            auth=self.auth, blocking=self.blocking, settings=settings, before_start=self.issues.before_start
         )
+        self.run_mail = RunMail(self.messages, self.runners.reports)
+        register_handlers(outbox=self.outbox, runners=self.runners, connections=self.forges)
 
         receivers = Receivers(settings.webhook, self.agents, database)
         panes = Sessions(database, tmux.Tmux(programs))
@@ -92,10 +93,12 @@ class Services(CoreServices):
         self.dispatcher = Dispatcher(database, self.agents, adapters, name)
 
         self.settings_watcher = SettingsWatcher(
-            settings.config, webhooks=self.webhooks, notifications=self.notifications, runners=self.runners
+            settings.config, sources=self.sources, notifications=self.notifications, runners=self.runners
         )
         self.ticks: list[Callable[[], Awaitable[None]]] = [
             self.settings_watcher.tick,
+            self.sources.tick,
+            self.issues.outlets.tick,
             *old_settings.configure(settings, self.messages, self.queues),
             self.agents.tick,
             self.messages.tick,
@@ -120,11 +123,12 @@ class Services(CoreServices):
             background=self.background,
             todos=self.todos,
             messages=self.messages,
-            webhooks=self.webhooks,
+            sources=self.sources,
+            issues=self.issues,
             runners=self.runners,
             outbox=self.outbox,
             polling=self.polling,
-            checks=[self.feedback.unpolled.problems, self.notifications.problems],
+            checks=[self.notifications.problems],
         )
 
     def find(self, kind: type[T]) -> T:
@@ -151,8 +155,7 @@ class Services(CoreServices):
                 "mail delivery": self.dispatcher.run,
                 "runners": self.runners.run,
                 "polling": self.polling.run,
-                "pull request feedback": self.feedback.unpolled.run,
-                "outbox": OutboxWorker(self.outbox).run,
+                "outbox": OutboxWorker(self.outbox, lambda: self.sources.all).run,
                 "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,
             }
         )

@@ -7,7 +7,7 @@ from pathlib import Path
 from postroom.core import settings
 from postroom.queue.notifications.service import Notifications
 from postroom.runners.service import Runners
-from postroom.sources.service import Webhooks
+from postroom.sources.registry import Sources
 from postroom.sources.settings import load_settings_file
 
 logger = logging.getLogger(__name__)
@@ -16,9 +16,9 @@ logger = logging.getLogger(__name__)
 class SettingsWatcher:
     """Gives each part its tables. A file with a mistake anywhere changes no part."""
 
-    def __init__(self, file: Path, *, webhooks: Webhooks, notifications: Notifications, runners: Runners) -> None:
+    def __init__(self, file: Path, *, sources: Sources, notifications: Notifications, runners: Runners) -> None:
         self.file = file
-        self.webhooks = webhooks
+        self.sources = sources
         self.notifications = notifications
         self.runners = runners
         self._changed_at = 0
@@ -38,8 +38,8 @@ class SettingsWatcher:
             loaded = load_settings_file(self.file)
         except ValueError as error:
             logger.warning("the settings stay as they were: %s", error)
-            self.webhooks.problem = str(error)
+            self.sources.problem = str(error)
             return
-        self.webhooks.configure(loaded.sources)
+        self.sources.configure(loaded.sources)
         self.notifications.configure(loaded.notify)
         await self.runners.configure(loaded.runner)

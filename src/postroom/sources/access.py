@@ -1,7 +1,7 @@
 """The settings with which a source uses its provider's API."""
 
 import re
-from typing import Annotated
+from typing import Annotated, Literal
 from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, BaseModel, Field
@@ -54,10 +54,14 @@ class ApiSettings(BaseModel):
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
     """Whether to push a finished run and open a pull request."""
+    respond_to: Literal["comments", "mentions"] | None = None
+    """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
+    ignore_checks: list[str] = []
+    """Names of CI checks whose failure starts no repair, with `*` and `?` as wildcards."""
 
     def check_api(self, provider: str) -> None:
         """Raise ValueError if these settings cannot work together, or with the provider."""
-        for name in ("poll", "publish", "replies"):
+        for name in ("poll", "publish", "replies", "respond_to"):
             supported = {*FORGE_KINDS, *(DEFAULT_URLS if name == "replies" else ())}
             if getattr(self, name) and provider not in supported:
                 raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")
@@ -69,6 +73,11 @@ class ApiSettings(BaseModel):
             raise ValueError('token = "gh" works only with github')
         if self.token and not self.url and provider not in DEFAULT_URLS:
             raise ValueError('a token needs the address of the server, such as url = "https://git.example.com"')
+
+    @property
+    def is_followed(self) -> bool:
+        """Whether the state of issues and pull requests is read from the API, if the provider has any."""
+        return bool(self.poll or self.publish or self.replies or self.respond_to)
 
     def polls(self, repository: str) -> bool:
         """Return whether this repository is polled."""

@@ -36,6 +36,11 @@ class Arrival:
         is_change = facts.issue.actions or facts.issue.is_deleted or facts.provenance.added_labels
         return bool(facts.subject and is_change and not self.request.is_sample)
 
+    @property
+    def queues(self) -> list[str]:
+        """The queues that must exist before the event is stored."""
+        return [new.queue for _, new in self.genuine.decision.todos]
+
     def skip(self, reason: str) -> Self:
         """Return the event without any effect on todos."""
         facts = self.genuine.facts

@@ -14,7 +14,7 @@ from postroom.sources.store import WebhookStore
 
 
 @dataclass(frozen=True, kw_only=True)
-class Planned:
+class RuleTodo:
     """A todo that a rule wants for an event."""
 
     event_id: str
@@ -25,10 +25,14 @@ class Planned:
     joins: bool = False
 
 
-def plan(decision: Decision, *, event_id: str, source: str) -> list[Planned]:
+Planned = RuleTodo
+"""Its name in 0.3."""
+
+
+def plan(decision: Decision, *, event_id: str, source: str) -> list[RuleTodo]:
     """Return the todos of a decision, with their origin."""
     return [
-        Planned(
+        RuleTodo(
             event_id=event_id,
             source=source,
             rule=rule,
@@ -48,7 +52,7 @@ class Intake:
         self.tx = tx
         self.store = WebhookStore(tx)
 
-    async def receive(self, planned: Sequence[Planned]) -> list[EventTodo]:
+    async def receive(self, planned: Sequence[RuleTodo]) -> list[EventTodo]:
         """Create the todos of new events, or update the waiting todos that have the same keys."""
         links = await self._create([each for each in planned if each.joins], update=False)
         replacing = [each for each in planned if not (each.appends or each.joins)]
@@ -59,15 +63,15 @@ class Intake:
                 links += await self._create([replace(each, todo=await self._append(each.todo))], update=True)
         return links
 
-    async def replay(self, planned: Sequence[Planned]) -> list[EventTodo]:
+    async def replay(self, planned: Sequence[RuleTodo]) -> list[EventTodo]:
         """Create the todos of a stored event. Old text replaces nothing."""
         return await self._create(planned, update=False)
 
-    async def _create_untrusted(self, planned: Sequence[Planned]) -> list[EventTodo]:
+    async def _create_untrusted(self, planned: Sequence[RuleTodo]) -> list[EventTodo]:
         """Ask for no second approval when an event, such as another label, only repeats a trusted todo."""
         trusted = await self.store.trusted_payloads([each.todo for each in planned])
-        repeats: list[Planned] = []
-        news: list[Planned] = []
+        repeats: list[RuleTodo] = []
+        news: list[RuleTodo] = []
         for each in planned:
             earlier = trusted.get((each.todo.queue, each.todo.idempotency_key))
             (repeats if earlier and _content(earlier) == _content(each.todo.payload) else news).append(each)
@@ -80,7 +84,7 @@ class Intake:
             return new
         return new.model_copy(update={"payload": append_text(earlier.payload, new.payload), "trusted": earlier.trusted})
 
-    async def _create(self, planned: Sequence[Planned], *, update: bool) -> list[EventTodo]:
+    async def _create(self, planned: Sequence[RuleTodo], *, update: bool) -> list[EventTodo]:
         if not planned:
             return []
         drafts = [

@@ -12,6 +12,7 @@ from postroom.queue.todos.model import NewTodo
 
 SourceName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._-]{0,63}$")]
 Code = Literal["own", "fork", "unknown"]
+KEEP_EVENTS_MS = 90 * 86_400_000
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,6 +122,10 @@ class EventTodo:
     title: str | None = None
 
 
+Stored = tuple[str, list[EventTodo]]
+"""An event's id, which for a duplicate is the first one's, and the todos that it has just created or changed."""
+
+
 @dataclass(kw_only=True)
 class OpenTodo:
     """An unfinished todo that a new event may update or approve."""
@@ -130,29 +135,6 @@ class OpenTodo:
     event_id: str | None
     payload: Any
     trusted: bool
-
-
-@dataclass(kw_only=True)
-class IssueTodo:
-    """A todo that came from an issue's events or has its subject."""
-
-    id: str
-    queue: str
-    kind: str
-    title: str
-    key: str | None
-    subject: str | None
-    payload: Any
-    is_live: bool
-    is_started: bool
-    was_assigned: bool
-    """An assignment asked for it."""
-    counts_today: bool
-    """An event made it in the last 24 hours, and a runner may start it."""
-
-    def is_about(self, subject: str) -> bool:
-        """Return whether the todo has this subject, or a variant of it for a queue or assignee."""
-        return f"{self.subject}@".startswith(f"{subject}@")
 
 
 @dataclass

@@ -14,6 +14,7 @@ from postroom.agents.identity.routes import Caller
 from postroom.core.fields import Id
 from postroom.core.http import http
 from postroom.core.http.busy import BusyRoute
+from postroom.core.http.services import services_of
 from postroom.errors import TooLarge, TooSlow, Unavailable
 from postroom.sources.model import Event, Explained, NewSource, Received, Refusal, SourceShown
 from postroom.sources.rules import Rule
@@ -26,8 +27,7 @@ router = APIRouter(route_class=http.StrictRoute, tags=["webhooks"])
 
 
 async def _webhooks(request: Request) -> Webhooks:
-    webhooks: Webhooks = request.app.state.webhooks
-    return webhooks
+    return services_of(request).find(Webhooks)
 
 
 Service = Annotated[Webhooks, Depends(_webhooks)]

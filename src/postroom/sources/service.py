@@ -6,7 +6,7 @@ import secrets
 import time
 import uuid
 from collections import deque
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -14,7 +14,7 @@ import tomlkit
 from tomlkit.items import AoT
 
 from postroom.core.auth.model import Caller
-from postroom.core.db import Batch, Change, Database
+from postroom.core.db import Batch, Change
 from postroom.core.ids import new_id
 from postroom.core.text import clean
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
@@ -22,20 +22,32 @@ from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.arrival import Arrival
 from postroom.sources.bodies import is_quick, parse
-from postroom.sources.connections import Connections
 from postroom.sources.hidden import remove_comments_in
 from postroom.sources.intake import Intake, plan
 from postroom.sources.lookups import find_difference, find_line_comments, find_writers
-from postroom.sources.model import FACTS, Event, EventTodo, Explained, Facts, NewSource, Received, Refusal, SourceShown
+from postroom.sources.model import (
+    FACTS,
+    KEEP_EVENTS_MS,
+    Event,
+    EventTodo,
+    Explained,
+    Facts,
+    NewSource,
+    Received,
+    Refusal,
+    SourceShown,
+    Stored,
+)
+from postroom.sources.owner import IssueOwner
+from postroom.sources.polling.store import wake_poller
 from postroom.sources.providers.provider import Body, values
-from postroom.sources.recorder import Stored, record
+from postroom.sources.registry import Sources
 from postroom.sources.rules import Decision, Rule
-from postroom.sources.settings import Source, check_provider, edit_sources, fingerprint, load_sources, redact
+from postroom.sources.settings import Source, check_provider, edit_sources, fingerprint, redact
 from postroom.sources.signatures import Refused, Signed, WebhookRequest
 from postroom.sources.store import WebhookStore
 
 DAY_S = 86_400
-KEEP_EVENTS_MS = 90 * 1000 * DAY_S
 KEEP_REFUSALS = 200
 MAX_REFUSALS_PER_S = 10
 """Nobody can fill the disk with forged requests."""
@@ -47,26 +59,26 @@ SAMPLE_ACCOUNT = "shop-bot"
 class Webhooks:
     """Receives webhooks from the sources in the settings file."""
 
-    def __init__(self, db: Database, todos: Todos, file: Path, port: int) -> None:
-        self.db = db
-        self.store = WebhookStore(db)
+    def __init__(self, todos: Todos, registry: Sources, issues: IssueOwner, port: int) -> None:
+        self.db = todos.db
+        self.store = WebhookStore(todos.db)
         self.todos = todos
-        self.forges = Connections(self.source)
-        self.wake_poller: Callable[[Source, str], Awaitable[None]] | None = None
-        """Set by polling. Called with the repository of each webhook that is also polled."""
-        self.is_feedback: Callable[[Source, Facts], Awaitable[bool]] | None = None
-        """Set by feedback, which takes over the reviews, comments and checks of Postroom's own pull requests."""
-        self.file = file
+        self.registry = registry
+        self.issues = issues
+        self.forges = registry.forges
+        self.file = registry.file
         self.port = port
-        self.sources = load_sources(file)  # observers of todos need them before the first tick
-        self.problem: str | None = None
-        """The mistake because of which the newest version of the file is not used."""
         self.large_body = asyncio.Lock()
         """Held while a large incoming body is in memory."""
         self.stored_body = asyncio.Lock()
         """Held while a stored body, which may be large, is loaded and parsed."""
         self.record = Batch(self._record)
         self.refused_at = deque([0.0] * MAX_REFUSALS_PER_S, MAX_REFUSALS_PER_S)
+
+    @property
+    def sources(self) -> dict[str, Source]:
+        """The sources by name."""
+        return self.registry.all
 
     async def receive(self, name: str, request: WebhookRequest) -> Received | str:
         """Store a genuine request with its todos, and return what its provider wants to hear.
@@ -86,24 +98,14 @@ class Webhooks:
             raise Unauthenticated("the request could not be verified") from None
         new_event, shown = new_id("ev"), request._replace(headers=redact(request, source.secrets))
         arrival = await self._complete(Arrival(id=new_event, source=source, request=shown, genuine=genuine))
-        await self.add_queues([arrival])
+        await self.todos.add_queues(arrival.queues)
         id, todos = await self.record(arrival)
-        if id == new_event:
-            self.announce(source, id)
         if genuine.facts.stops:  # also for a redelivery, in case the first delivery was interrupted here
             await self._stop(source, id, genuine.facts)
-        if self.wake_poller and source.polls(genuine.facts.repository):
-            await self.wake_poller(source, genuine.facts.repository)
+        if source.polls(repository := genuine.facts.repository):
+            await self.todos.transaction(lambda tx: wake_poller(tx, source.name, repository))
         received = Received(id, [todo.id for todo in todos or await self.store.todos([id])], duplicate=id != new_event)
         return received if genuine.answer is None else genuine.answer
-
-    async def add_queues(self, arrivals: Sequence[Arrival]) -> None:
-        """Create the queues that `record_in` will need."""
-        await self.todos.add_queues([new.queue for each in arrivals for _, new in each.genuine.decision.todos])
-
-    async def record_in(self, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]:
-        """Store events with their todos in the caller's transaction. Call `announce` after the commit."""
-        return await record(self.todos, tx, arrivals)
 
     async def replay(self, caller: Caller, id: str) -> Received:
         """Make the todos that today's rules want for a stored event, where none lives under their keys."""
@@ -118,7 +120,7 @@ class Webhooks:
             return await Intake(self.todos, tx).replay(plan(decision, event_id=event.id, source=source.name))
 
         todos = await self.todos.transaction(decide_again)
-        self.announce(source, event.id)
+        self.db.signals.publish([Change(f"todos:{source.queue}", event.id, "received")])
         return Received(event.id, [todo.id for todo in todos])
 
     async def explain(self, caller: Caller, id: str) -> Explained:
@@ -176,9 +178,7 @@ class Webhooks:
 
     def source(self, name: str) -> Source:
         """Return a source; raise NotFound if there is none of that name."""
-        if name not in self.sources:
-            raise NotFound(f"there is no source {name}", hint="list them: postroom source list")
-        return self.sources[name]
+        return self.registry.get(name)
 
     async def list_sources(self, caller: Caller) -> list[SourceShown]:
         """Return all sources, each with its newest event and refusal, and what came in the last 24 hours."""
@@ -210,7 +210,7 @@ class Webhooks:
             raise Invalid(str(error), field="provider") from None
         table = tomlkit.item({"name": new.name, "provider": provider, "queue": new.queue, "secrets": [secret]})
         table.trivia.indent = "\n"
-        self.sources = edit_sources(self.file, lambda found: found.append(table))
+        self.registry.configure(edit_sources(self.file, lambda found: found.append(table)))
         return self._show(new.name, secret=secret)
 
     def rotate_secret(self, caller: Caller, name: str, secret: str | None, drop_old: bool) -> SourceShown:
@@ -224,14 +224,15 @@ class Webhooks:
                     known = [*([new] if new else []), *table.get("secrets", [])]
                     table["secrets"] = known[:1] if drop_old else known
 
-        self.sources = edit_sources(self.file, rotate)
+        self.registry.configure(edit_sources(self.file, rotate))
         return self._show(name, secret=new)
 
     def remove_source(self, caller: Caller, name: str) -> None:
         """Remove a source from the settings file. Its events stay."""
         caller.check_admin()
         name = self.source(name).name
-        self.sources = edit_sources(self.file, lambda found: found.pop([table["name"] for table in found].index(name)))
+        left = edit_sources(self.file, lambda found: found.pop([table["name"] for table in found].index(name)))
+        self.registry.configure(left)
 
     async def send_sample(self, caller: Caller, name: str) -> Received | str:
         """Receive a request as the provider would send it now, signed with the source's newest secret."""
@@ -248,10 +249,6 @@ class Webhooks:
         proof = provider.sign(source.secrets[0], signed)
         return await self._receive(source, WebhookRequest(headers | proof, signed.body, is_sample=True))
 
-    def configure(self, sources: dict[str, Source]) -> None:
-        """Use the sources of a valid settings file."""
-        self.sources, self.problem = sources, None
-
     async def tick(self) -> None:
         """Delete old events. Called every second, by every daemon."""
         await self.store.delete_old(KEEP_EVENTS_MS)
@@ -267,7 +264,7 @@ class Webhooks:
             return arrival
         if facts.issue.actions and source.polls(facts.repository):
             return arrival.skip("starts a poll")
-        if self.is_feedback and await self.is_feedback(source, facts):
+        if await self.issues.take_webhook(source, facts):
             return arrival.skip("handled as pull request feedback")
         if facts.issue.is_vague:
             facts = await find_difference(self.store, source, facts)
@@ -280,7 +277,7 @@ class Webhooks:
 
     async def _record(self, arrivals: Sequence[Arrival]) -> list[Stored]:
         """Store requests that came at the same moment in one transaction."""
-        return await self.todos.transaction(lambda tx: self.record_in(tx, arrivals))
+        return await self.todos.transaction(lambda tx: self.issues.record(tx, arrivals))
 
     async def refuse(self, source: Source, request: WebhookRequest, reason: str) -> None:
         """Keep a refused request for the operator, unless too many come."""
@@ -300,10 +297,6 @@ class Webhooks:
             if facts.stops in values(payload, "item"):
                 with suppress(Conflict):  # it has just finished
                     await self.todos.cancel(caller, id, reason=f"stop signal {event_id}")
-
-    def announce(self, source: Source, event_id: str) -> None:
-        """Signal a committed event to live views."""
-        self.db.signals.publish([Change(f"todos:{source.queue}", event_id, "received")])
 
     def _show(self, name: str, *, events: Sequence[Event] = (), secret: str | None = None) -> SourceShown:
         source, url = self.sources[name], f"http://127.0.0.1:{self.port}/hooks/{name}"

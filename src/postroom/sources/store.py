@@ -14,7 +14,7 @@ from postroom.core.ids import new_id
 from postroom.forges.model import Action
 from postroom.queue.todos.model import NewTodo
 from postroom.sources.arrival import Arrival
-from postroom.sources.model import Event, EventTodo, IssueState, IssueTodo, OpenTodo, Refusal
+from postroom.sources.model import Event, EventTodo, IssueState, OpenTodo, Refusal
 from postroom.sources.signatures import WebhookRequest
 
 
@@ -87,14 +87,6 @@ class WebhookStore:
     async def unapproved(self, source: str, subject: str) -> list[OpenTodo]:
         """Return the unfinished untrusted todos that events about this subject created, oldest first."""
         return [_open_todo(row) for row in await self.db.run("webhooks.unapproved", source=source, subject=subject)]
-
-    async def issue_todos(self, source: str, subject: str) -> list[IssueTodo]:
-        """Return a source's todos about an issue, newest first."""
-        return [_issue_todo(row) for row in await self.db.run("webhooks.issue_todos", source=source, subject=subject)]
-
-    async def questions(self, ids: Collection[str], *, before: int | None) -> list[tuple[str, str | None]]:
-        """Return the todo id and the answer of each question of these todos, oldest first."""
-        return await self.db.run("webhooks.questions", ids=ids, before=before) if ids else []
 
     async def previous_lists(self, source: str, subject: str) -> tuple[list[str] | None, list[str] | None]:
         """Return an issue's labels and assignees after the latest events that set them; None if unknown."""
@@ -177,23 +169,6 @@ def _lists(issue: IssueState) -> dict[str, str | None]:
         "labels": json.dumps(issue.labels) if sets_labels else None,
         "assignees": json.dumps(issue.assignees) if sets_assignees else None,
     }
-
-
-def _issue_todo(row: Row) -> IssueTodo:
-    id, queue, kind, title, key, subject, payload, is_live, is_started, was_assigned, counts_today = row
-    return IssueTodo(
-        id=id,
-        queue=queue,
-        kind=kind,
-        title=title,
-        key=key,
-        subject=subject,
-        payload=from_json(payload or "null"),
-        is_live=bool(is_live),
-        is_started=bool(is_started),
-        was_assigned=bool(was_assigned),
-        counts_today=bool(counts_today),
-    )
 
 
 def _open_todo(row: Row) -> OpenTodo:

@@ -9,12 +9,12 @@ from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.http.mcp import answer, request_of
+from postroom.core.http.services import services_of
 from postroom.sources.service import Webhooks
 
 
 async def _webhooks(context: Context) -> Webhooks:
-    webhooks: Webhooks = request_of(context).app.state.webhooks
-    return webhooks
+    return services_of(request_of(context)).find(Webhooks)
 
 
 Service = Annotated[Webhooks, Resolve(_webhooks)]

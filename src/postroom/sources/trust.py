@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from postroom.forges.accounts import spellings
 from postroom.sources.model import Provenance
 
 EVERYONE = "*"
@@ -45,7 +46,7 @@ class TrustPolicy:
 
     def _trusts(self, name: str, event: Provenance) -> bool:
         listed = self.authors or ()
-        return EVERYONE in listed or has_name([*listed, *event.writers], name)
+        return EVERYONE in listed or any(has_name([*listed, *event.writers], each) for each in spellings(name))
 
 
 def has_name(names: Sequence[str], name: str) -> bool:

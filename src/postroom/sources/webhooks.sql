@@ -45,42 +45,14 @@ join todos on todos.id = todo_id and todos.event_id = events.id
 where events.source = :source and events.subject = :subject and not trusted and state <> 'done' and reason is null
 order by todos.id;
 
--- name: issue_todos
--- Newest first. Follow-ups have the subject but no event; a rule's todos may have a variant of the subject, or another.
-with linked as (
-  select todo_id, rule from events
-  join event_todos on event_todos.event_id = events.id
-  where events.source = :source and events.subject = :subject
-)
-select id, queue, kind, title, idempotency_key, subject, payload, state <> 'done' and reason is null, lease_id is not null,
-       id in (select todo_id from linked where rule = 'issue-assigned'),
-       trusted and id in (select todo_id from linked) and created_at > {now} - 86400000
-from todos
-where id in (
-  select id from (
-    select todo_id as id from linked
-    union
-    select id from todos
-    where source = :source and subject in (
-      select cast(:subject as text) union select subject from todos where id in (select todo_id from linked)
-    ) and substr(subject, 1, length(:subject)) = :subject
-  ) as found
-)
-order by id desc;
-
 -- name: with_history
--- The subjects for which `issue_todos` may find something. See `record` for `between`.
+-- The subjects for which `issues.work` may find something. See `record` for `between`.
 select subject from {rows: id text, source text, subject text}
 where coalesce(
   (select id from events where source = rows.source and subject between rows.subject and rows.subject and id <> rows.id
    order by subject limit 1),
   (select id from todos where subject between rows.subject and rows.subject order by subject limit 1)
 ) is not null;
-
--- name: questions
-select todo_id, answer from questions
-where todo_id {in ids} and asked_at <= coalesce(:before, asked_at)
-order by asked_at;
 
 -- name: previous_lists
 -- `id || ''` keeps the planner from reading all events in the order of their ids.

@@ -52,11 +52,9 @@ class Followed(Project):
         """Inspect the pull request, and return all follow-ups, oldest first."""
         if self.hosted.kind == "gitlab":
             self.hosted.server.let_pass(11)  # a review is complete when no note follows
+        await self.state.polling.poll_now("forge")
         if self.settings["poll"]:
-            await self.state.polling.poll_now("forge")
             assert [each.error for each in await self.state.polling.states(DAEMON)] == [None]
-        else:
-            await self.state.feedback.unpolled.inspect(self.state.webhooks.source("forge"), sweep=True)
         if not self.settings.get("runner"):
             assert await settle(self.post) == []
         return (await self.todos())[1:]

@@ -18,7 +18,7 @@ async def test_all_failures_of_the_head_are_one_todo_until_they_pass(followed, h
     hosted.set_status(head, "failed", name="unit", log="noise\n" * 5000 + "cart is empty")
     [todo] = await followed.look()
     assert all(part in text(todo) for part in ("lint failed. 2 findings", "unit failed"))
-    assert text(todo).endswith("cart is empty")
+    assert text(todo).endswith("cart is empty\n```")
     assert len(text(todo)) < 10_000
     assert facts_of(todo)["url"].startswith("http")
     assert (await followed.stored()).rounds == 1

@@ -6,7 +6,7 @@ import pytest
 
 from postroom.forges.markup import MAX_BODY
 from postroom.issues.publishing import wording
-from postroom.issues.publishing.commits import defuse
+from postroom.runners.workspaces.commits import defuse
 
 
 @pytest.mark.parametrize(

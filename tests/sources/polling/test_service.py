@@ -6,7 +6,6 @@ from datetime import datetime
 import pytest
 
 from issues.test_lifecycle import ask, complete, sqlite_only
-from postroom.sources.polling.model import Watched
 from postroom.sources.polling.service import Polling
 from postroom.sources.polling.store import LEASE_S
 from server.pages import test_pages
@@ -114,40 +113,31 @@ async def test_token_problems_are_named_once_and_a_new_token_needs_no_restart(po
     assert len(await polled.poll()) == 1
 
 
-async def test_cursor_events_and_watchers_commit_together(polled, github, anna):
-    stored, is_broken = {}, True
-
-    async def store(tx, event_ids):
-        assert not is_broken
-        stored.update(event_ids)
-
-    async def watcher(poll):
-        return Watched(handled=[each.id for each in poll.activities if each.issue.title == "Handled"], store=store)
+async def test_cursor_events_and_wakes_commit_together(polled, post, github, anna, monkeypatch):
+    async def fail(tx, poll):
+        raise RuntimeError
 
     await polled.configure()
-    polled.polling.watchers.append(watcher)
-    github.open_issue("Handled")
     github.open_issue("Cart")
-    assert (await polled.attempt())["error"] == "an internal error occurred"
+    with monkeypatch.context() as broken:
+        broken.setattr(post.app.state.issues, "wake", fail)
+        assert (await polled.attempt())["error"] == "an internal error occurred"
     assert await anna.request("GET", "/v1/events") == await polled.todos() == []
-    is_broken = False
     assert [todo["payload"]["title"] for todo in await polled.poll()] == ["Cart"]
-    assert sorted(stored.values(), reverse=True) == [each["id"] for each in await anna.request("GET", "/v1/events")]
 
 
 async def test_one_daemon_polls_a_source_and_a_stalled_one_is_fenced_off(polled, post, github):
-    stalled, resume, stored = asyncio.Event(), asyncio.Event(), []
+    stalled, resume, state = asyncio.Event(), asyncio.Event(), post.app.state
 
-    async def store(tx, event_ids):
-        stored.append(event_ids)
+    class Stalling:
+        """Has no method with which a poll could store anything."""
 
-    async def stall(poll):
-        stalled.set()
-        await resume.wait()
-        return Watched(store=store)
+        async def find_feedback(self, poll):
+            stalled.set()
+            await resume.wait()
+            return ()
 
-    other = Polling(post.app.state.database, post.app.state.webhooks, "another daemon")
-    other.watchers.append(stall)
+    other = Polling(todos=state.todos, sources=state.sources, issues=Stalling(), daemon="another daemon")
     await polled.configure()
     assert await other.store.acquire("forge")
     github.open_issue()
@@ -158,7 +148,7 @@ async def test_one_daemon_polls_a_source_and_a_stalled_one_is_fenced_off(polled,
         await post.let_pass(LEASE_S)
         [todo] = await polled.poll()
         resume.set()
-    assert (stored, await polled.todos()) == ([], [todo])
+    assert ([each.error for each in await other.store.states()], await polled.todos()) == ([None], [todo])
 
 
 async def deliver(client, github, sender):

@@ -54,9 +54,9 @@ class Trial(Fields):
 async def get(call: Call) -> Json:
     call.caller.check_admin()
     webhooks: OldWebhooks = call.state.webhooks
-    await webhooks.read_rule_sets()
+    await webhooks.registry.read_rule_sets()
     name = webhooks.source(call.path["source"]).name
-    stored, source = webhooks.rule_set(name), webhooks.configured[name]
+    stored, source = webhooks.registry.rule_set(name), webhooks.registry.configured[name]
     rules = {
         "source": name,
         "version": stored.version,
@@ -109,7 +109,7 @@ async def dry_run(call: Call, given: Trial) -> Json:
             for rule, todo in decision.todos
         ],
         "trace": decision.steps,
-        "rules_version": (given.rules is None and webhooks.rule_set(source.name).version) or None,
+        "rules_version": (given.rules is None and webhooks.registry.rule_set(source.name).version) or None,
     }
     return {"trial": trial}
 
@@ -126,7 +126,7 @@ def _request(source: Source, given: Trial) -> WebhookRequest:
 
 
 async def _edit(call: Call, given: Edit, change: Callable[[list[OldRule]], list[OldRule]]) -> Json:
-    await call.state.webhooks.edit_rules(call.caller, call.path["source"], change, version=given.version)
+    await call.state.webhooks.registry.edit_rules(call.caller, call.path["source"], change, version=given.version)
     return await get(call)
 
 

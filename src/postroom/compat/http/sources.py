@@ -20,7 +20,9 @@ class Fire(Fields):
 @route("GET", "/v1/sources", Shared())
 async def list_sources(call: Call) -> Json:
     webhooks = call.state.webhooks
-    sources = [_source(webhooks.configured[each.name], each.last) for each in await webhooks.list_sources(call.caller)]
+    sources = [
+        _source(webhooks.registry.configured[each.name], each.last) for each in await webhooks.list_sources(call.caller)
+    ]
     return {
         "sources": sources,
         "warnings": [f"the source {each['name']} verifies nothing" for each in sources if each["insecure"]],

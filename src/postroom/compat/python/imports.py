@@ -23,7 +23,9 @@ REGROUPED = {
     ("agents.", "agents.identity"): "ancestry gita model routes service store tools",
     ("runners.", "runners.supervision"): "heartbeat processes steps workflow",
     ("runners.", "runners.workspaces"): "clone generated git inheritance remotes saving snapshot submodules workspace",
-    ("sources.", "issues"): "checks lifecycle",
+    ("issues.feedback.", "issues"): "starting wording",
+    ("issues.publishing.", "runners.workspaces"): "commits push",
+    ("sources.", "issues"): "checks lifecycle recorder",
 }
 MOVED_MODULES = {
     **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},
@@ -57,8 +59,18 @@ REMOVED_MODULES = {
     "handler_thread": ["worker.thread"],
     "hooks": [f"server.hooks.{name}" for name in ("model", "service", "routes")],
     "trace": [f"server.monitoring.{name}" for name in ("model", "status", "stream", "trace", "routes")],
+    # 0.3
+    "issues.feedback": [],
+    "issues.feedback.cleanup": ["issues.publishing.effects", "issues.publishing.cleanup"],
+    "issues.feedback.inspection": ["issues.state"],
+    "issues.feedback.model": ["issues.model"],
+    "issues.feedback.reaction": ["issues.follow_ups", "issues.look"],
+    "issues.feedback.service": ["issues.service"],
+    "issues.feedback.store": ["issues.store"],
+    "issues.feedback.unpolled": ["sources.polling.poller"],
+    "issues.publishing.wanted": ["issues.decide"],
 }
-"""Each offers the public names of the modules that replaced it."""
+"""Each offers the public names of the modules that replaced it. A package lists none."""
 
 MOVED_NAMES = {
     # 0.1
@@ -88,6 +100,8 @@ MOVED_NAMES = {
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
     # 0.3
     "cli.message": {"cli.main": "run_pigeon"},
+    "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
+    "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
 }
 """For a module that still exists: the new homes of the names that left it."""
 
@@ -114,7 +128,7 @@ class Finder:
             return None
         later = sys.meta_path[sys.meta_path.index(self) + 1 :]
         found = filter(None, (finder.find_spec(fullname, path, target) for finder in later))
-        spec = next(found, ModuleSpec(fullname, None))
+        spec = next(found, ModuleSpec(fullname, None, is_package=REMOVED_MODULES.get(name) == []))
         spec.loader = _Loader(name, spec.loader)  # type: ignore[assignment]  # importlib.abc is slow to import
         return spec
 

@@ -15,9 +15,9 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import Database
 from postroom.core.fields import Time
 from postroom.errors import Conflict, Invalid
-from postroom.queue.todos.service import Todos
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Event, Facts, Received, SourceShown
+from postroom.sources.registry import Sources
 from postroom.sources.rules import Decision
 from postroom.sources.service import Webhooks
 from postroom.sources.settings import Source, load_sources
@@ -36,44 +36,27 @@ class RuleSet:
     created_at: Time | None = None
 
 
-class OldWebhooks(Webhooks):
+class OldSources(Sources):
     """Applies the stored rules to sources of either form."""
 
-    def __init__(self, db: Database, todos: Todos, file: Path, port: int) -> None:
+    def __init__(self, db: Database, file: Path) -> None:
+        self.db = db
         self.rule_sets: dict[str, RuleSet] = {}
         self.has_read_rules = False
-        super().__init__(db, todos, file, port)
+        super().__init__(file)
 
-    @property
-    def sources(self) -> dict[str, Source]:
-        """The sources with their stored rules. `configured` has them without."""
-        return self._sources
-
-    @sources.setter
-    def sources(self, configured: dict[str, Source]) -> None:
-        self.configured = configured
-        self._sources = {name: with_rules(source, self.rule_set(name).rules) for name, source in configured.items()}
+    def configure(self, sources: dict[str, Source]) -> None:
+        """`configured` keeps the sources without their stored rules."""
+        self.configured = sources
+        super().configure(self._with_stored_rules())
 
     def rule_set(self, name: str) -> RuleSet:
         """Return a source's stored rules."""
         return self.rule_sets.get(name) or RuleSet()
 
     async def tick(self) -> None:
-        await super().tick()
-        if self.sources:
+        if self.all:
             await self.read_rule_sets()
-
-    async def receive(self, name: str, request: WebhookRequest) -> Received | str:
-        if not self.has_read_rules:  # the database was away at startup
-            await self.read_rule_sets()
-        return await super().receive(name, request)
-
-    async def _complete(self, arrival: Arrival) -> Arrival:
-        arrival = await super()._complete(arrival)
-        for _, todo in arrival.genuine.decision.todos:
-            if todo.payload.get("body") == BODY_HINT:
-                todo.payload["body"] = BODY_HINT.format(event_id=arrival.id)
-        return arrival
 
     async def read_rule_sets(self) -> None:
         """Load the edits of all daemons."""
@@ -81,7 +64,7 @@ class OldWebhooks(Webhooks):
             if version > self.rule_set(name).version:
                 rules = [OldRule(**table) for table in json.loads(text)]
                 self.rule_sets[name] = RuleSet(version=version, rules=rules, created_by=by, created_at=at)
-                self.sources = self.configured
+                self.all = self._with_stored_rules()
         self.has_read_rules = True
 
     async def edit_rules(
@@ -89,7 +72,7 @@ class OldWebhooks(Webhooks):
     ) -> None:
         """Store a new version. Raise Conflict if `version` is given and is not the newest."""
         caller.check_admin()
-        self.source(name)
+        self.get(name)
         while True:
             await self.read_rule_sets()
             current = self.rule_set(name)
@@ -101,11 +84,32 @@ class OldWebhooks(Webhooks):
             if await self.db.run("old_settings.add_rule_set", **row):
                 return await self.read_rule_sets()
 
+    def _with_stored_rules(self) -> dict[str, Source]:
+        return {name: with_rules(source, self.rule_set(name).rules) for name, source in self.configured.items()}
+
+
+class OldWebhooks(Webhooks):
+    """Adds the samples, dry runs and secret files of old sources."""
+
+    registry: OldSources
+
+    async def receive(self, name: str, request: WebhookRequest) -> Received | str:
+        if not self.registry.has_read_rules:  # the database was away at startup
+            await self.registry.read_rule_sets()
+        return await super().receive(name, request)
+
+    async def _complete(self, arrival: Arrival) -> Arrival:
+        arrival = await super()._complete(arrival)
+        for _, todo in arrival.genuine.decision.todos:
+            if todo.payload.get("body") == BODY_HINT:
+                todo.payload["body"] = BODY_HINT.format(event_id=arrival.id)
+        return arrival
+
     async def dry_run(
         self, name: str, event: Event | WebhookRequest, rules: list[OldRule] | None
     ) -> tuple[Facts, Decision]:
         """Return what would become of an event, optionally with `rules` in place of the stored rules."""
-        source, configured = self.source(name), self.configured[name]
+        source, configured = self.source(name), self.registry.configured[name]
         if rules is not None:
             source = with_rules(configured, name_rules(rules, configured))
         if isinstance(event, Event) and event.source != name:
@@ -129,7 +133,7 @@ class OldWebhooks(Webhooks):
         """Read the sources and their secret files now. After an error, the previous sources stay in use."""
         caller.check_admin()
         try:
-            self.sources, self.problem = load_sources(self.file), None
+            self.registry.configure(load_sources(self.file))
         except ValueError as error:
             raise Invalid(str(error)) from None
 

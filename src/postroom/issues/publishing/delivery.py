@@ -18,7 +18,7 @@ from postroom.sources.connections import Connections
 _THREADS: dict[str, type[SlackThread | LinearThread]] = {"slack": SlackThread, "linear": LinearThread}
 
 
-class Delivery:
+class PostedReply:
     """One reply and its row in `replies`, which is written before each request so that a crash leaves a trace."""
 
     def __init__(self, db: Database | Transaction, origin: Origin, marker: str) -> None:
@@ -76,6 +76,10 @@ class Delivery:
 
     async def _save(self, reply: Reply, *, id: str | None = None, digest: str | None = None) -> None:
         await self._db.run("replies.save", **self._key, nonce=reply.nonce, id=id, digest=digest)
+
+
+Delivery = PostedReply
+"""Its name in 0.3."""
 
 
 def _digest(message: Message) -> str:

@@ -6,12 +6,15 @@ from typing import Any, Literal
 from postroom.core.auth.model import Caller
 from postroom.errors import NotFound
 from postroom.forges.errors import BadToken, ForgeError, Temporary
-from postroom.forges.model import Record
+from postroom.forges.model import Action, Record
+from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin
-from postroom.queue.outbox.model import Attempt, EffectFailed, Handler, PermanentFailure, RetryAfter
-from postroom.runners.workspaces.git import GitError
+from postroom.queue.outbox.model import Attempt, Effect, EffectFailed, Handler, PermanentFailure, RetryAfter
+from postroom.runners.checkout import GitError
 
-PUBLISH, STATUS, COMMENT = "publish", "status", "comment"
+PUBLISH, STATUS, COMMENT, REACT, CLEANUP = "publish", "status", "comment", "react", "cleanup"
+PULL_MARKER = "pull:"
+"""Followed by the id of the effect that opened the pull request."""
 DAEMON = Caller(name="postroom", role="admin", token="postroom")
 SETTLE_S = 10
 """The shortest wait before a retry, so that a write with an unknown outcome is visible by then."""
@@ -30,6 +33,14 @@ class NewComment(Record):
     message: Message
 
 
+class Reaction(Record):
+    """A comment or review to mark as taken up."""
+
+    origin: Origin
+    action: Action
+    key: str
+
+
 class Submission(Record):
     """A done todo to publish."""
 
@@ -46,6 +57,12 @@ class Publication(Record):
     reason: str = ""
     url: str = ""
     comment: NewComment | None = None
+
+
+def cleanup_effect(pull: OwnPull) -> Effect:
+    origin = Origin(source=pull.source, subject=pull.subject, repository=pull.repository, item=f"!{pull.number}")
+    title = f"Delete the merged branch {pull.branch}"
+    return Effect(kind=CLEANUP, title=title, payload=origin.model_dump(), subject=pull.subject, source=pull.source)
 
 
 def describe(error: ForgeError) -> str:
@@ -67,7 +84,7 @@ def handler(perform: Callable[[Attempt], Awaitable[Any]], *, timeout_s: float) -
             raise EffectFailed(describe(error)) from None
         except ForgeError as error:
             raise PermanentFailure(describe(error)) from None
-        except (GitError, NotFound) as error:  # an unmounted disk, or a source that only another daemon has
+        except (GitError, NotFound) as error:  # an unmounted disk, or a source that was just removed
             raise EffectFailed(str(error)) from None
 
     return Handler(perform=translated, timeout_s=timeout_s)

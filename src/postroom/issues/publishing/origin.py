@@ -7,6 +7,7 @@ from pydantic_core import from_json
 
 from postroom.forges.forge import Forge
 from postroom.forges.model import Record, Ref, Repository
+from postroom.issues.outlets import Outlet
 from postroom.queue.todos.model import Todo
 from postroom.sources.access import FORGE_KINDS
 from postroom.sources.connections import Connections
@@ -42,7 +43,7 @@ class Origin(Record):
         return self.model_copy(update={"item": f"!{number}"})
 
 
-def parse_origin(source: Source, subject: str, repository: str = "") -> Origin | None:
+def parse_origin(source: Source | Outlet, subject: str, repository: str = "") -> Origin | None:
     """Return the origin that a subject names, or else that of a repository."""
     if source.provider not in _THREADS:
         return None
@@ -53,7 +54,7 @@ def parse_origin(source: Source, subject: str, repository: str = "") -> Origin |
     return None
 
 
-def origin_of(source: Source, todo: Todo) -> Origin | None:
+def origin_of(source: Source | Outlet, todo: Todo) -> Origin | None:
     """Return None also for the sample of `source test`, whose repository and issue are made up."""
     facts = facts_of(todo)
     return None if facts.get("sample") else parse_origin(source, todo.thread, str(facts.get("repository", "")))

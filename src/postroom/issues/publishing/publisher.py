@@ -9,23 +9,23 @@ from postroom.errors import NotFound
 from postroom.forges.forge import Forge
 from postroom.forges.markup import inert_line, marker_of, with_marker
 from postroom.forges.model import PullRequest, Repository
+from postroom.issues import decide, state
+from postroom.issues.model import CATCH_UP, FEEDBACK, Record
 from postroom.issues.publishing import wording
-from postroom.issues.publishing.effects import DAEMON, Message, NewComment, Publication, Submission
+from postroom.issues.publishing.effects import DAEMON, PULL_MARKER, Message, NewComment, Publication, Submission
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
-from postroom.issues.publishing.push import Push, Pushed, remote_branch
 from postroom.issues.publishing.replies import reply_target
-from postroom.issues.publishing.wanted import Wanted, Withdrawn, confirm
+from postroom.issues.store import IssueStore
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
-from postroom.queue.todos.model import NewTodo, Todo, TodoFilter
+from postroom.queue.todos.model import NewTodo, Todo
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.runners.checkout import Checkout, Pushed, remote_branch
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
-
-CATCH_UP = "catch-up"
-"""The kind of the todo that merges commits which a person pushed during a run."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,7 +44,7 @@ class _Work:
 
     @property
     def marker(self) -> str:
-        return f"pull:{self.effect_id}"
+        return PULL_MARKER + self.effect_id
 
 
 class Publisher:
@@ -56,15 +56,17 @@ class Publisher:
         self._connections = connections
 
     async def perform(self, attempt: Attempt) -> Any:
-        try:
-            publication = await self._attempt(attempt, Submission.model_validate(attempt.payload))
-        except Withdrawn as reason:
-            publication = Publication(outcome="withdrawn", reason=str(reason))
+        publication = await self._attempt(attempt, Submission.model_validate(attempt.payload))
         return publication.model_dump(exclude_defaults=True)
 
     async def _attempt(self, attempt: Attempt, submission: Submission) -> Publication:
         origin = submission.origin
-        source = self._connections.source(origin.source)
+        try:
+            source = self._connections.source(origin.source)
+        except NotFound:
+            raise PermanentFailure(
+                f"the daemon that has the commits lacks the source {origin.source}. Add it to that daemon's settings."
+            ) from None
         if not source.publish:
             return Publication(outcome="skipped", reason="publishing was turned off")
         try:
@@ -83,50 +85,68 @@ class Publisher:
             if pull and marker_of(pull.body) == work.marker:
                 await self._record(work, pull, pull.head_sha)
                 return Publication(outcome="opened", url=pull.url)
-        pulls = await self._pulls.of_subject(origin.subject)
-        return await self._publish(work, await confirm(forge, origin, todo, label=source.trigger_label, pulls=pulls))
+        db = self._todos.db
+        await IssueStore(db, origin.source).track(origin)
+        record = await state.load(db, source, origin, await state.read_view(db, forge, origin, with_remarks=False))
+        if reason := decide.withdrawal(record, record.work_of(todo)):
+            return Publication(outcome="withdrawn", reason=reason)
+        return await self._publish(work, record)
 
-    async def _publish(self, work: _Work, wanted: Wanted) -> Publication:
-        if not work.run.branch or not (wanted.pull or await self._agent_changed(work)):
-            return await self._unchanged(work)
-        pushed = await self._push(work, wanted)
+    async def _publish(self, work: _Work, record: Record) -> Publication:
+        pull = record.forge.pull if record.forge.pull_state == "open" else None
+        if not work.run.branch or not (pull or await self._agent_changed(work, record)):
+            return await self._unchanged(work, record)
+        pushed = await self._push(work, record, pull)
         if pushed.state == "empty":
-            return await self._unchanged(work)
+            return await self._unchanged(work, record)
         if pushed.state == "diverged":
-            return await self._catch_up(work)
-        if not (pull := wanted.pull):
-            return await self._open(work, wanted, pushed)
+            return await self._catch_up(work, pushed, is_update=bool(pull))
+        if not pull:
+            return await self._open(work, record, pushed)
         await self._record(work, pull, pushed.head)
         if pushed.head == pull.head_sha and not any(run.changed for run in work.runs):
-            return await self._unchanged(work)
+            return await self._unchanged(work, record)
         report = wording.report("Pushed an update.", todo=work.todo, runs=work.runs, commit=pushed.commit)
         comment = NewComment(origin=work.origin.at_pull(pull.number), message=report)
         return Publication(outcome="updated", url=pull.url, comment=comment)
 
-    async def _agent_changed(self, work: _Work) -> bool:
-        """Return whether the branch has an agent's work, and not only merges or the files of `setup`."""
+    async def _agent_changed(self, work: _Work, record: Record) -> bool:
+        """Return whether the branch has an agent's work, and not only merges or the files of `setup`.
+
+        After a pull request has ended, a comment that leads to no change must not propose the old work again.
+        """
         if any(run.changed for run in work.runs):
             return True
-        earlier = await self._todos.find(DAEMON, TodoFilter(subject=work.origin.subject))
-        runs = [run for todo in earlier.todos for run in await self._runners.list_runs(todo.id)]
-        return any(run.changed for run in runs)
+        if record.pull and work.todo.kind == FEEDBACK:
+            return False
+        runs = [run for each in record.work for run in await self._runners.list_runs(each.todo.id)]
+        return any(run.changed for run in runs) or bool(record.pull)
 
-    async def _push(self, work: _Work, wanted: Wanted) -> Pushed:
-        push = Push(work.run, work.forge, work.repository.clone_url)
-        if wanted.pull:
-            bases = [wanted.pull.base]
+    async def _push(self, work: _Work, record: Record, pull: PullRequest | None) -> Pushed:
+        checkout, issue, origin = Checkout(work.run.repository or ""), record.forge.issue, work.origin
+        if pull:
+            bases = [pull.base]
         else:
-            bases = await asyncio.to_thread(push.bases, work.repository.default_branch)
-            if wanted.issue and wanted.issue.ref.pull:  # propose the change to that pull request's branch
-                theirs = await work.forge.pull_request(wanted.issue.ref.number)
+            bases = await asyncio.to_thread(checkout.bases, work.run, work.repository.default_branch)
+            if issue and issue.ref.pull:  # propose the change to that pull request's branch
+                theirs = await work.forge.pull_request(issue.ref.number)
                 bases.insert(0, theirs.base if theirs.fork else theirs.head)
-        return await asyncio.to_thread(push.send, bases=bases, issue=work.origin.item, is_update=bool(wanted.pull))
+        return await asyncio.to_thread(
+            checkout.push,
+            work.run,
+            work.forge,
+            work.repository.clone_url,
+            bases=bases,
+            issue=origin.item,
+            is_update=bool(pull),
+            published=await state.published_commits(self._todos.db, origin.source, origin.subject),
+        )
 
-    async def _open(self, work: _Work, wanted: Wanted, pushed: Pushed) -> Publication:
-        issue = wanted.issue
+    async def _open(self, work: _Work, record: Record, pushed: Pushed) -> Publication:
+        issue = record.forge.issue
         opening = f"{'Follows up on' if issue.ref.pull else 'Closes'} {work.origin.item}" if issue else ""
         report = wording.report(opening, todo=work.todo, runs=work.runs, commit=pushed.commit)
-        title = await self._approved_title(work) if issue else work.todo.title
+        title = (issue and _approved_title(record)) or work.todo.title
         pull = await work.forge.create_pull_request(
             head=remote_branch(work.run),
             base=pushed.base,
@@ -136,35 +156,35 @@ class Publisher:
         await self._record(work, pull, pushed.head)
         return Publication(outcome="opened", url=pull.url)
 
-    async def _approved_title(self, work: _Work) -> str:
-        """Return the issue's title as a trusted todo has it. An untrusted author may have edited the current one."""
-        page = await self._todos.find(DAEMON, TodoFilter(subject=work.origin.subject))
-        for each in page.todos:
-            if each.trusted and (title := facts_of(await self._todos.get(DAEMON, each.id)).get("title")):
-                return str(title)
-        return work.todo.title
-
-    async def _unchanged(self, work: _Work) -> Publication:
-        summary = wording.clip(wording.summary_of(work.todo) or work.run.summary, wording.MAX_QUOTE // 2)
-        message = Message(text="The agent finished without changing any files.", quote=summary)
+    async def _unchanged(self, work: _Work, record: Record) -> Publication:
+        """A comment that needs no change gets a reply only if the agent has written one."""
+        requests = [each for each in record.requests.values() if each.todo_id == work.todo.id]
+        if work.todo.kind == FEEDBACK and all(each.kind == "comment" for each in requests):
+            text, summary = "The agent replies:", wording.reply(work.todo, work.run)
+            if not summary:
+                return Publication(outcome="unchanged")
+        else:
+            text, summary = "The agent finished without changing any files.", wording.summary_of(work.todo)
+        message = Message(text=text, quote=wording.clip(summary or work.run.summary, wording.MAX_QUOTE // 2))
         target = await reply_target(self._pulls, work.origin, work.todo)
         return Publication(outcome="unchanged", comment=NewComment(origin=target, message=message))
 
-    async def _catch_up(self, work: _Work) -> Publication:
-        """Have a new run merge and check the branch. Only once in a row: the runner may be unable to fetch."""
+    async def _catch_up(self, work: _Work, pushed: Pushed, *, is_update: bool) -> Publication:
+        """Have a new run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
         todo, branch = work.todo, remote_branch(work.run)
-        if todo.kind == CATCH_UP:
+        if todo.kind == CATCH_UP and facts_of(todo).get("ref", pushed.head) == pushed.head:
             raise PermanentFailure(
                 f"{branch} has commits on the forge that the run lacks. Check that `git fetch` works in "
                 f'{work.run.repository}, then run: postroom todo follow-up {todo.id} "Merge the new commits"'
             )
         text = "Commits were pushed to this branch during your last run. Check that they and your work fit together."
+        about = {"ref": pushed.head, **({"branch": branch} if is_update else {})}
         new = NewTodo(
             id=f"{work.effect_id}-{CATCH_UP}",
             queue=todo.queue,
             kind=CATCH_UP,
             title="Merge the commits pushed during the last run",
-            payload={"repository": work.origin.repository, "text": text, "follow_up_of": todo.id},
+            payload={"repository": work.origin.repository, "text": text, "follow_up_of": todo.id, **about},
             priority=todo.priority,
             assignee=todo.assignee,
             subject=work.origin.subject,
@@ -188,4 +208,15 @@ class Publisher:
             daemon=self._daemon,
             folder=work.run.repository or "",
         )
-        await self._pulls.record(own)
+
+        async def record(tx: TodoTransaction) -> None:
+            await OwnPulls(tx).record(own)
+            await IssueStore(tx, own.source).see(own, [head])
+
+        await self._todos.transaction(record)
+
+
+def _approved_title(record: Record) -> str:
+    """Return the issue's title as a trusted todo has it. An untrusted author may have edited the current one."""
+    titles = (each.facts.get("title") for each in record.work if each.todo.trusted)
+    return str(next(filter(None, titles), record.pull.title if record.pull else ""))

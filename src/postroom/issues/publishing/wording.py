@@ -53,13 +53,26 @@ def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str) -> Mes
     return Message(text="\n".join(lines).strip(), quote=summary)
 
 
-def question(todo: Todo) -> Message:
-    return Message(text="The agent has a question. Reply here to answer it.", quote=todo.note or "")
+def question(todo: Todo, *, on_forge: bool) -> Message:
+    text = "The agent has a question. Reply here to answer it."
+    if on_forge:
+        text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
+    return Message(text=text, quote=todo.note or "")
 
 
-def failure(todo: Todo) -> Message:
-    text = f"Postroom could not finish this work. To try again, run `postroom todo retry {todo.id}`."
-    return Message(text=text, log=todo.note or "")
+def failure(todo: Todo, *, responds: bool) -> Message:
+    ways = f"{'comment here, or ' if responds else ''}run `postroom todo retry {todo.id}`"
+    return Message(text=f"Postroom could not finish this work. To try again, {ways}.", log=todo.note or "")
+
+
+def settled(url: str) -> Message:
+    return Message(text=f"A later attempt has succeeded: {url}")
+
+
+def reply(todo: Todo, run: Run) -> str:
+    """Return what the agent reported as its result. Without a report, the result is what the supervisor saw."""
+    result = from_json(todo.result or "null")
+    return "" if isinstance(result, dict) and result.get("session", False) == run.session else summary_of(todo).strip()
 
 
 def unpublished(effect: Todo) -> Message:

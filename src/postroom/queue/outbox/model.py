@@ -15,6 +15,8 @@ class Effect:
     payload: Any = None
     subject: str | None = None
     """Effects of one subject run one at a time, oldest first. A dead one does not hold up the rest."""
+    source: str | None = None
+    """Only a daemon that has this source may perform it."""
     daemon: str | None = None
     """The `Outbox.daemon` of the only daemon that may perform it."""
     delay_s: float = 0

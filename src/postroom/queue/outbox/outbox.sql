@@ -17,9 +17,11 @@ where id = :id;
 update todos set idempotency_key = null
 where id {in ids};
 
--- name: has_work
-select 1 from todos
+-- name: next
+select id from todos
 where queue = '_outbox' and state = 'pending' and available_at is null and (assignee is null or assignee = :daemon)
+  and (source is null or source {in sources})
+order by priority desc, id
 limit 1;
 
 -- name: dead

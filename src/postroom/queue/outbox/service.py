@@ -34,7 +34,7 @@ class Outbox:
     async def add(self, tx: TodoTransaction, effect: Effect) -> str:
         """Store an effect in the transaction of its cause, and return its id."""
         await tx.run("outbox.add_queue")
-        draft = Draft(todo=_as_todo(effect), created_by=self.daemon)
+        draft = Draft(todo=_as_todo(effect), created_by=self.daemon, source=effect.source)
         while True:
             [found] = await self.todos.create_in(tx, [draft])
             if found.created or await self._merge(tx, found.todo.id, effect):
@@ -55,7 +55,8 @@ class Outbox:
     async def _merge(self, tx: TodoTransaction, id: str, effect: Effect) -> bool:
         """Merge an effect into a stored one, unless a daemon has begun to perform that."""
         if rows := await tx.run("outbox.lock_waiting", id=id):
-            payload = self.handlers[effect.kind].merge(from_json(rows[0][0] or "null"), effect.payload)
+            handler, payload = self.handlers.get(effect.kind), effect.payload  # an embedded client has no handlers
+            payload = handler.merge(from_json(rows[0][0] or "null"), payload) if handler else payload
             await tx.run("outbox.merge", id=id, payload=to_json(payload).decode())
         return bool(rows)
 

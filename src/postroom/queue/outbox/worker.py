@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import partial
 
@@ -28,7 +29,9 @@ logger = logging.getLogger(__name__)
 class OutboxWorker:
     """Performs effects at least once."""
 
-    def __init__(self, outbox: Outbox) -> None:
+    def __init__(self, outbox: Outbox, sources: Callable[[], Collection[str]] = tuple) -> None:
+        """`sources` returns the names of the sources that this daemon has."""
+        self.sources = sources
         self.db = outbox.db
         self.outbox = outbox
         self.claims = outbox.todos.claims
@@ -47,9 +50,9 @@ class OutboxWorker:
             while True:
                 changed.clear()
                 try:
-                    has_work = await self.db.run("outbox.has_work", daemon=daemon)
-                    if has_work and (claimed := await self.claims.take([OUTBOX], daemon, wanted)):
-                        return claimed[0]
+                    for (id,) in await self.db.run("outbox.next", daemon=daemon, sources=list(self.sources())):
+                        if effect := await self.claims.take_one(id, OUTBOX, daemon, wanted):
+                            return effect
                 except Unavailable:
                     pass  # the tick reports outages
                 except Exception:

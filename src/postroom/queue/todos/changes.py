@@ -27,6 +27,11 @@ class TodoChanges:
         await self.transitions.report_rows(self.tx, changed)
         return bool(changed)
 
+    async def dismiss_before(self, id: str, *, subject: str, note: str) -> bool:
+        """Take a subject's dead letters that are older than a todo off the list of problems."""
+        changed = await self.tx.run("todos.dismiss_before", id=id, subject=subject, note=note)
+        return await self._report(changed, is_transition=False)
+
     async def answer(self, id: str, answer: str, *, by: str) -> bool:
         """Answer the question that blocks a todo."""
         if changed := await self.tx.run("blocking.resume", id=id):

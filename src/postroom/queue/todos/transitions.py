@@ -38,6 +38,8 @@ class TodoTransaction:
     replaced: list[Todo] = field(default_factory=list)
     settled: list[Row] = field(default_factory=list)
     """The dependents that it has unblocked or cancelled."""
+    changes: list[Change] = field(default_factory=list)
+    """Further signals to publish after the commit."""
 
     async def run(self, name: str, /, **values: Any) -> list[Row]:
         """Run a named statement."""
@@ -90,6 +92,8 @@ class Transitions:
             return tx, await work(tx)
 
         tx, result = await self.db.transaction(attempt, limit_s)
+        if tx.changes:
+            self.db.signals.publish(tx.changes)
         await self.announce(tx.created, tx.replaced)
         self.publish([row[:4] for row in tx.settled])
         await self.advance(row[4] for row in tx.settled)

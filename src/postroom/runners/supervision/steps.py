@@ -81,7 +81,10 @@ class Steps:
         self._ends_line = True
 
     def prepare(self) -> Prepared:
-        prepared = self.workspace.prepare(merge=self.job.merge, inherited=self.job.inherited)
+        job = self.job
+        prepared = self.workspace.prepare(
+            merge=job.merge, inherited=job.inherited, published=job.published, is_merged=job.is_merged
+        )
         self.warn(prepared.warnings)
         if self.job.wrapper:
             self._wrapper = sandbox.expand(

@@ -66,6 +66,8 @@ def _work_once(steps: Steps) -> Verdict | None:
         if job.merge or job.inherited:  # these revisions belong to the todo
             raise
         return obstructed(f"the workspace cannot be prepared: {error}")
+    if prepared.notice:
+        prompt += f"\n{prepared.notice}\n"
     if prepared.conflict:
         prompt += f"\n{prepared.conflict} Resolve them and commit the merge.\n"
     if job.setup:
@@ -136,7 +138,8 @@ def _judge(steps: Steps, turn: Turn, saved: Saved, said: Directive, *, has_propo
         return Verdict(outcome="failed", note=result.advice, retry=False)
     if not result.succeeded:
         return Verdict(outcome="failed", note=result.note)
-    if steps.program.is_known and not (has_completed or steps.seen.changed or saved.other_branches):
+    is_idle = not (has_completed or steps.seen.changed or saved.other_branches)
+    if steps.program.is_known and is_idle and not steps.job.may_decline:
         return Verdict(outcome="failed", note=f"the agent changed nothing and did not call `complete`\n{result.note}")
     return Verdict(outcome="done", note=result.note)
 

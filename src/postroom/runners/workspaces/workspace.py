@@ -14,7 +14,7 @@ from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.job import Inherited
-from postroom.runners.workspaces import generated, inheritance, remotes, submodules
+from postroom.runners.workspaces import generated, inheritance, remotes, rewrites, submodules
 from postroom.runners.workspaces.clone import Clone
 from postroom.runners.workspaces.git import Git, GitError, Repository
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
@@ -34,6 +34,8 @@ class Prepared(NamedTuple):
     conflict: str | None
     """The merge that is left for the agent to resolve and its files, as a sentence for the prompt."""
     warnings: list[str]
+    notice: str = ""
+    """What the agent should know about a rewritten branch."""
 
 
 class Mounts(NamedTuple):
@@ -82,11 +84,21 @@ class Workspace:
         """Whether there is a prepared workspace to save."""
         return self._state_file.exists() or self._linked_worktree() is not None
 
-    def prepare(self, *, merge: Sequence[str] = (), inherited: Sequence[Inherited] = ()) -> Prepared:
+    def prepare(
+        self,
+        *,
+        merge: Sequence[str] = (),
+        inherited: Sequence[Inherited] = (),
+        published: Sequence[str] = (),
+        is_merged: bool = False,
+    ) -> Prepared:
         """Check the branch out afresh, after saving what an earlier run left behind.
 
         Commits on the branch's remote counterpart are merged in, then the revisions in `merge`, which are resolved
         like the base, then the work of predecessors. Merging stops at the first conflict.
+
+        `published` are former heads of the counterpart: a local branch with one that it has lost since is not merged,
+        but replayed. If `is_merged`, the base stands for a counterpart that was deleted.
         """
         source, clone = self._source, self._clone
         copy = check_copy_paths(source.folder, self._copy)
@@ -95,8 +107,8 @@ class Workspace:
             name: remotes.current_commit(self._fetcher, name, online=self._fetch, warnings=warnings)
             for name in dict.fromkeys([self._base, *merge])
         }
-        if self._fetch:
-            warnings += remotes.fetch_branch(self._fetcher, self.branch)
+        failures = remotes.fetch_branch(self._fetcher, self.branch) if self._fetch else []
+        warnings += failures
         self._required = inheritance.find_commits(
             self._fetcher, inherited, base=self._base, online=self._fetch, warnings=warnings
         )
@@ -104,9 +116,18 @@ class Workspace:
         counterpart = f"refs/remotes/{remotes.default_remote(source)}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
         lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
+        stale = []
+        if self._fetch and not failures and (theirs := refs.get(counterpart) or (is_merged and base)):
+            for name, tip in list(lines.items()):
+                if lost := rewrites.discarded(source, tip, published=published, kept=[theirs, base]):
+                    stale.append(rewrites.Stale(branch=name, tip=lines.pop(name), discarded=lost))
+            lines |= {counterpart.split("/", 2)[2]: theirs}
         start = lines.pop(next(iter(lines))) if lines else base
         clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, ignore=copy)
         clone.check_out(start)
+        notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
+        if stale:
+            start, refs = clone.untrusted.resolve("HEAD"), source.refs(*_SHARED_REFS)
         conflict = None
         if lines := lines | {name: commits[name] for name in merge} | self._required:
             conflict = self._merge(lines, warnings)
@@ -118,7 +139,8 @@ class Workspace:
         state.copied = self._copy_files(copy, warnings)
         state.write(self._state_file)
         fork = base if start == base else clone.git.query("merge-base", base, start) or base
-        return Prepared(commit=start, base_commit=fork, conflict=conflict, warnings=list(dict.fromkeys(warnings)))
+        notice = "" if is_merged else " ".join(dict.fromkeys(notices))
+        return Prepared(start, fork, conflict, list(dict.fromkeys(warnings)), notice)
 
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""

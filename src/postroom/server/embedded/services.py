@@ -16,6 +16,8 @@ from postroom.core.auth.service import ADMIN
 from postroom.core.db.schema import check_file
 from postroom.core.fields import AGENT_NAME
 from postroom.errors import Invalid, Unavailable
+from postroom.issues.outlets import Outlets
+from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.service import LONGEST_GAP_MS
 from postroom.server.core_services import CoreServices
 
@@ -31,6 +33,9 @@ class Services(CoreServices):
     def __init__(self, database: db.Database) -> None:
         super().__init__(database)
         self.clock_drift_s = _clock_drift_s()
+        self.outbox = Outbox(self.todos, "embedded")
+        self.outlets = Outlets(self.outbox)
+        self.is_observing = False
         self.callers: dict[str, Caller] = {}
         self.calls: set[asyncio.Future[None]] = set()
         """The calls in progress."""
@@ -48,6 +53,7 @@ class Services(CoreServices):
     async def tick(self) -> None:
         """Expire leases and end delays, unless a daemon runs: its observers must see those transitions."""
         await self.agents.record_seen()
+        await self._follow_outlets()
         drift_s = _clock_drift_s()
         if await self.database.run("embedded.daemon_runs"):
             await self.queues.refresh()
@@ -59,6 +65,15 @@ class Services(CoreServices):
             await self.plan_upkeep.tick()
             await self.schedules.tick()
         self.clock_drift_s = drift_s
+
+    async def _follow_outlets(self) -> None:
+        """Store the replies and publications that transitions cause, once any daemon has such a source."""
+        await self.outlets.tick()
+        if self.outlets.all() and not self.is_observing:
+            from postroom.issues.observer import observe  # it imports the forges, which most programs never need
+
+            self.is_observing = True
+            observe(self.outbox, self.outlets)
 
     async def keep_ticking(self) -> None:
         """Tick until cancelled."""

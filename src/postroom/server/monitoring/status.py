@@ -10,8 +10,7 @@ from postroom.agents.messages.service import Messages
 from postroom.core.auth import model
 from postroom.core.db import Database
 from postroom.core.problem import Problem
-from postroom.issues.publishing.model import OwnPull
-from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.service import Issues
 from postroom.queue.outbox.model import Stuck
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
@@ -22,7 +21,7 @@ from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.model import MailStatus, QueueStatus, Status
 from postroom.sources.polling.model import PollState
 from postroom.sources.polling.service import Polling
-from postroom.sources.service import Webhooks
+from postroom.sources.registry import Sources
 
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
@@ -38,7 +37,8 @@ class Monitor:
     background: Background
     todos: Todos
     messages: Messages
-    webhooks: Webhooks
+    sources: Sources
+    issues: Issues
     runners: Runners
     outbox: Outbox
     polling: Polling
@@ -75,9 +75,9 @@ class Monitor:
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
                 problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
             problems += await self._runner_problems()
-            problems += [_stopped_pull(pull) for pull in await OwnPulls(self.db).list_open() if pull.stopped_at]
+            problems += await self.issues.problems()
             problems += [problem for check in self.checks for problem in check()]
-            if wrong := self.webhooks.problem:
+            if wrong := self.sources.problem:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
         return Status(version("postroom"), now, self.fault, list(queues.values()), mail, problems, polls=polls)
@@ -209,18 +209,6 @@ def _failing_polls(polls: list[PollState]) -> list[Problem]:
             )
         )
     return problems
-
-
-def _stopped_pull(pull: OwnPull) -> Problem:
-    return Problem(
-        kind="pull_request",
-        name=pull.source,
-        what=f"pull request {pull.number} of {pull.repository} stopped after {pull.rounds} automatic follow-ups",
-        why=f"it still needs work; to continue, comment on {pull.url}",
-        since=pull.stopped_at,
-        fix=f"postroom trace {pull.todo_id}",
-        todo_id=pull.todo_id,
-    )
 
 
 def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:

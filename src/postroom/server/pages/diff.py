@@ -4,8 +4,8 @@ import re
 from dataclasses import dataclass, field
 from itertools import groupby
 
+from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
-from postroom.runners.workspaces import workspace
 
 MAX_DIFF_BYTES = 256 * 1024
 LINE_KINDS = {"+": "added", "-": "removed", "@": "hunk"}
@@ -34,15 +34,11 @@ def read_changes(run: Run) -> Changes:
     if run.repository is None:
         return Changes(error="this run was recorded without its commits")
     try:
-        if run.ended_at is None and run.workspace and run.phase not in (None, "prepare"):
-            folder = workspace.Workspace(repository=run.repository, folder=run.workspace, branch="")
-            diff = folder.diff(limit=MAX_DIFF_BYTES)
-        elif run.base_commit and run.commit:
-            diff = workspace.diff(run.repository, run.base_commit, run.commit, limit=MAX_DIFF_BYTES)
-        else:
-            return Changes()
+        diff = Checkout(run.repository).diff(run, limit=MAX_DIFF_BYTES)
     except OSError as error:
         return Changes(error=str(error))
+    if not diff:
+        return Changes()
     files = [_parse_file(patch) for patch in re.split(r"^diff --git ", diff.patch, flags=re.MULTILINE)[1:]]
     return Changes(files=files, truncated=diff.truncated)
 

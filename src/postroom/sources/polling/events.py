@@ -48,7 +48,10 @@ async def read_events(poll: Poll, *, handled: Collection[str]) -> list[Arrival]:
         facts = NAMING[poll.source.provider](activity, _facts(poll.repository, activity, pull))
         facts = replace(facts, provenance=await _provenance(poll, activity, pull))
         arrival = await asyncio.to_thread(Arrival.polled, poll.source, poll.repository.lower() + activity.id, facts)
-        arrivals.append(arrival.skip("handled as pull request feedback") if activity.id in handled else arrival)
+        reason = (
+            "handled as pull request feedback" if activity.issue.ref.pull else "handled as part of the conversation"
+        )
+        arrivals.append(arrival.skip(reason) if activity.id in handled else arrival)
     return arrivals
 
 

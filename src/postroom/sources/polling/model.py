@@ -1,12 +1,10 @@
 """The state of a polled repository, and what other parts see of a poll."""
 
-from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass, field
 
 from postroom.core.fields import Time
 from postroom.forges.forge import Forge
 from postroom.forges.model import Activity
-from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.model import Provenance
 from postroom.sources.settings import Source
 
@@ -59,17 +57,3 @@ class Poll:
             is_listed = self.source.trust.trusts_actor(Provenance(is_public=True, actor=account))
             self._trusted[account] = is_listed or (bool(account) and await self.forge.can_write(account))
         return self._trusted[account]
-
-
-@dataclass(kw_only=True)
-class Watched:
-    """What a watcher makes of a poll."""
-
-    handled: Collection[str] = ()
-    """The ids of activities that are stored as events, but skip the rules."""
-    store: Callable[[TodoTransaction, Mapping[str, str]], Awaitable[None]] | None = None
-    """Runs in the cursor's transaction, with the event ids by activity id. It may be repeated after a deadlock."""
-
-
-Watcher = Callable[[Poll], Awaitable[Watched]]
-"""Called in every poll, before its transaction. An error fails the poll, and the cursor stays."""

@@ -1,19 +1,21 @@
-"""One poll of one repository: read the changes, then store events and cursor in one transaction."""
+"""One poll of one repository: store its events and cursor in one transaction, then look at the issues."""
 
 import logging
 import time
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from postroom.errors import Unavailable
 from postroom.forges.errors import Denied, ForgeError, Moved, RateLimited, Temporary
 from postroom.forges.forge import Forge
-from postroom.forges.model import Quota
+from postroom.forges.model import Changes, Quota
+from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.issues import is_own
+from postroom.sources.owner import IssueOwner
 from postroom.sources.polling.events import read_events
-from postroom.sources.polling.model import Poll, Position, Watcher
+from postroom.sources.polling.model import Poll, Position
 from postroom.sources.polling.store import PollStore
-from postroom.sources.service import Webhooks
+from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 
 FIRST_BACKOFF_S = 15
@@ -21,6 +23,9 @@ MAX_BACKOFF_S = 300
 LOW_QUOTA = 0.2
 """Below this share of the rate limit, polling slows down: the person's other tools use the same quota."""
 SLOWDOWN = 5
+MANY_REPOSITORIES = 10
+PACE_S = 0.8
+"""With more repositories on one forge, the interval grows to this much for each."""
 
 logger = logging.getLogger(__name__)
 
@@ -30,8 +35,9 @@ class Poller:
     """Polls repositories of sources whose lease the caller holds."""
 
     store: PollStore
-    webhooks: Webhooks
-    watchers: list[Watcher] = field(default_factory=list)
+    todos: Todos
+    sources: Sources
+    issues: IssueOwner
 
     async def poll(self, source: Source, repository: str, *, round_started: float) -> bool:
         """Poll once and record the outcome. Return whether the source's other repositories may follow.
@@ -41,7 +47,7 @@ class Poller:
         start = await self.store.position(source.name, repository)
         forge = None
         try:
-            forge = await self.webhooks.forges.get(source.name, repository)
+            forge = await self.sources.forges.get(source.name, repository)
             return await self._poll(source, forge, start, round_started)
         except Unavailable:
             raise
@@ -61,41 +67,44 @@ class Poller:
             if isinstance(failure, RateLimited):
                 await store.pause(source.name, wait_s)
 
-        await self.webhooks.todos.transaction(record)
+        await self.todos.transaction(record)
         return not isinstance(failure, RateLimited)
 
     async def _poll(self, source: Source, forge: Forge, start: Position, round_started: float) -> bool:
-        changes = await forge.changes(start.cursor, label=source.trust.label)
-        activities = [each for each in changes.activities if not is_own(each.action, each.text)]
-        poll = Poll(source=source, repository=forge.location.repository, forge=forge, activities=activities)
-        watched = [await watcher(poll) for watcher in self.watchers]
-        arrivals = await read_events(poll, handled={id for each in watched for id in each.handled})
-        warning = await _check_repository(source, forge) if activities or start.has_error or not start.cursor else None
+        """Of a repository that only sends webhooks, no changes are read."""
+        poll = Poll(source=source, repository=forge.location.repository, forge=forge, activities=[])
+        changes, warning = Changes(activities=(), cursor=start.cursor), None
+        if is_polled := source.polls(poll.repository):
+            changes = await forge.changes(start.cursor, label=source.trust.label)
+            poll.activities = [each for each in changes.activities if not is_own(each.action, each.text)]
+            if poll.activities or start.has_error or not start.cursor:
+                warning = await _check_repository(source, forge)
+        else:
+            await self.issues.look(poll)
+        arrivals = await read_events(poll, handled=await self.issues.find_feedback(poll))
         quota = forge.usage.quota
-        interval_s = _interval_s(source, quota)
+        interval_s = self._interval_s(source, quota)
         wait_s = 0 if changes.more else max(interval_s - (time.monotonic() - round_started), interval_s / 2)
-        await self.webhooks.add_queues(arrivals)
+        await self.todos.add_queues([queue for each in arrivals for queue in each.queues])
 
         async def commit(tx: TodoTransaction) -> bool:
             store = PollStore(tx, self.store.holder)
             if not await store.advance(start, changes, wait_s=wait_s, quota=quota, warning=warning):
                 return False
-            stored = await self.webhooks.record_in(tx, arrivals)
-            event_ids = {activity.id: id for activity, (id, _) in zip(activities, stored, strict=True)}
-            for each in watched:
-                if each.store:
-                    await each.store(tx, event_ids)
+            await self.issues.record(tx, arrivals)
+            await self.issues.wake(tx, poll)
             return True
 
-        is_stored = await self.webhooks.todos.transaction(commit)
-        for arrival in arrivals if is_stored else ():
-            self.webhooks.announce(source, arrival.id)
+        is_stored = await self.todos.transaction(commit)
+        if is_stored and is_polled and not changes.more:  # a look would take the backlog's events for missed ones
+            await self.issues.look(poll)
         return is_stored
 
-
-def _interval_s(source: Source, quota: Quota | None) -> float:
-    is_low = quota and quota.remaining < LOW_QUOTA * quota.limit
-    return source.poll_interval_s * (SLOWDOWN if is_low else 1)
+    def _interval_s(self, source: Source, quota: Quota | None) -> float:
+        neighbours = [each for each in self.sources.all.values() if each.poll and each.base_url == source.base_url]
+        count = sum(len(each.repositories) for each in neighbours)
+        is_low = quota and quota.remaining < LOW_QUOTA * quota.limit
+        return max(source.poll_interval_s, count * PACE_S * (count > MANY_REPOSITORIES)) * (SLOWDOWN if is_low else 1)
 
 
 async def _check_repository(source: Source, forge: Forge) -> ForgeError | None:

@@ -12,9 +12,11 @@ on conflict (source, repository) do update set next_at = {now}, wakes = polls.wa
 
 -- name: wake
 -- Unlike `make_due`, this respects a backoff, and joins a burst of requests into one poll.
-update polls
-set wakes = wakes + 1, next_at = case when polled_at + :gap_ms < next_at then polled_at + :gap_ms else next_at end
-where source = :source and repository = :repository and failures = 0;
+insert into polls (source, repository, next_at) values (:source, :repository, {now})
+on conflict (source, repository) do update
+set wakes = polls.wakes + 1,
+    next_at = case when polls.polled_at + :gap_ms < polls.next_at then polls.polled_at + :gap_ms else polls.next_at end
+where polls.failures = 0;
 
 -- name: waits
 -- Milliseconds until each repository may be polled by this holder.

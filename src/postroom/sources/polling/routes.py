@@ -6,6 +6,7 @@ from fastapi import APIRouter, Depends, Request
 
 from postroom.agents.identity.routes import Caller
 from postroom.core.http import http
+from postroom.core.http.services import services_of
 from postroom.sources.polling.model import PollState
 from postroom.sources.polling.service import Polling
 
@@ -13,8 +14,7 @@ router = APIRouter(route_class=http.StrictRoute, tags=["webhooks"])
 
 
 async def _polling(request: Request) -> Polling:
-    polling: Polling = request.app.state.polling
-    return polling
+    return services_of(request).find(Polling)
 
 
 Service = Annotated[Polling, Depends(_polling)]

@@ -7,12 +7,13 @@ from collections import defaultdict
 from contextlib import suppress
 
 from postroom.core.auth.model import Caller
-from postroom.core.db import Database
 from postroom.errors import Invalid, Unavailable
+from postroom.queue.todos.service import Todos
+from postroom.sources.owner import IssueOwner
 from postroom.sources.polling.model import PollState
 from postroom.sources.polling.poller import Poller
-from postroom.sources.polling.store import LEASE_S, PollStore
-from postroom.sources.service import Webhooks
+from postroom.sources.polling.store import LEASE_S, TOPIC, PollStore
+from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 
 LOOK_AGAIN_S = 10.0
@@ -25,45 +26,43 @@ logger = logging.getLogger(__name__)
 
 
 class Polling:
-    """Polls sources concurrently, and the repositories of one source in turn, as forges ask."""
+    """Polls sources concurrently, and the repositories of one source in turn, as forges ask.
 
-    def __init__(self, db: Database, webhooks: Webhooks, daemon: str) -> None:
-        self.webhooks = webhooks
-        self.store = PollStore(db, daemon)
-        self.poller = Poller(store=self.store, webhooks=webhooks)
-        self.watchers = self.poller.watchers
+    A repository that only sends webhooks takes part once it has an issue to look at: webhooks get lost, and none
+    reports a conflict.
+    """
+
+    def __init__(self, *, todos: Todos, sources: Sources, issues: IssueOwner, daemon: str) -> None:
+        self.sources = sources
+        self.store = PollStore(todos.db, daemon)
+        self.poller = Poller(store=self.store, todos=todos, sources=sources, issues=issues)
+        self._signals = todos.db.signals
         self._registered: dict[str, Source] = {}
         self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
         self._changed = asyncio.Event()
-        webhooks.wake_poller = self.wake
 
     async def run(self) -> None:
         """Poll what is due, until cancelled."""
         async with asyncio.TaskGroup() as rounds:
             while True:
-                self._changed.clear()
-                waits: dict[str, float] = {}
-                try:
-                    waits = await self._waits()
-                except Unavailable:
-                    pass  # the tick reports it
-                except Exception:
-                    logger.exception("cannot read the polling schedule")
-                for name in [name for name, wait_s in waits.items() if wait_s <= 0]:
-                    rounds.create_task(self._round_in_background(name))
-                with suppress(TimeoutError):
-                    async with asyncio.timeout(min([LOOK_AGAIN_S, *(wait for wait in waits.values() if wait > 0)])):
-                        await self._changed.wait()
+                with self._signals.listen([TOPIC]) as self._changed:
+                    waits: dict[str, float] = {}
+                    try:
+                        waits = await self._waits()
+                    except Unavailable:
+                        pass  # the tick reports it
+                    except Exception:
+                        logger.exception("cannot read the polling schedule")
+                    for name in [name for name, wait_s in waits.items() if wait_s <= 0]:
+                        rounds.create_task(self._round_in_background(name))
+                    with suppress(TimeoutError):
+                        async with asyncio.timeout(min([LOOK_AGAIN_S, *(wait for wait in waits.values() if wait > 0)])):
+                            await self._changed.wait()
 
     async def tick(self) -> None:
         """Wake the scheduler if the settings have changed."""
         if any(self._registered.get(name) is not source for name, source in self._sources().items()):
             self._changed.set()
-
-    async def wake(self, source: Source, repository: str) -> None:
-        """Poll a repository soon, because a webhook has reported a change."""
-        await self.store.wake(source.name, repository)
-        self._changed.set()
 
     async def request(self, caller: Caller, name: str) -> None:
         """Make a source's repositories due. A pause that the forge demanded still holds."""
@@ -83,29 +82,28 @@ class Polling:
         caller.check_admin()
         sources = self._sources()
         states = await self.store.states() if sources else []
-        return [each for each in states if each.source in sources and sources[each.source].polls(each.repository)]
+        states = [each for each in states if each.source in sources]
+        return [each for each in states if each.error or sources[each.source].polls(each.repository)]
 
     def _sources(self) -> dict[str, Source]:
-        return {name: source for name, source in self.webhooks.sources.items() if source.poll}
+        return {name: source for name, source in self.sources.all.items() if source.is_forge and source.is_followed}
 
     async def _make_due(self, name: str) -> None:
-        source = self.webhooks.source(name)
-        if not source.poll:
+        source = self.sources.get(name)
+        if name not in self._sources():
             raise Invalid(f"the source {name} does not poll", hint="set poll = true in its settings")
-        await self.store.make_due(name, source.repositories)
+        known = (await self.store.waits()).get(name, {})
+        await self.store.make_due(name, {*known, *_spellings(source)})
         self._registered[name] = source
 
     async def _waits(self) -> dict[str, float]:
         """Return the seconds until each idle source is due. A restart or new settings may be the fix for a failure."""
         sources = {name: source for name, source in self._sources().items() if not self._locks[name].locked()}
         for name, source in sources.items():
-            if self._registered.get(name) is not source:
-                await self.store.make_due(name, source.repositories)
-                self._registered[name] = source
+            if self._registered.get(name) is not source and name in self._sources():
+                await self._make_due(name)
         waits = await self.store.waits() if sources else {}
-        return {
-            name: min(waits[name][each.lower()] for each in source.repositories) for name, source in sources.items()
-        }
+        return {name: min(waits[name].values()) for name in sources if name in waits}
 
     async def _round_in_background(self, name: str) -> None:
         async with self._locks[name]:
@@ -125,10 +123,9 @@ class Polling:
         heartbeat = asyncio.create_task(self._renew(name))
         try:
             started, source = time.monotonic(), self._registered[name]
-            spellings = {each.lower(): each for each in source.repositories}
-            waits = (await self.store.waits())[name]
-            for repository in [spellings[key] for key in waits if key in spellings and waits[key] <= EARLY_S]:
-                is_current = self.webhooks.sources.get(name) is source
+            spellings, waits = _spellings(source), (await self.store.waits()).get(name, {})
+            for repository in [spellings.get(key, key) for key, wait_s in waits.items() if wait_s <= EARLY_S]:
+                is_current = self.sources.all.get(name) is source
                 if not (is_current and await self.poller.poll(source, repository, round_started=started)):
                     break
         finally:
@@ -140,3 +137,8 @@ class Polling:
             await asyncio.sleep(LEASE_S / 3)
             with suppress(Unavailable):
                 await self.store.acquire(name)
+
+
+def _spellings(source: Source) -> dict[str, str]:
+    """Return the polled repositories by their stored names."""
+    return {each.lower(): each for each in source.repositories if source.poll}

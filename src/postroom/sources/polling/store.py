@@ -3,14 +3,22 @@
 from collections.abc import Iterable
 from typing import Any
 
-from postroom.core.db import Database, Transaction
+from postroom.core.db import Change, Database, Transaction
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Changes, Quota
+from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.polling.model import PollState, Position
 
 LEASE_S = 60
 WAKE_GAP_MS = 1000
 """The least time between a poll and the next one that a webhook asks for."""
+TOPIC = "poll"
+
+
+async def wake_poller(tx: TodoTransaction, source: str, repository: str) -> None:
+    """Ask for an early poll of a healthy repository, by whichever daemon has the source."""
+    await tx.run("polling.wake", source=source, repository=repository.lower(), gap_ms=WAKE_GAP_MS)
+    tx.changes.append(Change(TOPIC))
 
 
 class PollStore:
@@ -24,10 +32,6 @@ class PollStore:
         """Add repositories, or skip the rest of their interval or backoff."""
         await self.db.run("polling.add_source", source=source)
         await self.db.run("polling.make_due", source=source, rows=[{"name": name.lower()} for name in repositories])
-
-    async def wake(self, source: str, repository: str) -> None:
-        """Ask for an early poll of a healthy repository."""
-        await self.db.run("polling.wake", source=source, repository=repository.lower(), gap_ms=WAKE_GAP_MS)
 
     async def waits(self) -> dict[str, dict[str, float]]:
         """Return the seconds until each poll by source and repository, the most overdue first."""

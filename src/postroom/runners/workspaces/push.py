@@ -8,9 +8,9 @@ from typing import Literal
 
 from postroom.forges.errors import Rejected, Temporary
 from postroom.forges.forge import Forge
-from postroom.issues.publishing.commits import defuse_commits
 from postroom.runners.model import Run
-from postroom.runners.workspaces import remotes
+from postroom.runners.workspaces import rewrites
+from postroom.runners.workspaces.commits import defuse_commits
 from postroom.runners.workspaces.git import GitError, Repository
 from postroom.runners.workspaces.saving import CONTINUATION
 
@@ -39,13 +39,7 @@ class Push:
         self._run, self._forge, self._url = run, forge, url
         self._git = Repository(run.repository or "")
 
-    def bases(self, default: str) -> list[str]:
-        """Return the branches that the runner's `base` may mean, best first."""
-        upstream = remotes.find_upstream(self._git, self._run.base or "HEAD")
-        named = upstream[1] if upstream else self._run.base or default
-        return [default, named] if self._run.base == "HEAD" else [named, default]  # HEAD may have moved since
-
-    def send(self, *, bases: Sequence[str], issue: str, is_update: bool) -> Pushed:
+    def send(self, *, bases: Sequence[str], issue: str, is_update: bool, published: Sequence[str]) -> Pushed:
         """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point."""
         git, run, branch = self._git, self._run, remote_branch(self._run)
         assert run.commit
@@ -60,7 +54,8 @@ class Push:
                 git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
         if tip and git.contains(tip, commit):
             return Pushed(state="pushed", commit=commit, head=tip, base=base)
-        if tip and not git.contains(commit, tip):
+        kept = list(tips.values())
+        if tip and (not git.contains(commit, tip) or rewrites.discarded(git, commit, published=published, kept=kept)):
             return Pushed(state="diverged", commit=commit, head=tip, base=base)
         options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
         try:

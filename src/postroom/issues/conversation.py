@@ -1,0 +1,120 @@
+"""Carry out the decisions about comments and reviews, and store each one's disposition."""
+
+from dataclasses import dataclass, replace
+
+from postroom.agents.messages.model import MAX_BODY, NewMessage
+from postroom.agents.messages.store import MessageStore
+from postroom.forges.model import Verdict
+from postroom.issues import decide, wording
+from postroom.issues.follow_ups import FollowUps
+from postroom.issues.model import (
+    Answer,
+    Decline,
+    Disposition,
+    FollowUp,
+    Join,
+    Mail,
+    Record,
+    Remark,
+    Request,
+    Stop,
+    Work,
+    milliseconds,
+)
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies
+from postroom.issues.store import IssueStore
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+
+MAIL_KIND = "issue.comment"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Conversation:
+    """Works in the caller's transaction, which has locked the subject and loaded the record."""
+
+    todos: Todos
+    replies: Replies
+    follow_ups: FollowUps
+
+    async def hear(self, tx: TodoTransaction, record: Record, remark: Remark, *, event_id: str) -> bool:
+        """Give a remark its disposition. Return whether more than that has changed."""
+        activity, earlier = remark.activity, record.requests.get(remark.key)
+        is_new = not (earlier or decide.unheard(record, remark))
+        if is_new and record.pull and not remark.is_bot:
+            await OwnPulls(tx).reset_rounds(record.pull)
+        if is_new and activity.verdict == Verdict.APPROVED:
+            await self.follow_ups.notify(tx, record, f"{activity.actor} approved {wording.name_of(record)}")
+        match decide.remark(record, remark):
+            case Decline(reason):
+                request = describe(record, remark, "declined", reason=reason)
+            case Stop():
+                await self.follow_ups.stop(tx, record, is_unheard=True)
+                request = describe(record, remark, "declined", reason="the automatic rounds are used up")
+            case Answer(work):
+                by = f"{record.source.name}:{activity.actor}"
+                is_answer = await TodoChanges(self.todos, tx).answer(work.todo.id, activity.text, by=by)
+                request = describe(record, remark, "answered" if is_answer else "joined", todo_id=work.todo.id)
+                request = replace(request, is_pending=not is_answer)
+            case Join(work):
+                request = replace(describe(record, remark, "joined", todo_id=work.todo.id), is_pending=True)
+            case Mail(work):
+                if earlier and earlier.message_id:
+                    return False
+                request = describe(record, remark, "joined", todo_id=work.todo.id)
+                request = replace(request, is_pending=True, message_id=await _mail(tx, remark, work))
+            case FollowUp() as decision:
+                id = await self.follow_ups.for_remark(tx, record, remark, decision, event_id=event_id)
+                has_joined = any(each.todo.id == id for each in record.work)
+                request = describe(record, remark, "joined" if has_joined else "started", todo_id=id)
+        await self._store(tx, record, remark, request)
+        return is_new or request.disposition != "declined"
+
+    async def include(self, tx: TodoTransaction, record: Record, remark: Remark, *, todo_id: str) -> None:
+        """Record that the task of a starting run has a remark, which therefore needs no other way to the agent."""
+        if remark.is_bot or not isinstance(decide.remark(record, remark), Join | Mail | FollowUp):
+            return
+        earlier = record.requests.get(remark.key)
+        if earlier and earlier.message_id:
+            tx.changes += await MessageStore(tx).cancel(earlier.message_id, None)
+        if record.pull and not earlier:
+            await OwnPulls(tx).reset_rounds(record.pull)
+        await self._store(tx, record, remark, describe(record, remark, "joined", todo_id=todo_id))
+
+    async def _store(self, tx: TodoTransaction, record: Record, remark: Remark, request: Request) -> None:
+        await IssueStore(tx, record.source.name).dispose(request)
+        if record.source.respond_to and request.disposition != "declined" and remark.key not in record.requests:
+            activity = remark.activity
+            origin = record.origin.at_pull(activity.issue.ref.number) if remark.on_pull else record.origin
+            await self.replies.react(tx, origin, activity.action, activity.key)
+
+
+def describe(
+    record: Record, remark: Remark, disposition: Disposition, *, reason: str = "", todo_id: str | None = None
+) -> Request:
+    activity = remark.activity
+    return Request(
+        source=record.source.name,
+        key=remark.key,
+        subject=record.origin.subject,
+        kind="review" if decide.asks_for_changes(activity) else "comment",
+        on_pull=remark.on_pull,
+        actor=activity.actor,
+        made_at=milliseconds(activity.at),
+        url=activity.url,
+        disposition=disposition,
+        reason=reason,
+        todo_id=todo_id,
+    )
+
+
+async def _mail(tx: TodoTransaction, remark: Remark, work: Work) -> str | None:
+    """Return the message's id. A remark that is too long for a message waits for the end of the attempt."""
+    body = wording.mail(remark, work.todo)
+    if len(body.encode()) > MAX_BODY:
+        return None
+    new = NewMessage(sender="postroom", recipient=work.todo.owner, kind=MAIL_KIND, body=body)
+    tx.changes += await MessageStore(tx).send(new)
+    return new.id

@@ -1,0 +1,113 @@
+"""Create the todos that continue a subject's work, and count the automatic ones."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from postroom.issues import decide, wording
+from postroom.issues.model import FEEDBACK, MAX_ROUNDS, FollowUp, Record, Remark
+from postroom.issues.publishing.model import REPAIR, OwnPull
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies
+from postroom.issues.store import IssueStore
+from postroom.queue.notifications.model import Item, excerpt
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.intake import Intake, RuleTodo
+from postroom.sources.rules import fit_key
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUps:
+    """Works in the caller's transaction. The queue of `queue_of` exists."""
+
+    todos: Todos
+    replies: Replies
+    notifications: Notifications
+
+    async def for_remark(
+        self, tx: TodoTransaction, record: Record, remark: Remark, decision: FollowUp, *, event_id: str
+    ) -> str:
+        """Return the id of the follow-up that has the remark's text."""
+        await _count(tx, record, decision)
+        activity, name = remark.activity, wording.name_of(record, on_pull=remark.on_pull)
+        facts = {"text": wording.remark(activity), "url": activity.url or activity.issue.url}
+        new = _new_todo(record, FEEDBACK, f"Address the feedback on {name}", facts, on_pull=remark.on_pull)
+        new = new.model_copy(update={"trusted": not decision.needs_approval})
+        made = RuleTodo(event_id=event_id, source=record.source.name, rule=FEEDBACK, todo=new, appends=True)
+        [link] = await Intake(self.todos, tx).receive([made])
+        return link.id
+
+    async def for_defects(
+        self, tx: TodoTransaction, record: Record, decision: FollowUp, *, reports: Mapping[str, str]
+    ) -> None:
+        """Create or update the repair of the pull request's head. `reports` are the failures' logs by check id."""
+        assert record.pull
+        await _count(tx, record, decision)
+        name, failures = record.source.name, decide.failures(record)
+        await IssueStore(tx, name).see(record.pull, decide.defects(record))
+        url = next((each.url for each in failures if re.match("https?://", each.url)), record.pull.url)
+        facts = {"text": wording.repair(record, failures, reports), "url": url, "ref": record.forge.head}
+        new = _new_todo(record, REPAIR, wording.repair_title(record, failures), facts, on_pull=True)
+        await self.todos.create_in(tx, [Draft(todo=new, created_by=f"source:{name}", source=name)], replace=True)
+
+    async def stop(self, tx: TodoTransaction, record: Record, *, is_unheard: bool = False) -> None:
+        """Wait for a person, and say so once. `is_unheard` means that a bot's review is left unaddressed."""
+        pull, pulls = record.pull, OwnPulls(tx)
+        assert pull
+        if not pull.stopped_at:
+            await pulls.set_stopped(pull, is_stopped=True)
+            await self.replies.say(tx, record.origin.at_pull(pull.number), wording.STOPPED)
+            await self.notify(tx, record, f"{wording.name_of(record)} stopped after {MAX_ROUNDS} automatic follow-ups")
+        if is_unheard:
+            await IssueStore(tx, pull.source).see(pull, [unheard_key(await pulls.lock(pull))])
+
+    async def notify(self, tx: TodoTransaction, record: Record, headline: str) -> None:
+        """Send the notification `pull_request`."""
+        pull = record.pull
+        assert pull
+        item = Item(
+            event="pull_request",
+            headline=excerpt(headline, 120),
+            detail=f"{excerpt(pull.title, 120)}\n{pull.url}",
+            path=f"/todos/{pull.todo_id}",
+            queue=pull.queue,
+        )
+        await self.notifications.add(tx, [item])
+
+
+def unheard_key(pull: OwnPull) -> str:
+    """Marks a stop that left a bot's review unaddressed. Passing checks do not end such a stop."""
+    return f"unheard@{pull.stopped_at}"
+
+
+def queue_of(record: Record) -> str:
+    return record.pull.queue if record.pull else record.work[0].todo.queue if record.work else record.source.queue
+
+
+async def _count(tx: TodoTransaction, record: Record, decision: FollowUp) -> None:
+    if decision.takes_round and record.pull:
+        await OwnPulls(tx).count_round(record.pull)
+
+
+def _new_todo(record: Record, kind: str, title: str, facts: dict[str, str], *, on_pull: bool) -> NewTodo:
+    """A follow-up goes the way of the todo that was published last, or else of the newest one."""
+    pull, origin = record.pull, record.origin
+    published = [each.todo for each in record.work if pull and each.todo.id == pull.todo_id]
+    model = next(iter(published or [each.todo for each in record.work]), None)
+    about = (
+        {"number": wording.number_of(record), "branch": pull.branch} if pull and on_pull else {"number": origin.item}
+    )
+    is_open = record.forge.pull_state == "open"
+    return NewTodo(
+        queue=queue_of(record),
+        kind=kind,
+        title=title[:500],
+        payload={"repository": origin.repository, **about, **facts},
+        subject=origin.subject,
+        idempotency_key=fit_key(f"{origin.source}:{wording.name_of(record) if is_open else origin.subject}:{kind}"),
+        assignee=model.assignee if model else None,
+        priority=model.priority if model else None,
+    )

@@ -1,0 +1,158 @@
+-- See todos.sql for the marks in braces. Forges ignore case in repository names.
+
+-- name: track
+insert into issues (source, subject, repository, item, since)
+values (:source, :subject, :repository, :item, coalesce(cast(:since as bigint), {now} / 1000 * 1000))
+on conflict do nothing;
+
+-- name: wake
+update issues set wakes = wakes + 1
+where source = :source and subject = :subject
+returning repository;
+
+-- name: subjects_of
+select item, subject, settled_at from issues
+where source = :source and lower(repository) = lower(:repository) and item {in items};
+
+-- name: due
+-- The subjects that were woken, and those with an open pull request.
+select subject, repository, wakes > looked, digest from issues
+where source = :source and lower(repository) = lower(:repository) and wakes > looked
+union all
+select pull_requests.subject, pull_requests.repository, issues.subject is null, digest from pull_requests
+left join issues on issues.source = pull_requests.source and issues.subject = pull_requests.subject
+where pull_requests.source = :source and state = 'open' and lower(pull_requests.repository) = lower(:repository)
+  and coalesce(wakes = looked, true);
+
+-- name: get
+select since, wakes, {now} from issues where source = :source and subject = :subject;
+
+-- name: lock
+select 1 from issues where source = :source and subject = :subject
+{for update};
+
+-- name: looked
+update issues
+set looked = case when :wakes > looked then :wakes else looked end, settled_at = :settled_at, digest = :digest,
+    verdict = :verdict, problem = :problem
+where source = :source and subject = :subject;
+
+-- name: failed
+update issues set problem = :problem, wakes = wakes + 1
+where source = :source and subject = :subject;
+
+-- name: problems
+select source, subject, problem from issues where problem is not null and source {in sources}
+order by source, subject;
+
+-- name: verdict
+select verdict from issues where source = :source and subject = :subject;
+
+-- name: work
+-- Newest first. Follow-ups have the subject but no event; a rule's todos may have a variant of the subject, or another.
+with linked as (
+  select todo_id, rule from events
+  join event_todos on event_todos.event_id = events.id
+  where events.source = :source and events.subject = :subject
+)
+select id in (select todo_id from linked where rule = 'issue-assigned'),
+       trusted and event_id is not null and created_at > {now} - 86400000,
+       (select max(asked_at) from questions where todo_id = todos.id and answer is null),
+       (select max(made_at) from requests where todo_id = todos.id and not on_pull),
+       exists (select 1 from runs where todo_id = todos.id and lease_id = todos.lease_id),
+       todos.*
+from todos
+where id in (
+  select id from (
+    select todo_id as id from linked
+    union
+    select id from todos
+    where subject in (
+      select cast(:subject as text) union select subject from todos where id in (select todo_id from linked)
+    ) and substr(subject, 1, length(:subject)) = :subject
+  ) as found
+)
+order by id desc;
+
+-- name: is_publishing
+select 1 from todos where subject = '_outbox:' || :subject and state <> 'done' and reason is null limit 1;
+
+-- name: was_answered
+select 1 from questions where todo_id {in ids} and answer = :answer;
+
+-- name: has_made_work
+-- Whether any event about the subject has made a todo, also one that is deleted by now.
+select 1 from events
+join event_todos on event_todos.event_id = events.id
+where source = :source and subject = :subject
+limit 1;
+
+-- name: events
+select key, id, (select min(todo_id) from event_todos where event_id = events.id) from events
+where source = :source and key {in keys};
+
+-- name: requests
+select * from requests where subject = :subject
+order by decided_at, made_at, key;
+
+-- name: known
+select key from requests where source = :source and key {in keys};
+
+-- name: of_todo
+select * from requests where todo_id = :todo_id
+order by made_at;
+
+-- name: dispose
+-- Only a request that still has to reach an agent can get another disposition.
+insert into requests (source, key, subject, kind, on_pull, actor, made_at, url, disposition, reason, todo_id, is_pending,
+                      message_id, decided_at)
+values (:source, :key, :subject, :kind, :on_pull, :actor, coalesce(cast(:made_at as bigint), {now}), :url, :disposition,
+        :reason, :todo_id, :is_pending, :message_id, {now})
+on conflict (source, key) do update
+set disposition = :disposition, reason = :reason, todo_id = :todo_id, is_pending = :is_pending,
+    message_id = :message_id, decided_at = {now}
+where requests.is_pending;
+
+-- name: pending
+select key, message_id from requests where todo_id = :todo_id and is_pending;
+
+-- name: settle_mail
+-- The attempt that the messages were for has ended.
+update requests
+set is_pending = not exists (
+      select 1 from deliveries
+      where deliveries.message_id = requests.message_id and state in ('awaiting_ack', 'delivered', 'acknowledged')
+    ),
+    message_id = null
+where todo_id = :todo_id and is_pending and message_id is not null;
+
+-- name: seen
+select key from feedback_seen where source = :source and repository = lower(:repository) and number = :number;
+
+-- name: see
+insert into feedback_seen (source, repository, number, key)
+select :source, lower(:repository), :number, key from {rows: key text}
+where true
+on conflict do nothing;
+
+-- name: find_number
+select number from feedback_seen where key = :key and source = :source and repository = lower(:repository)
+order by number desc
+limit 1;
+
+-- name: outlets
+select source, provider, publish, replies, responds from outlets order by source, publish, replies;
+
+-- name: forget_outlets
+delete from outlets where daemon = :daemon;
+
+-- name: add_outlets
+insert into outlets (source, daemon, provider, publish, replies, responds)
+select name, :daemon, provider, publish, replies, responds
+from {rows: name text, provider text, publish boolean, replies boolean, responds boolean};
+
+-- name: was_run
+select 1 from runs where todo_id = :todo_id and lease_id = :lease_id;
+
+-- name: is_effect
+select 1 from todos where id = :id and queue = '_outbox';

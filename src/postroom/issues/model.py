@@ -1,0 +1,217 @@
+"""One record of everything about an issue, and the named decisions about it."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from functools import cached_property
+from typing import Any, Literal
+
+from postroom.forges.model import Activity, Check, Issue, PullRequest
+from postroom.issues.publishing.model import REPAIR, OwnPull, PullState
+from postroom.issues.publishing.origin import Origin, facts_of
+from postroom.queue.todos.model import Todo
+from postroom.sources.settings import Source
+
+MAX_ROUNDS = 3
+SECOND_MS = 1000
+"""Forges give times in whole seconds."""
+ISSUE = "issue"
+"""The kind of the presets' todo for an issue."""
+FEEDBACK = "feedback"
+"""The kind of the todo for reviews and comments."""
+CATCH_UP = "catch-up"
+"""The kind of the todo that takes in what a person pushed during a run."""
+FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP)
+
+Disposition = Literal["started", "joined", "answered", "declined"]
+
+
+def milliseconds(at: datetime) -> int:
+    return int(1000 * at.timestamp())
+
+
+@dataclass(frozen=True, kw_only=True)
+class Work:
+    """A todo about an issue."""
+
+    todo: Todo
+    was_assigned: bool = False
+    """An assignment asked for it."""
+    counts_today: bool = False
+    """An event made it in the last 24 hours, and a runner may start it."""
+    asked_at: int | None = None
+    """When it asked the question that blocks it."""
+    requested_at: int | None = None
+    """The time of the latest request on the issue that it carries, by the forge's clock."""
+    in_run: bool = False
+    """A runner holds its lease."""
+
+    @cached_property
+    def facts(self) -> dict[str, Any]:
+        return facts_of(self.todo)
+
+    @property
+    def is_live(self) -> bool:
+        return not self.todo.is_finished
+
+    @property
+    def is_started(self) -> bool:
+        """Somebody works on it, or may still finish it late."""
+        return self.todo.lease_id is not None
+
+    def is_waiting(self, kind: str) -> bool:
+        """Return whether it is of this kind, and its payload can still change."""
+        return self.is_live and not self.is_started and self.todo.kind == kind
+
+    def is_about(self, subject: str) -> bool:
+        """Return whether the todo has this subject, or a variant of it for a queue or assignee."""
+        return f"{self.todo.subject}@".startswith(f"{subject}@")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Request:
+    """One row of the table `requests`: a label, comment or review, and what became of it."""
+
+    source: str
+    key: str
+    subject: str
+    kind: Literal["label", "comment", "review"]
+    """`review` asks for changes or has line comments. Any other review counts as a comment."""
+    on_pull: bool = False
+    actor: str
+    made_at: int | None
+    """By the forge's clock. None stands for now."""
+    url: str
+    disposition: Disposition
+    reason: str = ""
+    todo_id: str | None = None
+    is_pending: bool = False
+    """It has joined a todo whose agent has not been seen to get it."""
+    message_id: str | None = None
+    """The message that takes it to the todo's current attempt."""
+    decided_at: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class Checks:
+    """The CI results of a pull request's head."""
+
+    results: Sequence[Check] = ()
+    refused: Sequence[str] = ()
+    """The kinds of results that the token may not read."""
+    red_on_base: Collection[str] = ()
+    """The names of the failed checks that fail on the base branch too."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class View:
+    """What the forge says now."""
+
+    issue: Issue | None = None
+    """None if it is deleted or transferred, or the subject names none."""
+    history: Sequence[Activity] = ()
+    own: OwnPull | None = None
+    """Our pull request as it was stored before the forge was asked."""
+    pull: PullRequest | None = None
+    """None if there is none, or it is deleted."""
+    pull_history: Sequence[Activity] = ()
+    checks: Checks = Checks()
+    account: str = ""
+    """The token's account."""
+
+    @property
+    def pull_state(self) -> PullState | None:
+        """A deleted pull request counts as closed."""
+        if not self.pull:
+            return "closed" if self.own else None
+        return "open" if self.pull.open else "merged" if self.pull.merged else "closed"
+
+    @property
+    def head(self) -> str:
+        return (self.pull and self.pull.head_sha) or (self.own.head if self.own else "")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Record:
+    """One subject: what is stored about it, and what the forge says."""
+
+    source: Source
+    origin: Origin
+    forge: View = View()
+    work: Sequence[Work] = ()
+    """The subject's todos, newest first."""
+    is_publishing: bool = False
+    pull: OwnPull | None = None
+    """The current row of `forge.own`."""
+    handled: Collection[str] = ()
+    """The pull request's former heads, and its defects that a repair was made for."""
+    requests: Mapping[str, Request] = field(default_factory=dict)
+    since: int = 0
+    """Comments on the issue from before this time are context, not requests."""
+    now: int = 0
+
+    @property
+    def live(self) -> list[Work]:
+        return [each for each in self.work if each.is_live]
+
+    def work_of(self, todo: Todo) -> Work:
+        """Return a todo's entry. One without a subject has none stored."""
+        return next((each for each in self.work if each.todo.id == todo.id), Work(todo=todo))
+
+
+@dataclass(frozen=True, kw_only=True)
+class Remark:
+    """A comment or review, without its hidden text."""
+
+    key: str
+    activity: Activity
+    on_pull: bool = False
+    """It is on our pull request, not on the issue."""
+    is_trusted: bool = True
+    is_bot: bool = False
+
+
+@dataclass(frozen=True)
+class Decline:
+    """Do nothing, for this reason."""
+
+    reason: str
+
+
+@dataclass(frozen=True)
+class Answer:
+    """Take the comment as the answer to this todo's question."""
+
+    work: Work
+
+
+@dataclass(frozen=True)
+class Join:
+    """Leave the remark to the next run of this todo, whose task will have it."""
+
+    work: Work
+
+
+@dataclass(frozen=True)
+class Mail:
+    """Send the remark to the agent that works on this todo."""
+
+    work: Work
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowUp:
+    """Create a follow-up, or add to the waiting one."""
+
+    takes_round: bool = False
+    needs_approval: bool = False
+
+
+@dataclass(frozen=True)
+class Stop:
+    """The automatic rounds are used up."""
+
+
+@dataclass(frozen=True)
+class Wait:
+    """Decide again once other work on the subject has ended."""

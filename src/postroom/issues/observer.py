@@ -1,0 +1,124 @@
+"""What the transitions of todos cause. The effects are stored by whichever process made the transition."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import get_args
+
+from postroom.agents.messages.store import MessageStore
+from postroom.issues.outlets import Outlets
+from postroom.issues.publishing import merges, wording
+from postroom.issues.publishing.delivery import PostedReply
+from postroom.issues.publishing.effects import COMMENT, PUBLISH, NewComment, Publication, Submission
+from postroom.issues.publishing.origin import Origin, origin_of
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies, reply_target
+from postroom.issues.publishing.status import is_reported
+from postroom.issues.store import IssueStore, look_soon
+from postroom.queue.outbox.model import Effect
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.transitions import Kind, Observer, TodoTransaction, Transition
+from postroom.sources.access import FORGE_KINDS
+
+
+def observe(outbox: Outbox, outlets: Outlets) -> None:
+    """Subscribe to the transitions of this process."""
+    effects = _Effects(outbox=outbox, outlets=outlets, replies=Replies(outbox, outlets))
+    outbox.todos.observe(Observer(handle=effects.on_todos, kinds=_NeededKinds(outlets)))
+    outbox.todos.observe(Observer(handle=effects.on_effects, kinds={"done", "dead", "cancelled"}, queues={OUTBOX}))
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Effects:
+    outbox: Outbox
+    outlets: Outlets
+    replies: Replies
+
+    async def on_todos(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
+        for each in transitions:
+            todo, outlet = each.todo, self.outlets.get(each.todo.source)
+            if not (outlet and (origin := origin_of(outlet, todo))):
+                continue
+            if outlet.responds and each.kind != "created":
+                await _pass_on_requests(tx, origin, each)
+            if not is_reported(todo):
+                continue
+            if each.kind == "done" and outlet.publish:
+                await self._submit(tx, origin, todo)
+            await self.replies.refresh(tx, origin)
+            if each.kind == "asked":
+                await self.replies.comment(tx, origin, wording.question(todo, on_forge=outlet.provider in FORGE_KINDS))
+            elif each.kind == "dead":
+                target = await reply_target(OwnPulls(tx), origin, todo)
+                await self.replies.comment(tx, target, wording.failure(todo, responds=outlet.responds))
+
+    async def on_effects(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
+        for each in transitions:
+            effect = each.todo
+            if effect.kind == PUBLISH:
+                await self._report_publication(tx, each.kind, effect)
+            elif effect.kind == COMMENT and each.kind == "done":
+                await PostedReply(tx, NewComment.model_validate_json(effect.payload or "").origin, effect.id).forget()
+
+    async def _submit(self, tx: TodoTransaction, origin: Origin, todo: Todo) -> None:
+        was_run = await tx.run("issues.was_run", todo_id=todo.id, lease_id=todo.lease_id)
+        effect = Effect(
+            kind=PUBLISH,
+            title=f"Publish {origin.subject}",
+            payload=Submission(origin=origin, todo_id=todo.id, lease_id=todo.lease_id or "").model_dump(),
+            subject=origin.subject,
+            source=None if was_run else origin.source,
+            daemon=self.outbox.daemon if was_run else None,  # a run reports to the daemon that has its commits
+        )
+        await self.outbox.add(tx, effect)
+        await TodoChanges(self.outbox.todos, tx).set_merge_state([todo.id], "open")
+
+    async def _report_publication(self, tx: TodoTransaction, kind: Kind, effect: Todo) -> None:
+        submission = Submission.model_validate_json(effect.payload or "")
+        origin, changes = submission.origin, TodoChanges(self.outbox.todos, tx)
+        publication = Publication.model_validate_json(effect.result or "") if kind == "done" else None
+        await merges.record_publication(changes, origin.subject, publication.outcome if publication else "failed")
+        await self.replies.refresh(tx, origin)
+        if kind == "dead":
+            await self.replies.comment(tx, origin, wording.unpublished(effect))
+        elif publication and (comment := publication.comment):
+            await self.replies.comment(tx, comment.origin, comment.message)
+        if publication and publication.outcome in ("opened", "updated"):
+            await look_soon(tx, origin.source, origin.subject)  # people may have spoken before it was stored
+            note = f"settled by {submission.todo_id}"
+            if await changes.dismiss_before(submission.todo_id, subject=origin.subject, note=note):
+                await self.replies.comment(tx, origin, wording.settled(publication.url))
+
+
+async def _pass_on_requests(tx: TodoTransaction, origin: Origin, transition: Transition) -> None:
+    """Take back the messages for an attempt that has ended, and have a look find a way for what has not arrived."""
+    store, todo = IssueStore(tx, origin.source), transition.todo
+    if not (pending := await store.pending(todo.id)):
+        return
+    if transition.kind != "claimed":
+        await store.settle_mail(todo.id)
+        for id in filter(None, (message_id for _, message_id in pending)):
+            tx.changes += await MessageStore(tx).cancel(id, None)
+    await look_soon(tx, origin.source, origin.subject)
+
+
+class _NeededKinds:
+    """A live view of the transitions that the sources need. Without any, the queue keeps its fast path."""
+
+    def __init__(self, outlets: Outlets) -> None:
+        self._outlets = outlets
+
+    def __iter__(self) -> Iterator[Kind]:
+        outlets = self._outlets.all()
+        if any(each.replies or each.responds for each in outlets):
+            yield from get_args(Kind)
+        elif any(each.publish for each in outlets):
+            yield "done"
+
+    def __contains__(self, kind: object) -> bool:
+        return any(kind == each for each in self)
+
+    def __len__(self) -> int:
+        return sum(1 for _ in self)

@@ -1,0 +1,52 @@
+"""The outbox effect that removes a merged pull request's branch. No unmerged commit is lost."""
+
+import asyncio
+from dataclasses import dataclass
+from pathlib import Path
+
+from postroom.issues.publishing.effects import DAEMON
+from postroom.issues.publishing.origin import Origin, open_forge
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.queue.outbox.model import Attempt, RetryAfter
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.todos.model import TodoFilter
+from postroom.runners.checkout import FETCH_TIMEOUT_S, Checkout
+from postroom.runners.service import Runners
+from postroom.sources.connections import Connections
+
+TIMEOUT_S = 4 * FETCH_TIMEOUT_S
+RUN_WAIT_S = 5
+
+
+@dataclass(frozen=True, kw_only=True)
+class Cleanup:
+    """Any daemon with the source can do it. A branch on another machine is dealt with by the subject's next run."""
+
+    outbox: Outbox
+    runners: Runners
+    connections: Connections
+
+    async def perform(self, attempt: Attempt) -> dict[str, list[str]]:
+        """Return the branches that were kept."""
+        origin = Origin.model_validate(attempt.payload)
+        pull = (await OwnPulls(self.outbox.db).of_subject(origin.subject))[-1]
+        if pull.number != origin.ref.number or not self.connections.source(origin.source).publish:
+            return {"kept": [pull.branch]}
+        page = await self.outbox.todos.find(DAEMON, TodoFilter(subject=pull.subject))
+        runs = [run for todo in page.todos for run in await self.runners.list_runs(todo.id)]
+        if any(not run.ended_at for run in runs):  # a cancelled run still saves its work to the branch
+            raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
+        forge, repository = await open_forge(self.connections, origin)
+        folders = self.runners.repositories() & {Path(run.repository) for run in runs if run.repository}
+        folders |= {Path(pull.folder)} if pull.daemon == self.outbox.daemon else set()
+        kept = []
+        for checkout in (Checkout(folder, forge.git_environment()) for folder in sorted(folders)):
+            kept += await asyncio.to_thread(checkout.remove_merged, pull.branch, pull.head, url=repository.clone_url)
+        tip = await forge.branch_head(pull.branch)
+        if tip == pull.head:
+            for stacked in await forge.pulls_based_on(pull.branch):  # deleting their base would close them
+                await forge.retarget(stacked.number, (await forge.pull_request(pull.number)).base)
+            await forge.delete_branch(pull.branch)
+        elif tip:
+            kept.append(f"{pull.branch} on the forge")
+        return {"kept": kept}

@@ -1,0 +1,190 @@
+"""The owner of issues, as webhooks, polls and runners see it."""
+
+import logging
+import math
+import re
+import time
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+
+from postroom.core.problem import Problem
+from postroom.errors import Unavailable
+from postroom.forges.errors import BadToken, ForgeError, RateLimited
+from postroom.forges.markup import marker_of
+from postroom.forges.model import Action, Issue
+from postroom.issues import state
+from postroom.issues.conversation import Conversation
+from postroom.issues.follow_ups import FollowUps
+from postroom.issues.look import Looks
+from postroom.issues.model import milliseconds
+from postroom.issues.observer import observe
+from postroom.issues.outlets import Outlets
+from postroom.issues.publishing.effects import PULL_MARKER, describe
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.origin import Origin, parse_origin
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies
+from postroom.issues.recorder import Recorder
+from postroom.issues.starting import Starter
+from postroom.issues.store import IssueStore, look_soon
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.arrival import Arrival
+from postroom.sources.model import Facts, Stored
+from postroom.sources.polling.model import Poll
+from postroom.sources.registry import Sources
+from postroom.sources.rules import fit_key
+from postroom.sources.settings import Source
+from postroom.sources.trust import has_name
+
+SWEEP_S = 300.0
+"""How often the open labelled issues and our open pull requests are compared with what is stored."""
+FEEDBACK_ACTIONS = (*state.REMARKS, Action.COMMENT_EDITED)
+
+logger = logging.getLogger(__name__)
+
+
+class Issues:
+    """Stores events, finds out which subjects they concern, and looks at those."""
+
+    def __init__(self, *, sources: Sources, outbox: Outbox, notifications: Notifications) -> None:
+        self._db, self._todos, self._sources = outbox.db, outbox.todos, sources
+        self._pulls = OwnPulls(outbox.db)
+        self._swept_at: defaultdict[tuple[str, str], float] = defaultdict(lambda: -math.inf)
+        self.outlets = Outlets(outbox, sources=lambda: sources.all)
+        observe(outbox, self.outlets)
+        replies = Replies(outbox, self.outlets)
+        follow_ups = FollowUps(todos=outbox.todos, replies=replies, notifications=notifications)
+        conversation = Conversation(todos=outbox.todos, replies=replies, follow_ups=follow_ups)
+        self._recorder = Recorder(todos=outbox.todos, replies=replies)
+        self._looks = Looks(
+            outbox=outbox, recorder=self._recorder, replies=replies, follow_ups=follow_ups, conversation=conversation
+        )
+        self.before_start = Starter(todos=outbox.todos, sources=sources, conversation=conversation).before_start
+
+    async def record(self, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]:
+        """Store events with what they do to todos."""
+        return await self._recorder.record(tx, arrivals)
+
+    async def take_webhook(self, source: Source, facts: Facts) -> bool:
+        """Ask for a look at what a webhook is about. Return whether it is feedback, which skips the rules."""
+        pull = await self._find_pull(source, facts) if source.publish else None
+        if not pull or pull.state == "merged":  # after a fast-forward, its head's checks are the base branch's
+            return False
+        await self._todos.transaction(lambda tx: look_soon(tx, source.name, pull.subject))
+        return facts.provenance.is_check or facts.issue.did(*FEEDBACK_ACTIONS)
+
+    async def find_feedback(self, poll: Poll) -> Collection[str]:
+        """Return the ids of the activities that are feedback on our pull requests, and so skip the rules."""
+        remarks = [each for each in poll.activities if each.issue.ref.pull and each.action in FEEDBACK_ACTIONS]
+        pulls = {each.issue.ref: each.issue for each in remarks} if poll.source.publish else {}
+        ours = {ref for ref, pull in pulls.items() if await self._is_ours(poll, pull)}
+        return {each.id for each in remarks if each.issue.ref in ours}
+
+    async def wake(self, tx: TodoTransaction, poll: Poll) -> None:
+        """Make a look due at each subject that a poll has news about."""
+        store = IssueStore(tx, poll.source.name)
+        earliest = {each.issue.ref: each for each in reversed(poll.activities)}
+        for ref in earliest if poll.source.publish else ():
+            if ref.pull and (pull := await OwnPulls(tx).by_number(poll.source.name, poll.repository, ref.number)):
+                await store.track(_origin(poll.source, pull.subject, pull.repository))
+                await store.wake(pull.subject)
+        await _wake_issues(store, poll, {each.issue: milliseconds(each.at) for each in earliest.values()})
+
+    async def look(self, poll: Poll) -> None:
+        """Look at the subjects that are due in a repository. Raise only errors that would hit all of them."""
+        source, store = poll.source, IssueStore(self._db, poll.source.name)
+        is_polled, key = source.polls(poll.repository), (source.name, poll.repository.lower())
+        if is_sweep := time.monotonic() > self._swept_at[key] + SWEEP_S:
+            if is_polled and source.trust.label:
+                await self._sweep(poll)
+            self._swept_at[key] = time.monotonic()
+        for due in await store.due(poll.repository):
+            origin = _origin(source, due.subject, due.repository)
+            try:
+                if due.digest is None:
+                    await store.track(origin)
+                is_due = due.is_woken or (source.publish and (is_sweep or not is_polled))
+                if is_due or (source.publish and await self._looks.has_news(poll, origin, due.digest)):
+                    await self._looks.look(poll, origin)
+            except (RateLimited, BadToken, Unavailable):
+                raise
+            except ForgeError as error:
+                await store.failed(due.subject, f"the forge cannot be read: {describe(error)}")
+            except Exception:
+                logger.exception("looking at %s failed", due.subject)
+                await store.failed(due.subject, "an internal error occurred; the daemon's log has the traceback")
+
+    async def problems(self) -> list[Problem]:
+        """Return the subjects that cannot be looked at, or whose pull requests need a person."""
+        names = [name for name, source in self._sources.all.items() if source.is_followed]
+        return [_stopped_pull(pull) for pull in await self._pulls.list_open() if pull.stopped_at] + [
+            Problem(
+                kind="pull_request",
+                name=source,
+                what=f"{subject.partition(':')[2] or subject} needs attention",
+                why=problem,
+                since=None,
+                fix=f"postroom source poll {source}",
+            )
+            for source, subject, problem in (await self._db.run("issues.problems", sources=names) if names else ())
+        ]
+
+    async def _sweep(self, poll: Poll) -> None:
+        """Wake the open labelled issues that have changed since their last look, or never had one."""
+        store = IssueStore(self._db, poll.source.name)
+        issues = {str(each.ref): each for each in await poll.forge.open_issues(poll.source.trust.label)}
+        rows = await store.subjects_of(poll.repository, issues)
+        settled = {item for item, _, at in rows if at == milliseconds(issues[item].updated_at)}
+        await _wake_issues(store, poll, {issue: None for item, issue in issues.items() if item not in settled})
+
+    async def _is_ours(self, poll: Poll, pull: Issue) -> bool:
+        """A pull request that we are just opening is not stored yet, but its marker names the effect."""
+        if own := await self._pulls.by_number(poll.source.name, poll.repository, pull.ref.number):
+            return own.state != "merged"
+        marker = marker_of(pull.body) or ""
+        is_opening = marker.startswith(PULL_MARKER) and pull.author == await poll.forge.account()
+        return is_opening and bool(await self._db.run("issues.is_effect", id=marker.removeprefix(PULL_MARKER)))
+
+    async def _find_pull(self, source: Source, facts: Facts) -> OwnPull | None:
+        name, repository = source.name, facts.repository
+        number: int | None = None
+        if re.fullmatch(r"!\d{1,15}" if source.provider == "gitlab" else r"#\d{1,15}", facts.number):
+            number = int(facts.number[1:])
+        elif facts.provenance.is_check and facts.provenance.code != "fork":
+            if pull := await self._pulls.by_head(name, repository, branch=facts.branch, commit=facts.ref):
+                return pull
+            number = await IssueStore(self._db, name).find_number(repository, facts.ref)
+        return await self._pulls.by_number(name, repository, number) if number else None
+
+
+async def _wake_issues(store: IssueStore, poll: Poll, issues: dict[Issue, int | None]) -> None:
+    """Wake the subjects of issues. An open labelled one without any gets one, whose conversation begins as given."""
+    source = poll.source
+    by_item = {state.item_of(source, each.ref): each for each in issues}
+    subjects = {subject: item for item, subject, _ in await store.subjects_of(poll.repository, by_item)}
+    for item in sorted(by_item.keys() - subjects.values()):
+        issue = by_item[item]
+        if issue.open and not issue.ref.pull and has_name(issue.labels, source.trust.label):
+            subject = fit_key(f"{source.provider}:{poll.repository}{item}")
+            await store.track(_origin(source, subject, poll.repository), since=issues[issue])
+            subjects[subject] = item
+    for subject in sorted(subjects):
+        await store.wake(subject)
+
+
+def _stopped_pull(pull: OwnPull) -> Problem:
+    return Problem(
+        kind="pull_request",
+        name=pull.source,
+        what=f"pull request {pull.number} of {pull.repository} stopped after {pull.rounds} automatic follow-ups",
+        why=f"it still needs work; to continue, comment on {pull.url}",
+        since=pull.stopped_at,
+        fix=f"postroom trace {pull.todo_id}",
+        todo_id=pull.todo_id,
+    )
+
+
+def _origin(source: Source, subject: str, repository: str) -> Origin:
+    return parse_origin(source, subject) or Origin(source=source.name, subject=subject, repository=repository, item="")

@@ -1,0 +1,183 @@
+"""Load the record of a subject: first what the forge says, then what is stored. Nothing is written here."""
+
+import asyncio
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from postroom.core.db import Database, Transaction
+from postroom.forges.errors import Missing, Moved
+from postroom.forges.forge import Forge
+from postroom.forges.model import Action, Activity, CheckState, PullRequest, Quoted, Ref
+from postroom.issues import decide
+from postroom.issues.model import Checks, Record, Remark, View, milliseconds
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.origin import Origin
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.store import IssueStore
+from postroom.sources.hidden import remove_comments
+from postroom.sources.issues import is_own
+from postroom.sources.polling.model import Poll
+from postroom.sources.settings import Source
+
+REMARKS = (Action.COMMENT, Action.REVIEW)
+UNTRUSTED = "who has no write access"
+_COMMIT = re.compile(r"[0-9a-f]{40,64}")
+
+
+async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks: bool = True) -> View:
+    """Ask the forge, except about checks. Remarks are read before the states that they are judged by."""
+    pulls = await OwnPulls(db).of_subject(origin.subject)
+    view = View(own=await _current_pull(forge, pulls), account=await forge.account() if with_remarks else "")
+    if own := view.own:
+        with suppress(Missing):
+            if with_remarks:
+                view = replace(view, pull_history=await forge.activities(Ref(number=own.number, pull=True)))
+        view = replace(view, pull=await read_pull(forge, own))
+    if origin.item:
+        try:
+            issue, history = await forge.thread(origin.ref)
+        except (Missing, Moved):
+            await forge.repository()  # raises if it is the repository that has become invisible
+        else:
+            view = replace(view, issue=issue, history=history)
+    return view
+
+
+async def read_pull(forge: Forge, own: OwnPull) -> PullRequest | None:
+    try:
+        return await forge.pull_request(own.number)
+    except Missing:
+        await forge.repository()
+        return None
+
+
+async def with_checks(view: View, forge: Forge, source: Source) -> View:
+    """Add the results of an open pull request's head and, if any has failed, those of its base."""
+    if not (view.pull and view.pull.open):
+        return view
+    found = await forge.check_results(view.head, pull=view.pull.number)
+    red_on_base = set()
+    if (red := decide.red_checks(source, found.checks)) and (base := await forge.branch_head(view.pull.base)):
+        on_base = (await forge.check_results(base)).checks
+        red_on_base = {each.name for each in on_base if each.state == CheckState.FAILED} & {each.name for each in red}
+    return replace(view, checks=Checks(results=found.checks, refused=found.refused, red_on_base=sorted(red_on_base)))
+
+
+async def load(db: Database | Transaction, source: Source, origin: Origin, view: View) -> Record:
+    """Combine a view with what is stored now. The subject is tracked."""
+    store, subject = IssueStore(db, source.name), origin.subject
+    since, _, now = await store.get(subject)
+    pull = view.own and await OwnPulls(db).by_number(view.own.source, view.own.repository, view.own.number)
+    return Record(
+        source=source,
+        origin=origin,
+        forge=view,
+        work=[each for each in await store.work(subject) if each.todo.thread == subject],
+        is_publishing=await store.is_publishing(subject),
+        pull=pull,
+        handled=await store.seen(pull) if pull else (),
+        requests={each.key: each for each in await store.requests(subject)},
+        since=since,
+        now=now,
+    )
+
+
+async def published_commits(db: Database, source: str, subject: str) -> list[str]:
+    """Return the commits that have been the head of a subject's branch on the forge."""
+    store, found = IssueStore(db, source), set()
+    for pull in await OwnPulls(db).of_subject(subject):
+        found |= {pull.head, *await store.seen(pull)}
+    return sorted(filter(_COMMIT.fullmatch, found))
+
+
+def item_of(source: Source, ref: Ref) -> str:
+    """Return an issue's or pull request's number as subjects and webhooks spell it."""
+    return str(ref) if source.provider == "gitlab" else f"#{ref.number}"
+
+
+def comment_key(repository: str, item: str, id: str) -> str:
+    """Name a comment in the same way whether a poll or a webhook has brought it."""
+    return f"{repository.lower()}{item}:comment:{id}"
+
+
+def request_key(record: Record, activity: Activity) -> str:
+    repository = record.origin.repository
+    if activity.action == Action.COMMENT:
+        return comment_key(repository, item_of(record.source, activity.issue.ref), activity.key)
+    return repository.lower() + activity.id
+
+
+def is_on_pull(record: Record, activity: Activity) -> bool:
+    """Return whether an activity is on our pull request. The subject itself may be somebody else's."""
+    return bool(record.pull and activity.issue.ref == Ref(number=record.pull.number, pull=True))
+
+
+def remarks_in(history: Sequence[Activity]) -> list[Activity]:
+    """Return the comments and reviews that Postroom did not write."""
+    return [each for each in history if each.action in REMARKS and not is_own(each.action, each.text)]
+
+
+async def open_remarks(db: Database | Transaction, record: Record) -> list[Activity]:
+    """Return the remarks that have no disposition or have not reached an agent, oldest first.
+
+    An issue that has never had work has no conversation.
+    """
+    has_work = record.work or record.pull or any(each.todo_id for each in record.requests.values())
+    comments = [each for each in remarks_in(record.forge.history) if each.action == Action.COMMENT]
+    on_issue = [each for each in comments if milliseconds(each.at) >= record.since]
+    on_pull = [each for each in remarks_in(record.forge.pull_history) if each.id not in record.handled]
+    found = {request_key(record, each): each for each in (on_issue if has_work else []) + on_pull}
+    known = await IssueStore(db, record.source.name).known(found)
+    known -= {key for key, each in record.requests.items() if each.is_pending}
+    return sorted((each for key, each in found.items() if key not in known), key=lambda each: each.at)
+
+
+async def read_remark(poll: Poll, record: Record, activity: Activity) -> Remark:
+    """Find out who has spoken. A stranger's text is left out, so that nothing can pass it on."""
+    is_trusted = await poll.trusts(activity.actor)
+    silent = activity.model_copy(update={"text": "", "line_comments": ()})
+    return Remark(
+        key=request_key(record, activity),
+        activity=await visible(poll, activity) if is_trusted else silent,
+        on_pull=is_on_pull(record, activity),
+        is_trusted=is_trusted,
+        is_bot=is_trusted and await poll.forge.is_bot(activity.actor),
+    )
+
+
+async def visible(poll: Poll, activity: Activity) -> Activity:
+    """Return a remark without hidden comments.
+
+    A reply to a line comment passes on the finding that began its thread, marked if it is a stranger's. Other words of
+    strangers, and a finding that was edited after the reply, are left out.
+    """
+    names = {parent.author for line in activity.line_comments for parent in line.parents}
+    trusted = {name for name in names if await poll.trusts(name)}
+
+    def quote(parent: Quoted, *, is_first: bool) -> Quoted:
+        if parent.author in trusted:
+            return parent.model_copy(update={"body": remove_comments(parent.body)})
+        is_seen = is_first and parent.updated_at is not None and parent.updated_at <= activity.at
+        return Quoted(author=f"{parent.author}, {UNTRUSTED}", body=remove_comments(parent.body) if is_seen else "")
+
+    def clean() -> Activity:
+        lines = []
+        for line in activity.line_comments:
+            parents = tuple(quote(each, is_first=not index) for index, each in enumerate(line.parents))
+            lines.append(line.model_copy(update={"body": remove_comments(line.body), "parents": parents}))
+        text = remove_comments(activity.text).strip()
+        return activity.model_copy(update={"text": text, "line_comments": tuple(lines)})
+
+    return await asyncio.to_thread(clean)
+
+
+async def _current_pull(forge: Forge, pulls: Sequence[OwnPull]) -> OwnPull | None:
+    """Return the subject's open pull request, which may be an older one that was reopened, or else its latest."""
+    if found := [each for each in pulls if each.state == "open"]:
+        return found[-1]
+    for each in pulls[:-1]:
+        if each.state == "closed" and (pull := await read_pull(forge, each)) and pull.open:
+            return each
+    return pulls[-1] if pulls else None

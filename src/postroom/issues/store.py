@@ -1,0 +1,150 @@
+"""The statements of `issues.sql` as methods."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import fields
+from typing import Any, NamedTuple
+
+from postroom.core.db import Database, Row, Transaction
+from postroom.issues.model import Request, Work
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.origin import Origin
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.polling.store import wake_poller
+
+
+class Due(NamedTuple):
+    subject: str
+    repository: str
+    is_woken: bool
+    digest: str | None
+    """Of the pull request's state and checks at the last look that left nothing to do."""
+
+
+class KnownEvent(NamedTuple):
+    id: str
+    todo_id: str | None
+
+
+class IssueStore:
+    """The subjects and requests of one source, inside a transaction or outside."""
+
+    def __init__(self, db: Database | Transaction, source: str) -> None:
+        self._db, self._source = db, source
+
+    async def track(self, origin: Origin, *, since: int | None = None) -> None:
+        """Begin to look at a subject. A known one stays as it is."""
+        await self._run("track", subject=origin.subject, repository=origin.repository, item=origin.item, since=since)
+
+    async def wake(self, subject: str) -> str | None:
+        """Make a look due at the next poll. Return the repository, or None if the subject is not tracked."""
+        return next((repository for (repository,) in await self._run("wake", subject=subject)), None)
+
+    async def subjects_of(self, repository: str, items: Collection[str]) -> list[tuple[str, str, int | None]]:
+        """Return item, subject and the update time that was last looked at in full, for these issues."""
+        return await self._run("subjects_of", repository=repository, items=sorted(items)) if items else []
+
+    async def due(self, repository: str) -> list[Due]:
+        return list({row[0]: Due(*row) for row in await self._run("due", repository=repository)}.values())
+
+    async def get(self, subject: str) -> tuple[int, int, int]:
+        """Return `since`, the count of wakes, and the database's time."""
+        [row] = await self._run("get", subject=subject)
+        return row
+
+    async def lock(self, subject: str) -> None:
+        """Keep other looks at a subject waiting until this transaction ends."""
+        await self._run("lock", subject=subject)
+
+    async def looked(
+        self, subject: str, *, wakes: int, settled_at: int | None, digest: str, verdict: str, problem: str | None
+    ) -> None:
+        """Record a look, which has answered this many wakes."""
+        values = {"settled_at": settled_at, "digest": digest, "verdict": verdict, "problem": problem}
+        await self._run("looked", subject=subject, wakes=wakes, **values)
+
+    async def failed(self, subject: str, problem: str) -> None:
+        """Record why a look failed. The subject stays due."""
+        await self._run("failed", subject=subject, problem=problem)
+
+    async def verdict(self, subject: str) -> str:
+        """Return why the last look made no repair, if that is worth saying."""
+        return next((text for (text,) in await self._run("verdict", subject=subject)), "")
+
+    async def work(self, subject: str) -> list[Work]:
+        """Return the todos that have a subject or came from its events, newest first."""
+        return [
+            Work(
+                todo=Todo(*todo),
+                was_assigned=bool(was_assigned),
+                counts_today=bool(counts_today),
+                asked_at=asked_at,
+                requested_at=requested_at,
+                in_run=bool(in_run),
+            )
+            for was_assigned, counts_today, asked_at, requested_at, in_run, *todo in await self._run(
+                "work", subject=subject
+            )
+        ]
+
+    async def is_publishing(self, subject: str) -> bool:
+        return bool(await self._run("is_publishing", subject=subject))
+
+    async def was_answered(self, ids: Collection[str], answer: str) -> bool:
+        """Return whether a question of these todos has this answer."""
+        return bool(ids and await self._run("was_answered", ids=ids, answer=answer))
+
+    async def has_made_work(self, subject: str) -> bool:
+        return bool(await self._run("has_made_work", subject=subject))
+
+    async def events(self, keys: Collection[str]) -> dict[str, KnownEvent]:
+        """Return those of these events that are stored, by key."""
+        return {key: KnownEvent(*row) for key, *row in await self._run("events", keys=sorted(keys))} if keys else {}
+
+    async def requests(self, subject: str) -> list[Request]:
+        """Return a subject's requests in the order of their dispositions."""
+        return list(map(_request, await self._run("requests", subject=subject)))
+
+    async def requests_of(self, todo_id: str) -> list[Request]:
+        return list(map(_request, await self._run("of_todo", todo_id=todo_id)))
+
+    async def known(self, keys: Collection[str]) -> set[str]:
+        """Return those of these requests that have a disposition, under whichever subject."""
+        return {key for (key,) in await self._run("known", keys=sorted(keys))} if keys else set()
+
+    async def dispose(self, request: Request) -> None:
+        await self._db.run("issues.dispose", **vars(request))
+
+    async def pending(self, todo_id: str) -> list[tuple[str, str | None]]:
+        """Return key and message id of the requests that have not reached a todo's agent."""
+        return await self._run("pending", todo_id=todo_id)
+
+    async def settle_mail(self, todo_id: str) -> None:
+        """Record which of the messages for an attempt arrived."""
+        await self._run("settle_mail", todo_id=todo_id)
+
+    async def seen(self, pull: OwnPull) -> set[str]:
+        """Return a pull request's former heads and repaired defects, and the remarks that release 0.3 handled."""
+        return {key for (key,) in await self._run("seen", repository=pull.repository, number=pull.number)}
+
+    async def see(self, pull: OwnPull, keys: Iterable[str]) -> None:
+        rows = [{"key": key} for key in sorted(set(keys))]
+        await self._run("see", repository=pull.repository, number=pull.number, rows=rows)
+
+    async def find_number(self, repository: str, commit: str) -> int | None:
+        """Return the number of our pull request whose head a commit once was."""
+        return next((number for (number,) in await self._run("find_number", repository=repository, key=commit)), None)
+
+    async def _run(self, name: str, **values: Any) -> list[Row]:
+        return await self._db.run(f"issues.{name}", source=self._source, **values)
+
+
+async def look_soon(tx: TodoTransaction, source: str, subject: str) -> None:
+    """Have a tracked subject looked at without waiting for the poll interval."""
+    if repository := await IssueStore(tx, source).wake(subject):
+        await wake_poller(tx, source, repository)
+
+
+def _request(row: Row) -> Request:
+    values = {each.name: value for each, value in zip(fields(Request), row, strict=True)}
+    return Request(**values | {name: bool(values[name]) for name in ("on_pull", "is_pending")})

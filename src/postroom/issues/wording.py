@@ -1,0 +1,84 @@
+"""The texts of follow-ups, messages and notices."""
+
+from collections.abc import Mapping, Sequence
+
+from postroom.forges.model import Activity, Check, LineComment, Ref, Verdict
+from postroom.issues.model import MAX_ROUNDS, Record, Remark
+from postroom.issues.state import item_of
+from postroom.queue.todos.model import Todo
+from postroom.runners.markdown import fenced, quoted
+
+MAX_TEXT = 60_000
+HUNK_LINES = 4
+MAX_HUNK_LINES = 60
+STOPPED = (
+    f"Postroom has stopped after {MAX_ROUNDS} automatic follow-ups, and this pull request still needs work. "
+    "Comment or review here to let it continue."
+)
+_VERBS: dict[Verdict | None, str] = {Verdict.APPROVED: "approved", Verdict.CHANGES_REQUESTED: "requested changes"}
+
+
+def number_of(record: Record) -> str:
+    """Return the number of our pull request, with its mark."""
+    assert record.pull
+    return item_of(record.source, Ref(number=record.pull.number, pull=True))
+
+
+def name_of(record: Record, *, on_pull: bool = True) -> str:
+    """Return `acme/shop#8` for our pull request, or the same for the issue."""
+    return record.origin.repository + (number_of(record) if on_pull else record.origin.item)
+
+
+def verb(activity: Activity) -> str:
+    return _VERBS.get(activity.verdict, "commented")
+
+
+def body(activity: Activity) -> str:
+    """Return the text of a comment, or of a review with all its line comments."""
+    return _join([activity.text, *map(_line_comment, activity.line_comments)])
+
+
+def remark(activity: Activity) -> str:
+    return f"{activity.actor} {verb(activity)}:\n\n{body(activity)}"
+
+
+def mail(new: Remark, todo: Todo) -> str:
+    place = "the pull request" if new.on_pull else "the issue"
+    return (
+        f"News on {place} that you work on (todo {todo.id}). Take it into account before you finish; "
+        f"if it asks for nothing, carry on. It needs no reply by message.\n\n{remark(new.activity)}"
+    )
+
+
+def repair_title(record: Record, failures: Sequence[Check]) -> str:
+    if record.forge.pull and record.forge.pull.conflict:
+        return f"Resolve the conflicts{' and fix the failed checks' if failures else ''} of {name_of(record)}"
+    return f"Fix the failed checks of {name_of(record)}"
+
+
+def repair(record: Record, failures: Sequence[Check], reports: Mapping[str, str]) -> str:
+    """List all defects first, so that a cut can only affect the logs."""
+    pull = record.forge.pull
+    parts = [f"The branch conflicts with {pull.base}. Merge it; do not rebase."] if pull and pull.conflict else []
+    parts += [f"The check {each.name} failed. {each.description[:500]} {each.url}".strip() for each in failures]
+    parts += [f"From the log of {each.name}:\n\n{fenced(log)}" for each in failures if (log := reports.get(each.id))]
+    return _join(parts)
+
+
+def _line_comment(comment: LineComment) -> str:
+    """A hunk ends at the commented line, whose number may since have changed."""
+    first, last = comment.start_line or comment.line, comment.line
+    lines = f":{first}-{last}" if first != last else f":{last}" if last else ""
+    hunk = comment.diff_hunk.splitlines()
+    start, wanted = len(hunk), max(HUNK_LINES, min(abs((last or 0) - (first or 0)) + 1, MAX_HUNK_LINES))
+    while start and wanted:
+        start -= 1
+        wanted -= not hunk[start].startswith("-")  # a removed line has no number
+    code = "\n".join(line[:200] for line in hunk[start:][-2 * MAX_HUNK_LINES :])
+    parents = [f"In reply to {each.author}:\n\n{quoted(each.body or '[not shown]')}" for each in comment.parents]
+    return _join([f"On `{comment.path}{lines}`:", code and fenced(code, "diff"), *parents, comment.body])
+
+
+def _join(parts: list[str]) -> str:
+    text = "\n\n".join(filter(None, parts))
+    return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}\n[cut: the forge has the rest]"

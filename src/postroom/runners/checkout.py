@@ -1,0 +1,104 @@
+"""All that other parts do with a runner's clone of a repository. Every call blocks, so callers use a thread."""
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from postroom.forges.forge import Forge
+from postroom.runners.model import Run
+from postroom.runners.workspaces import remotes, workspace
+from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repository
+from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
+from postroom.runners.workspaces.push import Push, Pushed, remote_branch
+from postroom.runners.workspaces.saving import CONTINUATION
+
+__all__ = ["FETCH_TIMEOUT_S", "PUSH_TIMEOUT_S", "Checkout", "GitError", "Pushed", "remote_branch"]
+
+MAX_TEMPLATE_BYTES = 16_384
+_TEMPLATE = re.compile(r"(.*/)?pull_request_template\.md|.*/merge_request_templates/default\.md", re.IGNORECASE)
+_TEMPLATE_FOLDERS = (".", ".github/", ".gitea/", ".forgejo/", ".gitlab/merge_request_templates/", "docs/")
+
+
+class Checkout:
+    """The user's repository in a folder. `credentials` are git's variables for fetching."""
+
+    def __init__(self, folder: str | Path, credentials: Mapping[str, str] | None = None) -> None:
+        self._git = Repository(folder, **credentials or {})
+
+    def default_remote(self) -> str | None:
+        return remotes.default_remote(self._git)
+
+    def hosted_remote(self) -> tuple[remotes.Remote, str] | None:
+        """Return the first remote that is on a host, and its address as it is configured."""
+        found = remotes.list_remotes(self._git.folder)
+        return (found[0], self._git("config", f"remote.{found[0].name}.url")) if found else None
+
+    def obtain(self, commit: str, *, online: bool) -> bool:
+        """Fetch by id rather than by branch: approval of a fork's code covers only that commit."""
+        if not re.fullmatch(r"[0-9a-f]{40,64}", commit):
+            return False
+        if online and not self._git.resolve(commit) and (remote := self.default_remote()):
+            remotes.fetch(self._git, remote, commit)
+        return bool(self._git.resolve(commit))
+
+    def pull_request_template(self, base: str) -> str:
+        """Return the default template on a revision, or an empty string."""
+        with suppress(GitError):
+            paths = self._git.records("ls-tree", "--name-only", "--end-of-options", base, *_TEMPLATE_FOLDERS)
+            for path in filter(_TEMPLATE.fullmatch, paths):
+                content = self._git.read("cat-file", "blob", f"{base}:{path}", limit=MAX_TEMPLATE_BYTES)
+                return content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
+        return ""
+
+    def diff(self, run: Run, *, limit: int) -> workspace.Diff | None:
+        """Compare the base with a run's workspace or, after the run, its commit."""
+        if run.ended_at is None and run.workspace and run.phase not in (None, "prepare"):
+            return workspace.Workspace(repository=self._git.folder, folder=run.workspace, branch="").diff(limit=limit)
+        if run.base_commit and run.commit:
+            return workspace.diff(self._git.folder, run.base_commit, run.commit, limit=limit)
+        return None
+
+    def bases(self, run: Run, default: str) -> list[str]:
+        """Return the branches that the runner's `base` may mean, best first."""
+        upstream = remotes.find_upstream(self._git, run.base or "HEAD")
+        named = upstream[1] if upstream else run.base or default
+        return [default, named] if run.base == "HEAD" else [named, default]  # HEAD may have moved since
+
+    def push(
+        self,
+        run: Run,
+        forge: Forge,
+        url: str,
+        *,
+        bases: Sequence[str],
+        issue: str,
+        is_update: bool,
+        published: Sequence[str],
+    ) -> Pushed:
+        """Fast-forward the run's branch on the forge, without restoring any of its former heads, `published`."""
+        return Push(run, forge, url).send(bases=bases, issue=issue, is_update=is_update, published=published)
+
+    def remove_merged(self, branch: str, commit: str, *, url: str) -> list[str]:
+        """Delete the local branches of a pull request that was merged at `commit`, and return those that are kept.
+
+        Unmerged work gets another name, so that the subject's next todo starts from the base.
+        """
+        git, kept = self._git, []
+        pattern = re.compile(rf"refs/heads/({re.escape(branch)}(?:({CONTINUATION})*|-(saved|reflog|replaced)-\w+))")
+        found = [(match, tip) for ref, tip in git.refs("refs/heads").items() if (match := pattern.fullmatch(ref))]
+        if found and not git.resolve(commit):
+            remotes.fetch(git, url, "--end-of-options", commit)
+        merged = git.resolve(commit)
+        for (ref, name, kind), tip in ((match.group(0, 1, 3), tip) for match, tip in found):
+            is_unmerged = not (merged and git.contains(merged, tip))
+            if git("for-each-ref", "--format=%(worktreepath)", ref) or (kind and is_unmerged):
+                kept.append(name)
+                continue
+            if is_unmerged:
+                kept.append(f"{name}-unmerged-{tip[:8]}")
+                git("update-ref", f"refs/heads/{kept[-1]}", tip)
+            git("update-ref", "-d", ref, tip)
+        for ref in git.refs(f"refs/remotes/*/{branch}"):
+            git("update-ref", "-d", ref)
+        return kept
