@@ -148,7 +148,7 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
 
     file = find_settings_file()
     try:
-        load_settings_file(file, resolve_secrets=resolve_secrets)
+        sources = load_settings_file(file, resolve_secrets=resolve_secrets).sources
         load_programs(load({}).data / "programs.toml")
     except ValueError as error:
         for mistake in str(error).splitlines():
@@ -156,6 +156,10 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
     else:
         if file.exists():
             yield Finding("settings", True, f"{file} is valid")
+        if deaf := ", ".join(name for name, source in sources.items() if source.publish and not source.respond_to):
+            yield Finding(
+                "settings", True, f'optional for {deaf}: respond_to = "comments" lets the agent hear comments on issues'
+            )
 
 
 Check = Callable[[], Iterator[Finding]]

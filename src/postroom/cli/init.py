@@ -19,7 +19,7 @@ from postroom.core.text import printable
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError, Unavailable
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
-from postroom.forges.model import ForgeKind, Location, Repository
+from postroom.forges.model import Access, ForgeKind, Location
 from postroom.runners.programs import program_for
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
@@ -64,9 +64,12 @@ def init(
         _describe(plan, credential)
         if plan.tables and not (yes or _confirm("Go ahead?", default=False)):
             raise Conflict("not confirmed, so nothing was changed", hint="postroom init --yes")
-        repository = asyncio.run(_prepare_forge(plan, credential))
+        access = asyncio.run(_prepare_forge(plan, credential))
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
+    repository = access.repository
+    if source := plan.tables.get("source"):
+        source["accounts"] = [access.account]
     base = f"{checkout.remote}/{repository.default_branch}"
     if not plan.has_runner and base != checkout.base:
         plan.tables["runner"]["base"] = base
@@ -122,6 +125,7 @@ def _describe(plan: Plan, credential: Credential) -> None:
     _say(
         f'Postroom will create the label "{plan.label}". When a person with write access sets it on an issue, '
         "Postroom runs the agent, pushes a branch, opens a pull request and comments. "
+        "Their comments on that issue and pull request go to the agent, and can start further runs. "
         "Open issues that already have the label count too."
     )
     click.echo()
@@ -133,7 +137,7 @@ def _describe(plan: Plan, credential: Credential) -> None:
         click.echo()
 
 
-async def _prepare_forge(plan: Plan, credential: Credential) -> Repository:
+async def _prepare_forge(plan: Plan, credential: Credential) -> Access:
     """Verify the token's rights, then create the label."""
     async with connect(plan.location, credential.token) as forge:
         access = await forge.access()
@@ -144,7 +148,7 @@ async def _prepare_forge(plan: Plan, credential: Credential) -> Repository:
         _say(f"The token of {access.account} can push and comment.")
         if plan.label and await forge.ensure_label(plan.label, description="Postroom works on this issue"):
             _say(f'Created the label "{plan.label}".')
-        return access.repository
+        return access
 
 
 def _is_running() -> bool:

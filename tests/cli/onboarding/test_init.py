@@ -44,6 +44,8 @@ async def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp
     assert hosted.tokens["owner"] not in said + (tmp_path / "d/postroom.toml").read_text()
     assert [file.stat().st_mode & 0o777 for file in tmp_path.glob("d/tokens/*")] == [0o600]
     assert "postroom" in hosted.labels()
+    [source] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["source"]
+    assert (source["accounts"], source["respond_to"]) == (["owner"], "comments")
     hosted.open_issue("Not for Postroom")
     hosted.label(issue := hosted.open_issue())
     with serve(tmp_path / "d"):

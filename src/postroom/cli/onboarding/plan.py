@@ -19,6 +19,8 @@ from postroom.runners.programs import KNOWN, program_for
 from postroom.sources.settings import SettingsFile, load_settings_file
 
 LABEL = "postroom"
+POLL_INTERVAL_S = 8
+"""With the time of the poll itself, a label is seen within ten seconds."""
 
 
 class Plan:
@@ -50,6 +52,8 @@ class Plan:
             "token": credential.reference or f"file:{self.token_file}",
             "queue": self.queue,
             **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
+            "respond_to": "comments",
+            "poll_interval_s": POLL_INTERVAL_S,
         }
 
     def add_runner(self, checkout: Checkout, *, program: str | None, commands: Commands) -> None:
