@@ -14,7 +14,8 @@ class Step:
     at: Time
     what: str
     """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, waiting,
-    asked, answered, approved, running, due; for messages sent, queued, delivered, acknowledged, answered, failed."""
+    asked, answered, approved, running, due; for labels, comments and reviews started, joined, answered, declined;
+    for messages sent, queued, delivered, acknowledged, answered, failed."""
     id: str
     """The event, todo or message to which it happened."""
     who: str | None
@@ -33,7 +34,7 @@ class Trace:
     steps: list[Step]
     subject: str | None = None
     story: list[Step] = field(default_factory=list)
-    """The milestones of the subject, if it has further todos or a pull request (opened, merged, closed)."""
+    """The milestones of the subject, if it has further todos, requests or a pull request (opened, merged, closed)."""
 
 
 @dataclass

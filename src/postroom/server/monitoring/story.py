@@ -8,13 +8,16 @@ from pydantic_core import from_json
 
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, NotFound
+from postroom.issues.model import Request
 from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.store import IssueStore
 from postroom.queue.todos.model import Todo, TodoFilter
 from postroom.queue.todos.service import Todos
 from postroom.runners.service import Runners
 from postroom.server.monitoring.model import Step
 
 MAX_TODOS = 50
+MAX_REQUESTS = 100
 
 
 @dataclass
@@ -31,9 +34,17 @@ class Story:
         ids = {todo.id, *(each.id for each in page.todos)}
         if todo.thread.startswith("todo:"):
             ids.add(todo.thread.removeprefix("todo:"))
-        if len(ids) == 1 and not pulls:
+        store = IssueStore(self.todos.db, todo.source or "")
+        requests = await store.requests(todo.thread)
+        if len(ids) == 1 and not pulls and not requests[1:]:
             return []
-        steps = []
+        steps = [_disposition(each, todo) for each in requests[-MAX_REQUESTS:]]
+        if older := requests[:-MAX_REQUESTS]:
+            text = f"{len(older):,} older comments and labels are not shown"
+            steps.append(Step(at=older[-1].decided_at, what="earlier", id=todo.id, who=None, text=text))
+        if pulls and (verdict := await store.verdict(todo.thread)):
+            [(now,)] = await self.todos.db.run("trace.now")
+            steps.append(Step(at=now, what="waiting", id=pulls[-1].todo_id, who=None, text=verdict))
         if page.next_cursor:
             text = f"only the newest {MAX_TODOS} todos are shown; `todo list --subject` has all"
             steps.append(Step(at=page.todos[-1].created_at, what="earlier", id=page.next_cursor, who=None, text=text))
@@ -59,6 +70,19 @@ class Story:
             at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
             steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))
         return steps
+
+
+def _disposition(request: Request, todo: Todo) -> Step:
+    noun = "request" if request.kind == "label" else request.kind
+    why = "not yet seen by the agent" if request.is_pending else request.reason
+    return Step(
+        at=request.decided_at,
+        what=request.disposition,
+        id=request.todo_id or todo.id,
+        who=request.actor,
+        text=f"the {noun} of {request.actor or 'a deleted account'}" + (f" ({why})" if why else ""),
+        url=_link(request.url),
+    )
 
 
 def _link(url: object) -> str | None:
