@@ -34,9 +34,9 @@ def workspace(repository, name="td_1", **options):
     return Workspace(repository=repository, folder=folder, branch=f"postroom/{name}", **options)
 
 
-def attempt(repository, script, **options):
+def attempt(repository, script, *, published=(), is_merged=False, **options):
     """Prepare, run the script, save and remove. Each step uses a new object, as a new process would."""
-    workspace(repository, **options).prepare()
+    workspace(repository, **options).prepare(published=published, is_merged=is_merged)
     folder = workspace(repository, **options).folder
     sh(folder, script)
     saved = workspace(repository, **options).save("Fix the cart", "fixer")

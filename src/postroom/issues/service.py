@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 
 from postroom.core.problem import Problem
+from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
 from postroom.forges.markup import marker_of
@@ -29,7 +30,9 @@ from postroom.issues.starting import Starter
 from postroom.issues.store import IssueStore, look_soon
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
+from postroom.queue.todos.model import Todo
 from postroom.queue.todos.transitions import TodoTransaction
+from postroom.runners.model import StartDecision
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Facts, Stored
 from postroom.sources.polling.model import Poll
@@ -61,7 +64,13 @@ class Issues:
         self._looks = Looks(
             outbox=outbox, recorder=self._recorder, replies=replies, follow_ups=follow_ups, conversation=conversation
         )
-        self.before_start = Starter(todos=outbox.todos, sources=sources, conversation=conversation).before_start
+        self._starter = Starter(todos=outbox.todos, sources=sources, conversation=conversation)
+
+    async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
+        """Confirm a run, and write its task."""
+        if todo.source and not self.outlets.get(todo.source):  # another daemon may have just added it
+            await self.outlets.tick()
+        return await self._starter.before_start(runner, todo)
 
     async def record(self, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]:
         """Store events with what they do to todos."""

@@ -58,3 +58,12 @@ async def test_a_branch_that_is_checked_out_is_kept(followed, hosted):
     hosted.merge(followed.ref)
     await followed.look()
     assert git(followed.folder, "show", "HEAD:cart") == hosted.read("main", "cart")
+
+
+async def test_a_pull_request_that_is_stacked_on_ours_survives_the_merge(followed, hosted):
+    hosted.commit("stacked", {"more": "more\n"})
+    hosted.open_pull("stacked", base=followed.branch)
+    hosted.merge(followed.ref)
+    await followed.look()
+    assert (hosted.pulls()[1].state, hosted.pulls()[1].base) == ("open", "main")
+    assert followed.branch not in hosted.branches()

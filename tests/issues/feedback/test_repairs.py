@@ -2,7 +2,9 @@
 
 from issues.feedback.followed import on, sqlite, text
 from issues.publishing.project import settle
+from postroom.issues.publishing.effects import DAEMON
 from postroom.issues.publishing.origin import facts_of
+from standins.forges.github import COPILOT
 
 
 @sqlite
@@ -113,3 +115,43 @@ async def test_an_agent_that_a_person_asks_to_resolve_a_conflict_gets_the_merge(
     hosted.comment(followed.ref, "Please resolve the conflict")
     assert [todo.kind for todo in await followed.look()] == ["feedback"]
     assert hosted.read(followed.branch, "cart") == "both\n"
+
+
+@sqlite
+@on("github")
+async def test_no_repair_is_paid_for_that_no_commit_could_make(followed, hosted):
+    await followed.hold()
+    await followed.change(ignore_checks=["pr-*"])
+    head = followed.head()
+    hosted.add_job(hosted.branches()["main"], "failed", name="flaky")
+    for name, state in {"flaky": "failed", "PR-title": "failed", "build": "unstarted"}.items():
+        hosted.add_job(head, state, name=name)
+    assert await followed.look() == []
+    [problem] = await followed.problems()
+    assert problem.why.startswith("the check build did not run")
+    story = (await followed.state.tracer.trace(DAEMON, (await followed.todos())[0].id)).story
+    assert story[-1].text == "no repair for flaky, which main fails too"
+
+    hosted.add_job(head, "failed", name="build", log="cart is empty", annotations=[("cart", 3, "undefined name")])
+    [todo] = await followed.look()
+    assert ("cart:3" in text(todo), "flaky" in text(todo), await followed.problems()) == (True, False, [])
+
+
+@sqlite
+@on("github")
+async def test_results_that_the_token_may_not_read_are_a_problem_and_the_others_count(followed, hosted):
+    await followed.hold()
+    hosted.server.refused = {"statuses"}
+    hosted.add_job(followed.head(), "failed")
+    assert len(await followed.look()) == 1
+    assert [each.why for each in await followed.problems()] == ["the token may not read commit statuses"]
+
+
+@sqlite
+@on("github")
+async def test_copilot_is_heard_under_either_login_with_its_line_comments(followed, hosted):
+    await followed.hold()
+    await followed.change(trusted_authors=["Copilot"])
+    hosted.review(followed.ref, "Overview", verdict="commented", lines=[("cart", 1, "Off by one")], by=COPILOT)
+    [todo] = await followed.look()
+    assert ("Off by one" in text(todo), (await followed.stored()).rounds) == (True, 1)

@@ -1,0 +1,226 @@
+"""The rules about an issue, as tables. No forge and no database takes part."""
+
+import json
+from dataclasses import fields, replace
+from datetime import UTC, datetime
+
+import pytest
+
+from postroom.forges.model import Activity, Check, Issue, LineComment, PullRequest, Ref
+from postroom.issues import decide
+from postroom.issues.model import (
+    Answer,
+    Checks,
+    Decline,
+    FollowUp,
+    Join,
+    Mail,
+    Record,
+    Remark,
+    Request,
+    Stop,
+    View,
+    Wait,
+    Work,
+)
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.origin import Origin
+from postroom.queue.todos.model import Todo
+from postroom.sources.settings import Source
+
+SUBJECT = "github:acme/shop#7"
+
+
+def at(second):
+    return datetime.fromtimestamp(second, UTC)
+
+
+ISSUE = Issue(
+    ref=Ref(number=7), title="Cart", body="", author="ann", url="", open=True, locked=False, labels=("postroom",),
+    assignees=(), created_at=at(0), updated_at=at(0),
+)  # fmt: skip
+PULL = PullRequest(
+    number=8, title="", body="", author="bot", url="", open=True, merged=False, draft=False, head="work",
+    head_sha="a1", base="main", fork=False, conflict=False,
+)  # fmt: skip
+OWN = OwnPull(
+    "forge", "acme/shop", 8, SUBJECT, "td_1", "inbox", "", "", "work", "main", "a1", "", "", created_at=20_000
+)
+CLOSED = {"open": False, "closed_at": at(50)}
+
+
+def work(kind="issue", state="done", *, payload=None, reason=None, trusted=True, created_at=10_000, **more):
+    values = dict.fromkeys(each.name for each in fields(Todo))
+    values |= {"id": f"td_{kind}", "kind": kind, "state": state, "payload": json.dumps(payload), "reason": reason}
+    values |= {"trusted": trusted, "created_at": created_at, "lease_id": "ls" if state == "claimed" else None}
+    return Work(todo=Todo(**values), **more)
+
+
+def activity(action, second=100, *, actor="ann", **more):
+    return Activity(key="1", action=action, issue=ISSUE, actor=actor, at=at(second), **more)
+
+
+def record(*todos, issue=(), pull=None, own=(), history=(), checks=(), settings=(), **more):
+    """`pull` has what differs from an open pull request; None means that there is none."""
+    access = {"token": "env:T", "secrets": ["s"], "replies": True, "respond_to": "comments", "accounts": ["bot"]}
+    source = Source(name="forge", provider="github", **access | dict(settings))
+    stored = None if pull is None else replace(OWN, **dict(own))
+    view = View(
+        issue=None if issue is None else ISSUE.model_copy(update=dict(issue)),
+        history=history,
+        own=stored,
+        pull=None if pull is None else PULL.model_copy(update=pull),
+        checks=Checks(**dict(checks)),
+        account="bot",
+    )
+    origin = Origin(source="forge", subject=SUBJECT, repository="acme/shop", item="#7")
+    return Record(source=source, origin=origin, forge=view, work=todos, pull=stored, **more)
+
+
+def said(text="Use cents", *, on_pull=False, is_trusted=True, is_bot=False, second=100, **more):
+    action = "review" if "verdict" in more else "comment"
+    spoken = activity(action, second, text=text, **more)
+    return Remark(key="k", activity=spoken, on_pull=on_pull, is_trusted=is_trusted, is_bot=is_bot)
+
+
+def check(name="unit", state="failed", **more):
+    return Check(id=name, name=name, state=state, description="no minutes left", url="", **more)
+
+
+DONE, WAITING, RUNNING = work(), work(state="pending"), work(state="claimed")
+ASKING = work(state="pending", asked_at=90_000)
+UNLABELLED = {"issue": {"labels": ()}}
+REMOVAL, ASSIGNMENT = activity("unlabelled", 30, target="Postroom"), activity("assigned", 30, target="bot")
+LINES = (LineComment(path="cart", line=1, body="Why?"),)
+JOINED = {
+    "k": Request(
+        source="forge", key="k", subject=SUBJECT, kind="comment", actor="ann", made_at=0, url="",
+        disposition="joined", todo_id="td_issue", is_pending=True,
+    )
+}  # fmt: skip
+UNSET, MENTIONS = {"respond_to": None}, {"respond_to": "mentions"}
+TWO_TODAY = [work("feedback", counts_today=True), work(counts_today=True)]
+
+WITHDRAWALS = {
+    "labelled": (record(WAITING), ""),
+    "closed": (record(WAITING, issue={"open": False}), "#7 was closed"),
+    "deleted": (record(WAITING, issue=None), "#7 was deleted or transferred"),
+    "never labelled": (record(WAITING, **UNLABELLED), ""),
+    "label removed": (record(WAITING, history=[REMOVAL], **UNLABELLED), "the label postroom was removed"),
+    "label deleted": (record(work(payload={"labels": ["postroom"]}), **UNLABELLED), "the label postroom was removed"),
+    "assigned since": (record(WAITING, history=[REMOVAL, ASSIGNMENT], **UNLABELLED), ""),
+    "assigned before": (record(WAITING, history=[ASSIGNMENT, REMOVAL], **UNLABELLED), "the label postroom was removed"),
+    "mentioned since": (record(work("mention", created_at=40_000), history=[REMOVAL], **UNLABELLED), ""),
+    "a follow-up asks for nothing anew": (
+        record(work("feedback", created_at=40_000), DONE, history=[REMOVAL], pull={}, **UNLABELLED),
+        "the label postroom was removed",
+    ),
+    "pull request merged": (record(WAITING, pull=CLOSED | {"merged": True}), "the pull request was merged"),
+    "asked for before the close": (record(work(requested_at=49_000), pull=CLOSED), "the pull request was closed"),
+    "asked for after the close": (record(work(requested_at=50_000), pull=CLOSED), ""),
+    "created after the close": (record(work(created_at=70_000), pull=CLOSED, own={"closed_at": 60_000}), ""),
+    "a late repair": (
+        record(work("repair", created_at=70_000, payload={"branch": "work"}), pull=CLOSED, own={"closed_at": 60_000}),
+        "the pull request was closed",
+    ),
+}
+
+
+@pytest.mark.parametrize("case", WITHDRAWALS)
+def test_is_it_still_wanted(case):
+    given, reason = WITHDRAWALS[case]
+    assert decide.withdrawal(given, given.work[0]) == reason
+
+
+REMARKS = {
+    "before the run": (record(WAITING), said(), Join(WAITING)),
+    "during the run": (record(RUNNING), said(), Mail(RUNNING)),
+    "an image during the run": (record(RUNNING), said("![](/attachments/1)"), FollowUp()),
+    "after the run": (record(DONE, pull={}), said(), FollowUp()),
+    "after a final failure": (record(work(state="failed", reason="exhausted")), said("Try again"), FollowUp()),
+    "beside a waiting repair": (record(work("repair", "pending"), pull={}), said(), FollowUp()),
+    "an answer": (record(ASKING), said(), Answer(ASKING)),
+    "before the question": (record(ASKING), said(second=80), Join(ASKING)),
+    "to a colleague": (record(ASKING), said("@bob what do you think?"), "addressed to somebody else"),
+    "to a colleague and us": (record(DONE), said("@bob I agree. @bot do that"), FollowUp()),
+    "a stranger": (record(ASKING), said(is_trusted=False), "no write access"),
+    "an ignored author": (record(DONE, settings={"ignore_authors": ["ann"]}), said(), "ignore_authors"),
+    "the token's owner": (record(DONE), said(actor="bot"), FollowUp()),
+    "another agent": (record(DONE, settings={"accounts": ["ann"]}), said(), "in accounts"),
+    "an approval with text": (record(DONE, pull={}), said(on_pull=True, verdict="approved"), FollowUp()),
+    "a bare approval": (record(DONE, pull={}), said("", on_pull=True, verdict="approved"), "no text"),
+    "a closed issue": (record(DONE, issue={"open": False}), said(), "#7 was closed"),
+    "a closed pull request": (record(DONE, pull=CLOSED), said(on_pull=True), "the pull request was closed"),
+    "the issue before that": (record(DONE, pull=CLOSED), said(second=40), "the pull request was closed"),
+    "the issue after that": (record(DONE, pull=CLOSED), said(), FollowUp()),
+    "an unlabelled, finished issue": (record(DONE, **UNLABELLED), said(), "neither the label"),
+    "unapproved work": (record(work(trusted=False, reason="cancelled")), said(), "not approved"),
+    "it did not arrive": (record(DONE, requests=JOINED), said(), FollowUp()),
+    "its todo was cancelled": (record(work(state="failed", reason="cancelled"), requests=JOINED), said(), "cancelled"),
+    "the daily limit": (record(*TWO_TODAY, settings={"todos_per_issue": 2}), said(), FollowUp(needs_approval=True)),
+    "a bot on the issue": (record(ASKING), said(is_bot=True), "only on the pull request"),
+    "a bot": (record(RUNNING, pull={}), said(on_pull=True, is_bot=True), FollowUp(takes_round=True)),
+    "a bot, again": (record(DONE, pull={}, own={"rounds": 3}), said(on_pull=True, is_bot=True), Stop()),
+    "mentions: none": (record(DONE, settings=MENTIONS), said(), "does not mention"),
+    "mentions: in code": (record(DONE, settings=MENTIONS), said("Run `@bot`"), "does not mention"),
+    "mentions: one": (record(DONE, settings=MENTIONS), said("Please, @Bot"), FollowUp()),
+    "mentions: an answer": (record(ASKING, settings=MENTIONS), said(), Answer(ASKING)),
+    "mentions: a review": (
+        record(DONE, pull={}, settings=MENTIONS),
+        said("", on_pull=True, verdict="commented", line_comments=LINES),
+        FollowUp(),
+    ),
+    "unset: the issue": (record(RUNNING, settings=UNSET), said(), "no respond_to"),
+    "unset: an approval": (record(DONE, pull={}, settings=UNSET), said(on_pull=True, verdict="approved"), "respond_to"),
+    "unset: the pull request": (record(RUNNING, pull={}, settings=UNSET), said(on_pull=True), FollowUp()),
+}
+
+
+@pytest.mark.parametrize("case", REMARKS)
+def test_what_becomes_of_a_remark(case):
+    given, remark, expected = REMARKS[case]
+    decision = decide.remark(given, remark)
+    assert expected in decision.reason if isinstance(expected, str) else decision == expected
+
+
+RED = {"results": [check()]}
+REPAIRS = {
+    "green": (record(DONE, pull={}, checks={"results": [check(state="passed")]}), Decline("")),
+    "red": (record(DONE, pull={}, checks=RED), FollowUp(takes_round=True)),
+    "a conflict": (record(DONE, pull={"conflict": True}), FollowUp(takes_round=True)),
+    "repaired before": (record(DONE, pull={}, checks=RED, handled={"check:unit@a1"}), Decline("")),
+    "ignored": (record(DONE, pull={}, checks=RED, settings={"ignore_checks": ["Uni*"]}), Decline("")),
+    "a billing stop": (record(DONE, pull={}, checks={"results": [check(ran=False)]}), Decline("")),
+    "red on the base": (
+        record(DONE, pull={}, checks=RED | {"red_on_base": ["unit"]}),
+        Decline("no repair for unit, which main fails too"),
+    ),
+    "withdrawn": (
+        record(DONE, pull={}, checks=RED, issue={"open": False}),
+        Decline("no repair, because #7 was closed"),
+    ),
+    "other work": (record(RUNNING, pull={}, checks=RED), Wait()),
+    "a push under way": (record(DONE, pull={}, checks=RED, is_publishing=True), Wait()),
+    "a repair waits": (record(work("repair", "pending"), pull={}, checks=RED, own={"rounds": 3}), FollowUp()),
+    "no round is left": (record(DONE, pull={}, checks=RED, own={"rounds": 3}), Stop()),
+}
+
+
+@pytest.mark.parametrize("case", REPAIRS)
+def test_is_a_repair_due(case):
+    given, expected = REPAIRS[case]
+    assert decide.repair(given) == expected
+
+
+@pytest.mark.parametrize(
+    ("ref", "results", "reason"),
+    [
+        ("a1", [check()], ""),
+        ("a1", [check(state="pending")], ""),
+        ("a1", [check(state="passed")], "nothing is left to repair"),
+        ("a0", [check()], "the pull request has a newer commit"),
+    ],
+)
+def test_is_a_repair_outdated(ref, results, reason):
+    repair = work("repair", "pending", payload={"ref": ref})
+    assert decide.outdated(record(repair, pull={}, checks={"results": results}), repair) == reason

@@ -1,0 +1,86 @@
+"""Several processes on one database."""
+
+import asyncio
+
+import psycopg
+import pytest
+import tomlkit
+
+import postroom
+from issues.feedback.followed import on
+from issues.publishing.project import STATUS_MARKER, configure
+from processes import client, serve, until
+from standins.forges.driver import git
+
+on_postgres = pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
+
+
+def machine(folder, hosted, **source):
+    """Set up a data folder with a clone of its own."""
+    folder.mkdir()
+    configure(folder, hosted, repositories=[hosted.name], poll=True, poll_interval_s=0.3, require_label=True, **source)
+    (folder / "agent").write_text(f"echo {folder.name} >> cart")
+    return folder
+
+
+def without(folder, table):
+    file = folder / "postroom.toml"
+    file.write_text(
+        tomlkit.dumps({key: value for key, value in tomlkit.parse(file.read_text()).items() if key != table})
+    )
+
+
+def shows(hosted, issue, text):
+    return lambda: any(STATUS_MARKER in each.body and text in each.body for each in hosted.comments(issue))
+
+
+@on_postgres
+@on("gitea")
+async def test_a_second_machine_handles_the_review_after_the_first_is_killed(hosted, database_url, tmp_path):
+    first, second = (machine(tmp_path / name, hosted, respond_to="comments") for name in ("first", "second"))
+    hosted.label(issue := hosted.open_issue())
+    with serve(first, POSTROOM_DATABASE=database_url):
+        await until(shows(hosted, issue, "ready for review"), 60)
+    [pull] = hosted.pulls()
+    hosted.review(pull.ref, "One more line")
+    with serve(second, POSTROOM_DATABASE=database_url):
+        with psycopg.connect(database_url) as connection:  # spares the minute that a poll's lease may still last
+            connection.execute("update poll_leases set expires_at = 0")
+        await until(lambda: any("Pushed an update" in each.body for each in hosted.comments(pull.ref)), 60)
+        assert (hosted.read(pull.head, "cart").split(), len(hosted.pulls())) == (["first", "second"], 1)
+        hosted.merge(pull.ref)
+        await until(lambda: list(hosted.branches()) == ["main"], 60)
+    assert "postroom" not in git(second / "shop", "branch")
+
+
+@on_postgres
+@on("github")
+async def test_a_runner_on_a_daemon_without_the_source_is_reported_and_a_retry_publishes(
+    hosted, database_url, tmp_path
+):
+    desk, worker = machine(tmp_path / "desk", hosted), machine(tmp_path / "worker", hosted)
+    complete = (worker / "postroom.toml").read_text()
+    without(desk, "runner")
+    without(worker, "source")
+    hosted.label(issue := hosted.open_issue())
+    with serve(desk, POSTROOM_DATABASE=database_url), serve(worker, POSTROOM_DATABASE=database_url):
+        await until(shows(hosted, issue, "done, but not published"), 60)
+        async with client(worker, None) as admin, asyncio.timeout(60):
+            [problem] = (await admin.request("GET", "/v1/status"))["problems"]
+            assert "lacks the source forge" in problem["why"]
+            (worker / "postroom.toml").write_text(complete)
+            while not await admin.request("GET", "/v1/sources"):
+                await asyncio.sleep(0.1)
+            await admin.retry(problem["todo_id"])
+        await until(shows(hosted, issue, "ready for review"), 60)
+
+
+@on("github")
+async def test_the_transitions_of_an_embedded_client_reach_the_issue(talk, hosted, database_url):
+    await talk.begin(queue="desk")
+    await talk.poll()
+    async with postroom.connect(database_url) as embedded:
+        [todo] = await embedded.claim_next(["desk"], wait_s=20)
+        await until(shows(hosted, talk.issue, "working on it"))
+        await embedded.complete(todo, result="Painted.")
+    await until(shows(hosted, talk.issue, "> Painted."))
