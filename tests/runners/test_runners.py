@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import httpx2
+import psutil
 import pytest
 
 from processes import client, serve, until
@@ -36,6 +37,8 @@ def shop(tmp_path: Path) -> Path:
     """Make a repository with one commit."""
     shop = tmp_path / "shop"
     git(tmp_path, "init", "--quiet", "--initial-branch=main", str(shop))
+    git(shop, "config", "user.name", "ann")
+    git(shop, "config", "user.email", "ann@shop")
     git(shop, "commit", "--quiet", "--allow-empty", "--message=first")
     return shop
 
@@ -70,8 +73,9 @@ def run_command(data: Path, *words: str) -> str:
 
 def kill_supervisor(data: Path) -> None:
     [job] = data.glob("runs/*.json")
-    [pid] = subprocess.check_output(["pgrep", "-f", f"supervisor {job.stem}"], text=True).split()
-    os.kill(int(pid), signal.SIGKILL)
+    commands = {process: " ".join(process.info["cmdline"] or ()) for process in psutil.process_iter(["cmdline"])}
+    [supervisor] = [process for process, command in commands.items() if f"supervisor {job.stem}" in command]
+    supervisor.kill()
 
 
 async def create(data: Path, title: str = "Fix it", **more: Any) -> str:
