@@ -87,11 +87,13 @@ async def test_slow_silent_and_endless_programs_are_dropped(post: Post, monkeypa
 async def test_another_user_is_refused(post: Post) -> None:
     path = post.settings.terminal_socket
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
-    for folder in (path, *(parent for parent in path.parents if "pytest-" in str(parent))):
-        folder.chmod(0o777)
+    for file in (path, path.parent):
+        file.chmod(0o777)
     asking = "import os, socket, sys; os.setuid(65534); s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); "
     asking += "s.sendall(b'{}\\n'); print(s.recv(9999).decode())"
-    process = await asyncio.create_subprocess_exec(sys.executable, "-c", asking, str(path), stdout=subprocess.PIPE)
+    process = await asyncio.create_subprocess_exec(
+        sys.executable, "-c", asking, path.name, cwd=path.parent, stdout=subprocess.PIPE
+    )
     assert json.loads((await process.communicate())[0])["error"]["code"] == "forbidden"
 
 
