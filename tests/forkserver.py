@@ -14,7 +14,7 @@ import sys
 import threading
 from contextlib import suppress
 
-READ_AT_IMPORT = ("PYTHON", "HOME", "XDG_", "TZ", "LANG", "LC_", "LD_")
+READ_AT_IMPORT = ("PYTHON", "TZ", "LANG", "LC_", "LD_")
 """Prefixes of the variables that the interpreter or a module reads once. A fork would miss a change of one."""
 
 
