@@ -5,6 +5,8 @@ ARGS ?=
 BIN := .venv/bin
 BASELINE := .cache/bench/release-0.2
 RELEASE_PYTHON ?= $(BIN)/python
+# More workers than two cores, because tests also wait: for ticks, leases and other processes.
+PARALLEL := -n 4 --dist worksteal
 # Containers often set this. Then each of the many processes would compile Postroom again, which an installed one does not.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -17,7 +19,10 @@ demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash
 test: .venv/ready ## Run the tests on SQLite and PostgreSQL, installing system packages where permitted
 	@$(BIN)/python scripts/system_packages.py --optional
 	@$(MAKE) --silent tests/payloads/node_modules
-	$(BIN)/pytest -n 3 $(ARGS)
+	$(BIN)/pytest $(PARALLEL) $(ARGS)
+
+test-quick: .venv/ready ## Run a cross-section of the tests on SQLite (under 2 minutes)
+	$(BIN)/pytest $(PARALLEL) --quick $(ARGS)
 
 test-agents: .venv/ready tmux npm ## Install the real agent programs (2 GB) and test against them offline
 	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests $(ARGS)
@@ -126,5 +131,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-agents check lint bench bench-plans bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
 	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

@@ -47,11 +47,11 @@ def control(verb: str, folder: Path, *flags: str) -> None:
 
 
 @contextmanager
-def serve_postgres() -> Iterator[str]:
+def serve_postgres(options: str = "") -> Iterator[str]:
     """Run a new server, and give the URL of its first database."""
     with temporary_folder() as name:
         create(folder := Path(name))
-        control("start", folder)
+        control("start", folder, *(["-o", options] if options else []))
         try:
             yield f"postgresql://postgres@/postgres?host={folder}"
         finally:
