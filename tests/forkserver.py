@@ -99,9 +99,16 @@ def _import_the_daemon():
     gc.enable()
 
 
+def _reap(*_):
+    """Unlike ignoring SIGCHLD, this keeps the daemons' CPU time in the account."""
+    with suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
+
+
 def _fork_for_each_request():
     """Return only in a new daemon. Its parent stays to report the exit status."""
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    signal.signal(signal.SIGCHLD, _reap)
     with socket.socket(fileno=os.dup(0)) as requests:
         while files := socket.recv_fds(requests, 1, 3)[1]:
             if not os.fork():
