@@ -9,7 +9,7 @@ from itertools import chain, zip_longest
 
 import pytest
 
-SIZE = 400
+SIZE = 200
 SLOW = {"browser", "gitea", "gitea_server", "postgres", "postgresql"}
 """Names of fixtures, and values of parameters."""
 
