@@ -75,6 +75,9 @@ storm: .venv/ready tmux postgresql ## Inject random crashes, pauses and network 
 publishing-crashes: .venv/ready tests/payloads/node_modules ## Kill the daemon around each write to a forge, for 100 seeds
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_crashes.py $(ARGS)
 
+issue-model: .venv/ready tests/payloads/node_modules ## Let people act between the daemon's requests to a forge, and check that none of theirs is lost
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/issue_model.py $(ARGS)
+
 publishing-latency: .venv/ready postgresql ## Measure the time from an event to its pull request
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
 
@@ -132,4 +135,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-runners scaling storm soak strangers conformance screenshots reference \
-	publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	issue-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

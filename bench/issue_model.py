@@ -1,0 +1,72 @@
+"""Let people act between any two requests of a daemon that is also killed, and check that no request is lost."""
+
+import argparse
+import os
+import time
+from collections import Counter, defaultdict
+from contextlib import ExitStack
+
+import psycopg
+
+from issues.model.checks import describe, judge
+from issues.model.launcher import launching
+from issues.model.trial import play
+from postgres import serve_postgres
+from requirements import require
+from standins.forges.gitea import serve_gitea
+from standins.forges.github import GitHubServer
+from standins.forges.gitlab import GitLabServer
+
+STAND_INS = {"github": GitHubServer, "gitlab": GitLabServer}
+
+
+def read_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seed", type=int, default=0, help="the first seed")
+    parser.add_argument("--count", type=int, default=20, help="the number of seeds")
+    parser.add_argument("--forge", choices=[*STAND_INS, "gitea"], help="default: GitHub for even seeds, else GitLab")
+    parser.add_argument("--postgresql", action="store_true", help="use PostgreSQL instead of SQLite")
+    parser.add_argument("--release", metavar="REVISION", help="test this git revision instead of the working tree")
+    parser.add_argument("--verbose", action="store_true", help="print the history of passing seeds too")
+    return parser.parse_args()
+
+
+def create_database(server: str, name: str) -> str:
+    with psycopg.connect(server, autocommit=True) as connection:
+        connection.execute(f"create database {name}".encode())
+    return server.replace("/postgres?", f"/{name}?")
+
+
+def main() -> None:
+    options, started = read_options(), time.monotonic()
+    totals, failures, daemons_s = Counter(), defaultdict(list), 0
+    with launching(options.release) as launcher, ExitStack() as servers:
+        gitea = options.forge == "gitea" and servers.enter_context(serve_gitea(require("gitea")))
+        postgres = options.postgresql and servers.enter_context(serve_postgres())
+        for seed in range(options.seed, options.seed + options.count):
+            forge = options.forge or list(STAND_INS)[seed % 2]
+            database = create_database(postgres, f"seed_{seed}") if postgres else None
+            with ExitStack() as stack:
+                server = gitea or stack.enter_context(STAND_INS[forge].serve())
+                outcome = play(seed, hosted=server.create_repository(), launcher=launcher, database=database)
+            verdict = judge(outcome)
+            totals += verdict.totals
+            daemons_s += outcome.cpu_s
+            kinds = sorted({kind for kind, _ in verdict.faults})
+            for kind in kinds:
+                failures[kind].append(seed)
+            exits = [name for name in verdict.totals if name.startswith("problem exits")]
+            print(f"seed {seed} on {forge}:", "; ".join(["FAILED" if kinds else "ok", *kinds, *exits]), flush=True)
+            if kinds or options.verbose:
+                print(describe(outcome, verdict), end="\n\n", flush=True)
+    print(*(f"{count:7}  {name}" for name, count in sorted(totals.items())), sep="\n")
+    for kind, seeds in sorted(failures.items()):
+        print(f"{kind}: seeds", *seeds)
+    failed = len({seed for seeds in failures.values() for seed in seeds})
+    print(f"{options.count - failed} of {options.count} seeds passed in {time.monotonic() - started:.0f} s")
+    print(f"CPU time: {daemons_s:.0f} s for daemons and runs, {sum(os.times()[:4]):.0f} s for the model and the forge")
+    raise SystemExit(bool(failed))
+
+
+if __name__ == "__main__":
+    main()

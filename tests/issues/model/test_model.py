@@ -1,0 +1,25 @@
+"""A short form of `bench/issue_model.py`."""
+
+import pytest
+
+from issues.model.checks import describe, judge
+from issues.model.launcher import launching
+from issues.model.trial import play
+
+
+@pytest.fixture(scope="module")
+def launcher():
+    with launching() as started:
+        yield started
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(
+    ("seed", "hosted", "database_url"),
+    [(0, "github", "sqlite"), (1, "gitlab", "postgresql"), (2, "github", "postgresql"), (3, "gitea", "sqlite")],
+    indirect=["hosted", "database_url"],
+)
+def test_no_request_is_lost(seed, hosted, database_url, launcher):
+    outcome = play(seed, hosted=hosted, launcher=launcher, database=database_url)
+    verdict = judge(outcome)
+    assert not verdict.faults, describe(outcome, verdict)
