@@ -36,7 +36,7 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_a_wheel_has_all_that_a_daemon_needs(installed: Path, tmp_path: Path) -> None:
-    for file in (ROOT / "src/postroom").rglob("*"):
+    for file in filter(Path.is_file, (ROOT / "src/postroom").rglob("*")):
         assert "__pycache__" in file.parts or (installed / file.relative_to(ROOT / "src")).exists(), file
     with serve(tmp_path / "data", PYTHONPATH=str(installed)):
         postroom(tmp_path / "data", "todo", "create", "builds", "Release", PYTHONPATH=str(installed))
