@@ -18,11 +18,15 @@ cat > "$1/task-$POSTROOM_RUN"
 exec 3<> "/dev/tcp/127.0.0.1/$2"
 printf 'GET /agent/%s HTTP/1.0\r\n\r\n' "$POSTROOM_RUN" >&3
 while read -r line <&3; do issue=$line; done
+for log in $(grep -ls '^<<<<<<<' log-*); do kept=$(grep -v '^[<=>]' "$log"); echo "$kept" > "$log"; done
 echo "$issue $POSTROOM_RUN" >> "log-$issue"
 echo "$issue $POSTROOM_RUN" > "$POSTROOM_RUN"
 echo Done.
 """
-"""Saves its task, and waits for the proxy to name its issue. Its work is a new file and a line in a shared one."""
+"""Saves its task, and waits for the proxy to name its issue. Its work is a new file and a line in a shared one.
+
+In a conflict it keeps both sides.
+"""
 UNFINISHED = "state <> 'done' and reason is null"
 BUSY = f"""
     select 1 from todos
