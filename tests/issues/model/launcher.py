@@ -66,6 +66,10 @@ def _replace(path, value):
     setattr(import_module(module), name, value)
 
 
+def _engines():
+    return import_module("postroom.db.sqlite").SQLite, import_module("postroom.db.postgres").PostgreSQL
+
+
 def _has_dispositions():
     return bool(find_spec("postroom.issues") and find_spec("postroom.issues.look"))
 
@@ -77,7 +81,8 @@ def _serve(*, data, database, clock, is_real):
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     memory = map_offset(clock)
     offset_ms = property(lambda _: read_offset_ms(memory), lambda *_: None)
-    import_module("postroom.db.engine").Database.clock_offset_ms = offset_ms
+    for engine in _engines():
+        engine.clock_offset_ms = offset_ms
     if _has_dispositions() and is_real:
         _replace("issues.service.SWEEP_S", REAL_WAIT_S)
         _replace("issues.look.MISSED_AFTER_MS", 1000 * REAL_WAIT_S)
@@ -93,6 +98,10 @@ def _main():
     import_module("postroom.serve")
     for path, value in CONSTANTS.items():
         _replace(path, value)
+    _engines()
+    for part in import_module("postroom.app").TOOLS if _has_dispositions() else ():
+        for tool in part.TOOLS:
+            import_module("postroom.edges.mcp").build_tool(tool)  # cached, and much of a daemon's start
     gc.freeze()
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     print(json.dumps(_has_dispositions()), flush=True)

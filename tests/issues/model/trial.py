@@ -100,8 +100,11 @@ class _Trial:
         self._failure = None
 
     def run(self):
+        self.clock.let_pass(0 if self.clock.is_real else LONG_S)
         self.daemon.start()
         self._settle()
+        [(polled_at,)] = self.daemon.sql("select polled_at from polls")
+        assert abs(polled_at / 1000 - self.clock.seconds()) < DEADLINE_S, "the daemon does not follow the clock"
         while self.script:  # most steps are taken by a request; this takes those that none has fitted
             with self._lock:
                 self._perform(self.script.pop(0), "at rest")
