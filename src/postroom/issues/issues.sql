@@ -135,6 +135,13 @@ select :source, lower(:repository), :number, key from {rows: key text}
 where true
 on conflict do nothing;
 
+-- name: pushes
+select head from pushes where source = :source and subject = :subject;
+
+-- name: add_push
+insert into pushes (source, subject, head) values (:source, :subject, :head)
+on conflict do nothing;
+
 -- name: find_number
 select number from feedback_seen where key = :key and source = :source and repository = lower(:repository)
 order by number desc

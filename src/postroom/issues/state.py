@@ -86,7 +86,8 @@ async def load(db: Database | Transaction, source: Source, origin: Origin, view:
 
 async def published_commits(db: Database, source: str, subject: str) -> list[str]:
     """Return the commits that have been the head of a subject's branch on the forge."""
-    store, found = IssueStore(db, source), set()
+    store = IssueStore(db, source)
+    found = await store.pushes(subject)
     for pull in await OwnPulls(db).of_subject(subject):
         found |= {pull.head, *await store.seen(pull)}
     return sorted(filter(_COMMIT.fullmatch, found))

@@ -131,6 +131,12 @@ class IssueStore:
         rows = [{"key": key} for key in sorted(set(keys))]
         await self._run("see", repository=pull.repository, number=pull.number, rows=rows)
 
+    async def pushes(self, subject: str) -> set[str]:
+        return {head for (head,) in await self._run("pushes", subject=subject)}
+
+    async def add_push(self, subject: str, head: str) -> None:
+        await self._run("add_push", subject=subject, head=head)
+
     async def find_number(self, repository: str, commit: str) -> int | None:
         """Return the number of our pull request whose head a commit once was."""
         return next((number for (number,) in await self._run("find_number", repository=repository, key=commit)), None)

@@ -230,6 +230,22 @@ async def test_a_pull_request_closed_after_a_lost_response_is_not_opened_again(p
 
 
 @one_forge
+@pytest.mark.parametrize("is_opened", [False, True])
+async def test_a_rewrite_before_the_pull_request_is_stored_stands(project, hosted, proxy, is_opened):
+    proxy.intercept = lambda write, forward: (is_opened and forward() and None) if write == "pull" else forward()
+    await project.add("touch unwanted")
+    await settle(project.post)
+    [branch] = hosted.branches().keys() - {"main"}
+    git(hosted.folder, "branch", "--force", branch, hosted.commit("by-hand", {"wanted": ""}))
+    hosted.pushed()
+    proxy.intercept = pass_through
+    (project.post.settings.data / "agent").write_text(FIX)
+    await project.post.let_pass(60)
+    await project.work()
+    assert git(hosted.folder, "ls-tree", "--name-only", branch).split() == ["README.md", "cart", "wanted"]
+
+
+@one_forge
 async def test_the_pull_request_has_the_approved_title_and_not_a_later_edit(project, hosted):
     hosted.edit(project.issue, title="Not approved", by="stranger")
     await project.work()

@@ -101,6 +101,7 @@ class Publisher:
             return await self._unchanged(work, record)
         if pushed.state == "diverged":
             return await self._catch_up(work, pushed, is_update=bool(pull))
+        await IssueStore(self._todos.db, work.origin.source).add_push(work.origin.subject, pushed.commit)
         if not pull:
             return await self._open(work, record, pushed)
         await self._record(work, pull, pushed.head)

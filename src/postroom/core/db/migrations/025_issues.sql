@@ -43,6 +43,14 @@ create index idx_requests_subject on requests (subject, decided_at);
 
 create index idx_requests_todo on requests (todo_id) where todo_id is not null;
 
+-- The commits that Postroom has pushed for a subject, also before a pull request has them.
+create table pushes (
+  source  text not null,
+  subject text not null,
+  head    text not null,
+  primary key (source, subject, head)
+);
+
 -- The sources that each daemon writes back to, for the processes that do not have them in their settings.
 create table outlets (
   source   text    not null,
