@@ -5,7 +5,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass, field
 
-from issues.model.history import ISSUE_CLOSED, LABEL_OFF, PULL_ENDED, WITHDRAWALS
+from issues.model.history import ISSUE_CLOSED, LABEL_OFF, PULL_ENDED, UNACKNOWLEDGED, WITHDRAWALS
 from issues.model.people import brief
 
 SLACK_S = 1
@@ -195,5 +195,7 @@ class _Issue:
         for rewrite in self._find("rewrite"):
             pushes = [each for each in self._find("push", by="bot") if each.number > rewrite.number]
             if push := next((each for each in pushes if each.lines & rewrite.lines), None):
-                restored = brief(push.lines & rewrite.lines)
-                yield "removal undone", f"entry {push.number} restores {restored}, removed in entry {rewrite.number}"
+                restored = push.lines & rewrite.lines
+                first = next(each for each in self._find("push", by="bot") if each.lines & restored)
+                kind = "removal undone" + " after an unacknowledged push" * (first.note == UNACKNOWLEDGED)
+                yield kind, f"entry {push.number} restores {brief(restored)}, removed in entry {rewrite.number}"

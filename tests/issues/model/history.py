@@ -10,6 +10,7 @@ ISSUE_CLOSED = ("close",), ("reopen",)
 PULL_ENDED = ("close pull", "merge"), ("reopen pull",)
 """States, each as the kinds of entry that begin and end it."""
 WITHDRAWALS = ("unlabel", "close", "close pull", "merge")
+UNACKNOWLEDGED = "(the daemon does not learn that it arrived)"
 
 
 @dataclass(kw_only=True)

@@ -31,14 +31,14 @@ class People:
         self._began = self.history.clock.seconds()
         return act()
 
-    def see_push(self, branch):
+    def see_push(self, branch, *, note):
         self._fetch(branch)
         lines = self._lines("FETCH_HEAD")
         opened = {str(each.issue.number): each.issue for each in self.history.find("open")}
         changed = self._git("diff", "--name-only", "main...FETCH_HEAD", "--", "log-*").split()
         for issue in [opened[name.removeprefix("log-")] for name in changed]:
             self.branches[issue] = branch
-            self.history.add("push", "bot", issue=issue, lines=lines)
+            self.history.add("push", "bot", issue=issue, lines=lines, note=note)
 
     def see_pulls(self):
         known = {each.pull for each in self.history.find("pull")}

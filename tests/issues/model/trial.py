@@ -11,7 +11,7 @@ import httpx2
 
 from issues.model.clock import Clock
 from issues.model.daemon import Daemon
-from issues.model.history import History
+from issues.model.history import UNACKNOWLEDGED, History
 from issues.model.people import People, brief
 from issues.model.script import moment_of, write_script
 from issues.publishing.proxy import HOP_BY_HOP
@@ -134,7 +134,7 @@ class _Trial:
                 self._perform(step, f"before {name}", in_request=True)
                 if step.fault in ("kill", "lose"):
                     raise Cut
-            reply = self._start_run(request) if moment == "run" else self._pass_on(request, moment)
+            reply = self._start_run(request) if moment == "run" else self._pass_on(request, moment, step)
             if step and (step.is_after or moment == "run"):
                 self._perform(step, f"{'during' if moment == 'run' else 'after'} {name}", in_request=moment != "run")
                 if step.fault in ("kill", "lose") and moment != "run":
@@ -151,10 +151,11 @@ class _Trial:
         self.script[0].skips -= 1
         return self.script.pop(0) if self.script[0].skips < 0 else None
 
-    def _pass_on(self, request, moment):
+    def _pass_on(self, request, moment, step):
         reply = self._forward(request)
         if moment == "push" and (found := re.search(rb"ok refs/heads/(\S+)", reply.content())):
-            self.people.see_push(found[1].decode())
+            is_unheard = self.daemon.is_killed or (step and step.fault in ("kill", "lose"))
+            self.people.see_push(found[1].decode(), note=UNACKNOWLEDGED if is_unheard else "")
         elif moment == "pull" and reply.status == 201:
             self.people.see_pulls()
         return reply
