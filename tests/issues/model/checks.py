@@ -113,7 +113,7 @@ class _Issue:
 
     def _grounds(self, request, decided_at):
         """Map the reasons for a decline to whether they held between a request and its decision."""
-        history, period = self.history, (request.not_before - SLACK_S, decided_at + SLACK_S)
+        history, period = self.history, (request.at, decided_at + SLACK_S)
         later = [each for each in self._find(*WITHDRAWALS) if each.may_follow(request) and each.at <= period[1]]
         if request.pull:
             has_ended = history.holds(PULL_ENDED, *period, pull=request.pull)

@@ -63,8 +63,8 @@ class History:
         """Return whether a state held at any time in a period, or by default whether it holds now."""
         begins, ends = state
         changes = self.find(*begins, *ends, **fields)
-        before = [each for each in changes if each.at < since][-1:]
-        return any(each.kind in begins for each in before + [each for each in changes if since <= each.at <= until])
+        before = [each for each in changes if each.at <= since][-1:]
+        return any(each.kind in begins for each in before + [each for each in changes if since < each.at <= until])
 
     def open_pulls(self, issue):
         return [each.pull for each in self.find("pull", issue=issue) if not self.holds(PULL_ENDED, pull=each.pull)]
