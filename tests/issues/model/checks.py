@@ -75,6 +75,7 @@ class _Issue:
         for each in self._find("label", "comment", "review", by="owner"):
             if fault := self._check_request(each):
                 noun = "label" if each.kind == "label" else "feedback" if each.pull else "issue comment"
+                noun = "approval" if each.note == "approved" else noun
                 yield f"{noun} {fault[0]}", f"entry {each.number} ({each}) {fault[1]}".strip()
         yield from self._check_pulls()
         yield from self._check_tasks()

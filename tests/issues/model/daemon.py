@@ -133,7 +133,7 @@ class Daemon:
 
     def end_backoff(self):
         """Return whether a todo was waiting for a retry, or the last poll has failed."""
-        delayed = self.sql(f"select id from todos where {UNFINISHED} and available_at is not null")
+        delayed = self.sql(f"select id from todos where {UNFINISHED} and blocked is null and available_at > 0")
         for (id,) in delayed:
             self.call("POST", f"todos/{id}/run-now")
         return bool(delayed or self.sql("select 1 from polls where failures > 0"))
