@@ -191,7 +191,7 @@ async def changes(view: Visit) -> AsyncIterator[ServerSentEvent]:
 
 
 async def refuse(request: Request, error: Exception) -> Response:
-    """Answer an error with a page if a page was asked for, and else as `edges/http.py` does."""
+    """Answer an error with a page if a page was asked for, and else as `core/http/http.py` does."""
     answer = await http.refuse(request, error)
     is_page = any(route.matches(request.scope)[0] is not Match.NONE for route in router.routes)
     if not answer.body or not (is_page or "text/html" in request.headers.get("accept", "")):
