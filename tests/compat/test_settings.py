@@ -14,8 +14,9 @@ from postroom.cli.main import main
 from postroom.cli.serve import load_settings
 from postroom.compat.settings.daemon import more_listeners
 from postroom.compat.settings.file import enable
-from postroom.compat.settings.webhooks import OldWebhooks
+from postroom.queue.todos.service import Todos
 from postroom.sources.settings import Source, load_sources
+from sources.receiver import build_receiver
 
 SECRET = "two words # and more"
 FILE = """
@@ -235,8 +236,8 @@ async def test_stored_rules_come_first_on_every_daemon(http, post, cli, file):
     await cli("rules remove github rule-1")
     assert "issue-labelled: todo" in await cli(f"rules test github {fired['event_id']}")
     await asyncio.gather(*(http.post("/v1/sources/cron/rules/add", json={"rule": {"queue": q}}) for q in "abc"))
-    other = OldWebhooks(post.app.state.database, post.app.state.todos, file, 0)
-    await other.tick()
+    other = build_receiver(Todos(post.app.state.database, post.app.state.agents), file)
+    await other.registry.tick()
     assert sorted(rule.queue for rule in other.source("cron").rules) == list("abc")
 
 

@@ -66,7 +66,7 @@ async def test_one_transaction_keeps_bodies_redeliveries_and_copies_apart(webhoo
     first = issue(1, text="Größe 🎉")
     sent = [("a", first), ("b", b""), ("c", bytes(range(256))), ("copy", first), ("d", issue(2)), ("d", issue(3))]
     arrivals = [arrive(webhooks, body, key) for key, body in sent]
-    stored = await webhooks.todos.transaction(lambda tx: webhooks.record_in(tx, arrivals))
+    stored = await webhooks.todos.transaction(lambda tx: webhooks.issues.record(tx, arrivals))
     assert stored[-1][0] == arrivals[-2].id
     for arrival in arrivals[:-1]:
         assert await webhooks.store.request(arrival.id) == arrival.request

@@ -26,9 +26,10 @@ from postroom.core.http import http
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.queue.todos.service import Todos
 from postroom.sources.providers import PROVIDERS
-from postroom.sources.service import KEEP_REFUSALS, MAX_REFUSALS_PER_S, Webhooks
+from postroom.sources.service import KEEP_REFUSALS, MAX_REFUSALS_PER_S
 from postroom.sources.signatures import Signed, WebhookRequest
 from processes import serve
+from sources.receiver import build_receiver
 
 SETTINGS = """
 [[source]]
@@ -106,7 +107,7 @@ async def test_what_is_sent_again_is_the_same_event_for_all_daemons(
     post: Post, anna: Client, database_url: str
 ) -> None:
     second = await connect(database_url) if "postgres" in database_url else post.app.state.database
-    other = Webhooks(second, Todos(second, Agents(second)), post.settings.config, 0)
+    other = build_receiver(Todos(second, Agents(second)), post.settings.config)
     await other.tick()
     for number in range(5):
         request = signed(asked("a", number))

@@ -27,9 +27,9 @@ from postroom.queue.queues.model import QueueChanges
 from postroom.queue.todos.model import NewTodo, Outcome
 from postroom.queue.todos.service import Todos
 from postroom.sources.model import Received
-from postroom.sources.service import Webhooks
 from postroom.sources.signatures import WebhookRequest, hex_sha256
 from processes import client, serve
+from sources.receiver import build_receiver
 from standins.planned import add_planned_work
 from standins.terminal import STANDIN, Terminal
 
@@ -147,7 +147,7 @@ class Company:
         self.agents = Agents(db)
         self.messages = Messages(db, self.agents)
         self.todos = Todos(db, self.agents)
-        self.webhooks = Webhooks(db, self.todos, data / "postroom.toml", 7374)
+        self.webhooks = build_receiver(self.todos, data / "postroom.toml", 7374)
 
     def go_to(self, minutes_ago: float) -> None:
         self.db.clock_offset_ms = -int(60_000 * minutes_ago)

@@ -1,0 +1,13 @@
+"""The webhook receiver of a daemon that does not run."""
+
+from postroom.compat.settings.webhooks import OldSources, OldWebhooks
+from postroom.core.settings import Settings
+from postroom.issues.service import Issues
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.outbox.service import Outbox
+
+
+def build_receiver(todos, file, port=0):
+    outbox, sources = Outbox(todos, "another daemon"), OldSources(todos.db, file)
+    notifications = Notifications(outbox, Settings(data=file.parent, config=file))
+    return OldWebhooks(todos, sources, Issues(sources=sources, outbox=outbox, notifications=notifications), port)
