@@ -1,0 +1,73 @@
+"""From `init` to a merge with the real Claude Code and a scripted model (`make test-agents`)."""
+
+import asyncio
+import base64
+import re
+import time
+
+import pytest
+
+from issues.publishing.project import STATUS_MARKER
+from postroom.cli.onboarding.credentials import VARIABLES
+from processes import client, serve, until
+from runners.test_real_mail import PNG
+from runners.test_real_programs import LEASE
+from standins.agents import Home
+from standins.model import Model
+
+pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+
+
+async def converse(hosted, tmp_path, *flags):
+    """Return the model, which has the conversations."""
+    model, data = Model(), tmp_path / "data"
+    home = Home(tmp_path / "home", model.url, data)
+    hosted.clone(tmp_path / "clone")
+    home.environment[VARIABLES[hosted.kind][0]] = hosted.tokens["bot"]
+    home.run(f"cd {tmp_path}/clone; postroom init --yes --no-service --program claude {' '.join(flags)}")
+    issue = hosted.open_issue("The notes are missing", "Please add some.")
+    hosted.comment(issue, f"Put them in NOTES.md, like this: ![sketch]({hosted.upload(issue, base64.b64decode(PNG))})")
+    choose = model.next_step
+
+    def next_step(turns, tools):
+        shown, number = "\n".join(turn.text for turn in turns), len(model.asked)
+        if tools and number == 0:
+            hosted.comment(issue, "And mention the licence")
+            while not hosted.reactions(issue):  # the model thinks until the comment is taken up
+                time.sleep(0.1)
+        if tools:
+            workspace = next(data.glob("worktrees/*/*.postroom")).with_suffix("")
+            steps = [
+                ("Read", {"file_path": re.search(r"is saved as (\S+)", shown)[1]}),
+                ("Write", {"file_path": f"{workspace}/NOTES.md", "content": "See the licence.\n"}),
+                ("complete", {**LEASE, "result": "Adds `NOTES.md`, which points to the licence."}),
+                "Done.",
+                "Nothing to do.",
+            ]
+            model.script = steps[number : number + 1] * (len(turns) + 1)
+        return choose(turns, tools)
+
+    model.next_step = next_step
+    with serve(data, **home.environment):
+        hosted.label(issue)
+        await until(hosted.pulls, 200)
+        [pull] = hosted.pulls()
+        assert "Put them in NOTES.md" in "\n".join(turn.text for turn in model.asked[0])
+        assert all(part in "\n".join(turn.text for turn in model.asked[1]) for part in ("<image", "And mention the"))
+        hosted.comment(pull.ref, "LGTM, thanks!")
+        async with client(data, None) as admin, asyncio.timeout(200):
+            while [each["state"] for each in (await admin.request("GET", "/v1/todos"))["todos"]] != ["done", "done"]:
+                await asyncio.sleep(0.2)
+        await until(lambda: any("ready for review" in each.body for each in hosted.comments(issue)), 60)
+        hosted.merge(pull.ref)
+        await until(lambda: list(hosted.branches()) == ["main"], 60)
+        assert [each.body for each in hosted.comments(pull.ref)] == ["LGTM, thanks!"]
+        assert [STATUS_MARKER in each.body for each in hosted.comments(issue) if each.author == "bot"] == [True]
+        assert hosted.read("main", "NOTES.md") == "See the licence.\n"
+        print(home.run("postroom trace $(postroom todo list --state done --json | grep -o 'td_[0-9a-f-]*' | tail -1)"))
+    return model
+
+
+async def test_the_model_gets_an_earlier_comment_an_image_and_news_and_thanks_posts_nothing(github, tmp_path):
+    model = await converse(github, tmp_path, "--check true")
+    assert len(model.asked) == 5
