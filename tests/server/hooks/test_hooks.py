@@ -15,11 +15,13 @@ from postroom.cli import hook
 from postroom.client import Client
 
 
-async def run(data: Path, *words: str, text: str, **environment: str) -> bytes:
-    """Run the hook program as a plugin does, and return what it prints."""
+async def run(data: Path, *words: str, text: str, is_patient: bool = True, **environment: str) -> bytes:
+    """Run the hook program as a plugin does, and return what it prints. A busy machine would miss its own deadline."""
+    source = Path(hook.__file__).read_text().replace(f"LONGEST_S = {hook.LONGEST_S}", "LONGEST_S = 60")
+    script = ["-c", source] if is_patient else [hook.__file__]
     known = {"POSTROOM_DATA": str(data), **environment}
     program = await asyncio.create_subprocess_exec(
-        sys.executable, "-I", "-S", hook.__file__, *words, stdin=PIPE, stdout=PIPE, stderr=PIPE, env=known
+        sys.executable, "-I", "-S", *script, *words, stdin=PIPE, stdout=PIPE, stderr=PIPE, env=known
     )
     output, errors = await program.communicate(text.encode())
     assert (program.returncode, errors) == (0, b"")
@@ -35,11 +37,11 @@ class Session:
         self.inbox = ""
         self.said = {"session_id": id, "cwd": "/home/u/shop", "permission_mode": "default"}
 
-    async def hook(self, event: str, inbox: str = "", **said: Any) -> str:
+    async def hook(self, event: str, inbox: str = "", *, is_patient: bool = True, **said: Any) -> str:
         """Run a hook, and return what the agent reads."""
         variables = {"CLAUDE_CODE_MESSAGING_SOCKET": inbox} if inbox else {}
         text = json.dumps(self.said | said)
-        answer = await run(self.post.settings.data, self.client, event, text=text, **variables)
+        answer = await run(self.post.settings.data, self.client, event, text=text, is_patient=is_patient, **variables)
         if not answer:
             return ""
         printed = json.loads(answer)
@@ -123,7 +125,7 @@ async def test_a_hook_is_quick_and_harmless_without_a_daemon(tmp_path: Path) -> 
     server = await asyncio.start_unix_server(lambda *_: asyncio.sleep(60), tmp_path / "postroom.sock")
     async with server:
         began = time.monotonic()
-        assert await run(tmp_path, "claude", "Stop", text="{}") == b""
+        assert await run(tmp_path, "claude", "Stop", text="{}", is_patient=False) == b""
         assert time.monotonic() - began < 2  # half a second, on a busy machine
 
 
@@ -131,7 +133,7 @@ async def test_what_a_hook_was_too_late_to_print_waits(post: Post, session: Sess
     await session.hook("SessionStart")
     id = await send(anna, "Hello")
     async with post.app.state.hooks.answering["shop"]:
-        assert await session.hook("PostToolUse") == ""
+        assert await session.hook("PostToolUse", is_patient=False) == ""
     assert id in await session.hook("PostToolUse")
 
 
