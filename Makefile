@@ -63,7 +63,7 @@ bench-logs: .venv/ready ## Measure the daemon's memory while it serves a 64 MiB 
 bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (8 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/plan_speed.py $(ARGS)
 
-bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the cost of polling 50 quiet repositories (4 minutes)
+bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the delay and the cost of polling (7 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/quiet_polls.py $(ARGS)
 
 scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (5 minutes)
