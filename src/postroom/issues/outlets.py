@@ -1,5 +1,6 @@
 """Which sources are written back to, as far as any daemon on this database has said."""
 
+import asyncio
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -27,6 +28,7 @@ class Outlets:
 
     def __init__(self, outbox: Outbox, *, sources: Callable[[], Mapping[str, "Source"]] | None = None) -> None:
         self._outbox, self._sources = outbox, sources
+        self._ticking = asyncio.Lock()
         self._announced: list[Outlet] | None = None
         self._stored: dict[str, Outlet] = {}
         self._settings: Mapping[str, Source] | None = None
@@ -40,6 +42,10 @@ class Outlets:
 
     async def tick(self) -> None:
         """Store this daemon's outlets if they have changed, and read those of the others."""
+        async with self._ticking:  # a run's start ticks too
+            await self._exchange()
+
+    async def _exchange(self) -> None:
         own = [each for each in self._own_outlets().values() if each.publish or each.replies or each.responds]
 
         async def announce(tx: TodoTransaction) -> None:

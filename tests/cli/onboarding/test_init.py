@@ -116,7 +116,7 @@ async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_toke
     code, said = init(shop, "--yes", "--url", gitea.url, "--program", "../bin/fixer", GITEA_TOKEN=gitea.tokens["owner"])
     assert code == 0, said
     file = tmp_path / "d/postroom.toml"
-    file.write_text(file.read_text().replace("poll = true", "poll = true\npoll_interval_s = 1"))
+    file.write_text(file.read_text().replace("poll_interval_s = 8", "poll_interval_s = 1"))
     gitea.label(issue := gitea.open_issue())
     with serve(tmp_path / "d", GIT_SSH_COMMAND="false"):
         await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)

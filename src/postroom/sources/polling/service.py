@@ -93,7 +93,7 @@ class Polling:
         if name not in self._sources():
             raise Invalid(f"the source {name} does not poll", hint="set poll = true in its settings")
         known = (await self.store.waits()).get(name, {})
-        await self.store.make_due(name, {*known, *_spellings(source)})
+        await self.store.make_due(name, sorted({*known, *_spellings(source)}))
         self._registered[name] = source
 
     async def _waits(self) -> dict[str, float]:
