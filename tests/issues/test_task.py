@@ -67,12 +67,13 @@ async def test_a_long_thread_and_bad_attachments_are_bounded_and_the_run_goes_on
         hosted.comment(issue, f"Remark {number}.")
     links = [hosted.upload(issue, content) for content in (PNG + bytes(50_000_000), b"<html>")]
     links.append(links[0][:-4] + "0000")
-    hosted.comment(issue, " ".join(f"![]({link})" for link in links))
+    hosted.comment(issue, " ".join(f"![]({link}) #{101 + n} #{201 + n}" for n, link in enumerate(links)))
     await talk.next_second()
     hosted.label(issue)
     await talk.opened()
     [task] = talk.tasks()
     assert "[cut: 901 older comments are left out]" in task
+    assert "[cut: 1 more of the linked issues]" in task
     assert ("Remark 999." in task, "Remark 900." in task) == (True, False)
     assert (task.count("is left out: "), list(talk.data.glob("runs/*.images"))) == (3, [])
 

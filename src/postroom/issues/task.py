@@ -22,6 +22,8 @@ def write_task(record: Record, work: Work, thread: Thread, *, template: str) -> 
     for each in thread.linked:
         parts += [f"## Linked: {each.title} ({each.url})", f"By {each.author}; {'open' if each.open else 'closed'}."]
         parts.append(quoted(_cut(each.body, MAX_LINKED_BODY)))
+    if thread.linked_cut:
+        parts.append(f"[cut: {thread.linked_cut:,} more of the linked issues]")
     if template:
         parts += ["## The repository's template for pull requests", fenced(_cut(template, MAX_LINKED_BODY), "markdown")]
     return "\n\n".join(filter(None, parts))

@@ -49,6 +49,8 @@ class Thread:
     cut: int = 0
     """How many older comments did not fit."""
     linked: list[Issue] = field(default_factory=list)
+    linked_cut: int = 0
+    """How many more issues the texts name."""
 
 
 async def read_thread(poll: Poll, record: Record, work: Work) -> Thread:
@@ -60,7 +62,9 @@ async def read_thread(poll: Poll, record: Record, work: Work) -> Thread:
         await _read_text(poll, record, work, thread, label)
     await _read_entries(poll, record, thread, label)
     texts = [thread.body or "", *(each.activity.full_text for each in thread.entries)]
-    for number in _references(record, texts)[:MAX_LINKED]:
+    numbers = _references(record, texts)
+    thread.linked_cut = len(numbers[MAX_LINKED:])
+    for number in numbers[:MAX_LINKED]:
         with suppress(Permanent):
             linked = await poll.forge.issue(Ref(number=number))
             if await poll.trusts(linked.author):
