@@ -44,6 +44,14 @@ def test_unpublished_work_is_applied_again_except_where_the_person_has_decided(s
     assert "replaced" in sh(laptop, f"git branch --contains {unpublished}")
 
 
+def test_a_removed_commit_that_only_a_run_has_seen_stays_removed(shop, laptop):
+    rewrite(shop, "commit mistake")
+    attempt(laptop, "commit notes")
+    rewrite(shop, "git reset --hard HEAD~")
+    attempt(laptop, "true")
+    assert files(laptop) == {"cart", "extra", "notes"}
+
+
 def test_after_a_merge_elsewhere_a_stale_branch_is_not_continued(shop, laptop):
     published = rewrite(shop, "true")
     sh(shop, f"git merge --squash {BRANCH}; git commit -m merged; git branch -D {BRANCH}; commit later")

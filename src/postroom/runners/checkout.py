@@ -9,6 +9,7 @@ from postroom.forges.forge import Forge
 from postroom.runners.model import Run
 from postroom.runners.workspaces import remotes, workspace
 from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repository
+from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
 from postroom.runners.workspaces.push import Push, Pushed, remote_branch
 from postroom.runners.workspaces.saving import CONTINUATION
@@ -101,4 +102,5 @@ class Checkout:
             git("update-ref", "-d", ref, tip)
         for ref in git.refs(f"refs/remotes/*/{branch}"):
             git("update-ref", "-d", ref)
+        Heads(git, branch).forget()
         return kept

@@ -16,7 +16,7 @@ def launcher():
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize(
     ("seed", "hosted", "database_url"),
-    [(0, "github", "sqlite"), (1, "gitlab", "postgresql"), (10, "github", "postgresql"), (3, "gitea", "sqlite")],
+    [(0, "github", "sqlite"), (1, "gitlab", "postgresql"), (2, "github", "postgresql"), (3, "gitea", "sqlite")],
     indirect=["hosted", "database_url"],
 )
 def test_no_request_is_lost(seed, hosted, database_url, launcher):

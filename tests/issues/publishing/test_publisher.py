@@ -246,6 +246,28 @@ async def test_a_rewrite_before_the_pull_request_is_stored_stands(project, hoste
 
 
 @one_forge
+@pytest.mark.parametrize("has_arrived", [False, True])
+async def test_a_push_with_an_unknown_outcome_is_repeated_unless_it_was_undone(project, hosted, proxy, has_arrived):
+    def lose_the_push(write, forward):
+        response = forward() if write != "push" or has_arrived else None
+        return None if write == "push" else response
+
+    proxy.intercept = lose_the_push
+    await project.add("touch ours")
+    await settle(project.post)
+    [run] = await project.state.runners.list_runs()
+    assert (run.branch in hosted.branches()) == has_arrived
+    git(hosted.folder, "branch", "--force", run.branch, hosted.commit("by-hand", {"theirs": ""}))
+    hosted.pushed()
+    proxy.intercept = pass_through
+    (project.post.settings.data / "agent").write_text(FIX)
+    await project.post.let_pass(60)
+    await project.work()
+    files = set(git(hosted.folder, "ls-tree", "--name-only", run.branch).split())
+    assert files - {"README.md", "cart"} == ({"theirs"} if has_arrived else {"ours", "theirs"})
+
+
+@one_forge
 async def test_the_pull_request_has_the_approved_title_and_not_a_later_edit(project, hosted):
     hosted.edit(project.issue, title="Not approved", by="stranger")
     await project.work()

@@ -6,15 +6,18 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Literal
 
-from postroom.forges.errors import Rejected, Temporary
+from postroom.forges.errors import ForgeError, Rejected, Temporary
 from postroom.forges.forge import Forge
 from postroom.runners.model import Run
 from postroom.runners.workspaces import rewrites
 from postroom.runners.workspaces.commits import defuse_commits
 from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.saving import CONTINUATION
 
 TIMEOUT_S = 300
+_REFUSED = re.compile(r"\[(remote )?rejected\]")
+_CANNOT_NEGOTIATE = re.compile("negotiate-only|wait-for-done")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -38,11 +41,14 @@ class Push:
     def __init__(self, run: Run, forge: Forge, url: str) -> None:
         self._run, self._forge, self._url = run, forge, url
         self._git = Repository(run.repository or "")
+        self._heads = Heads(self._git, remote_branch(run))
 
     def send(self, *, bases: Sequence[str], issue: str, is_update: bool, published: Sequence[str]) -> Pushed:
         """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point."""
         git, run, branch = self._git, self._run, remote_branch(self._run)
         assert run.commit
+        for each in self._heads.in_doubt():
+            self._heads.end_push(each, has_arrived=self._forge_has(each))
         tips = self._fetch([branch, *bases])
         tip = tips.get(branch, "")
         base = self._choose_base(bases, tips, tip if is_update else "")
@@ -54,17 +60,38 @@ class Push:
                 git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
         if tip and git.contains(tip, commit):
             return Pushed(state="pushed", commit=commit, head=tip, base=base)
-        kept = list(tips.values())
+        kept, published = list(tips.values()), [*published, *self._heads.known()]
         if tip and (not git.contains(commit, tip) or rewrites.discarded(git, commit, published=published, kept=kept)):
             return Pushed(state="diverged", commit=commit, head=tip, base=base)
-        options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
         try:
-            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}")
+            self._push(commit, branch)
         except Rejected:
             if self._fetch([branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
             raise
         return Pushed(state="pushed", commit=commit, head=commit, base=base)
+
+    def _push(self, commit: str, branch: str) -> None:
+        options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
+        self._heads.begin_push(commit)
+        try:
+            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}")
+        except ForgeError as error:
+            if _REFUSED.search(str(error)):  # the forge may have kept the objects all the same
+                self._heads.end_push(commit, has_arrived=False)
+            raise
+        self._heads.end_push(commit, has_arrived=True)
+
+    def _forge_has(self, commit: str) -> bool:
+        """Tell a push that a person has undone from one that never arrived: a forge keeps unreachable commits."""
+        if not self._git.resolve(commit):
+            return False
+        try:
+            return commit in self._remote("fetch", "--negotiate-only", f"--negotiation-tip={commit}", self._url)
+        except ForgeError as error:
+            if _CANNOT_NEGOTIATE.search(str(error)):  # git before 2.32, at either end
+                return False
+            raise
 
     def _choose_base(self, bases: Sequence[str], tips: dict[str, str], tip: str) -> str:
         """Refuse a starting point that is not on the forge: the push would publish the user's own local commits."""

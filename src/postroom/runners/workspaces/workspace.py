@@ -17,6 +17,7 @@ from postroom.runners.job import Inherited
 from postroom.runners.workspaces import generated, inheritance, remotes, rewrites, submodules
 from postroom.runners.workspaces.clone import Clone
 from postroom.runners.workspaces.git import Git, GitError, Repository
+from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.workspaces.snapshot import Snapshot
 
@@ -116,7 +117,10 @@ class Workspace:
         counterpart = f"refs/remotes/{remotes.default_remote(source)}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
         lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
-        stale = []
+        stale, heads = [], Heads(source, self.branch)
+        if counterpart in refs:
+            heads.add(refs[counterpart])
+        published = [*published, *heads.known()]
         if self._fetch and not failures and (theirs := refs.get(counterpart) or (is_merged and base)):
             for name, tip in list(lines.items()):
                 if lost := rewrites.discarded(source, tip, published=published, kept=[theirs, base]):

@@ -1,0 +1,43 @@
+"""What only this clone knows of a branch's past on the forge. A poll misses a head that lasts for a moment."""
+
+import shutil
+from pathlib import Path
+from urllib.parse import quote
+
+from postroom.runners.workspaces.git import Repository
+
+
+class Heads:
+    """One empty file for each commit, so that concurrent changes need no lock."""
+
+    def __init__(self, git: Repository, branch: str) -> None:
+        self._folder = git.git_dir / "postroom-heads" / quote(branch, safe="")
+
+    def known(self) -> list[str]:
+        """Return the commits that have been the head."""
+        return [each.name for each in self._files() if not each.suffix]
+
+    def in_doubt(self) -> list[str]:
+        """Return the commits whose push has an unknown outcome."""
+        return [each.stem for each in self._files() if each.suffix]
+
+    def add(self, commit: str) -> None:
+        self._touch(commit)
+
+    def begin_push(self, commit: str) -> None:
+        self._touch(f"{commit}.pushing")
+
+    def end_push(self, commit: str, *, has_arrived: bool) -> None:
+        if has_arrived:
+            self.add(commit)
+        (self._folder / f"{commit}.pushing").unlink(missing_ok=True)
+
+    def forget(self) -> None:
+        shutil.rmtree(self._folder, ignore_errors=True)
+
+    def _touch(self, name: str) -> None:
+        self._folder.mkdir(parents=True, exist_ok=True)
+        (self._folder / name).touch()
+
+    def _files(self) -> list[Path]:
+        return sorted(self._folder.glob("*"))
