@@ -30,7 +30,7 @@ In a conflict it keeps both sides.
 UNFINISHED = "state <> 'done' and reason is null"
 BUSY = f"""
     select 1 from todos
-    where state = 'claimed' or state = 'pending' and trusted and blocked is null and available_at is null
+    where state = 'claimed' or state = 'pending' and blocked is null and available_at is null
     union all select 1 from runs where ended_at is null
     union all select 1 from todos as t where blocked = 'subject' and not exists (
       select 1 from todos where subject = t.subject and {UNFINISHED} and coalesce(blocked, '') <> 'subject')
