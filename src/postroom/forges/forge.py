@@ -266,17 +266,19 @@ class Forge(ABC):
     async def delete_branch(self, branch: str) -> None:
         """Delete a branch. Idempotent."""
 
-    def git_environment(self, *, instead_of: str = "") -> dict[str, str]:
+    def git_environment(self, *, instead_of: str = "", resend: bool = True) -> dict[str, str]:
         """Return the variables with which git can fetch from and push to `Repository.clone_url`.
 
         `instead_of` is another address of the repository, such as its SSH URL, for which git then uses HTTP too.
         The HTTP address is also mapped to itself: the longest match wins over a user's rule that turns it into SSH.
+        Without `resend`, no connection is reused: curl silently repeats a request whose reused connection has died.
         """
         url = f"{self.url}/{self.location.repository}.git"
         rewrites = [
             (f"url.{url}.{key}", old) for key in ("insteadOf", "pushInsteadOf") for old in (url, instead_of) if old
         ]
-        return git.environment(self.url, self._token, *rewrites)
+        once = [(f"http.{self.url}/.extraHeader", "Connection: close"), ("http.version", "HTTP/1.1")]
+        return git.environment(self.url, self._token, *rewrites, *([] if resend else once))
 
     def git_error(self, output: str) -> ForgeError:
         """Classify the output of a failed push or fetch."""

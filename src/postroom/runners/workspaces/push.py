@@ -75,7 +75,7 @@ class Push:
         options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
         self._heads.begin_push(commit)
         try:
-            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}")
+            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}", resend=False)
         except ForgeError as error:
             if _REFUSED.search(str(error)):  # the forge may have kept the objects all the same
                 self._heads.end_push(commit, has_arrived=False)
@@ -113,8 +113,8 @@ class Push:
             self._remote("fetch", "--quiet", "--no-tags", "--no-write-fetch-head", self._url, *missing)
         return {refs[ref]: commit for ref, commit in tips.items()}
 
-    def _remote(self, *arguments: str) -> str:
+    def _remote(self, *arguments: str, resend: bool = True) -> str:
         try:
-            return self._git.using(**self._forge.git_environment())(*arguments, timeout_s=TIMEOUT_S)
+            return self._git.using(**self._forge.git_environment(resend=resend))(*arguments, timeout_s=TIMEOUT_S)
         except GitError as error:
             raise self._forge.git_error(str(error)) from None
