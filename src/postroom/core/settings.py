@@ -120,12 +120,20 @@ class Runner(Table):
     """Whether to fetch the base and the branch before each run."""
     copy_paths: Annotated[list[str], Field(alias="copy")] = []
     """Ignored files or folders, such as `.env`, to copy into each workspace. They are never committed."""
+    directory: str = ""
+    """Subfolder of the repository in which setup, program and check start."""
+    reuse_workspace: bool = False
+    """Whether a subject keeps its workspace between runs, so that `setup` is repeated only when needed."""
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
     check: str = ""
     """Shell command that must pass before a todo is done, such as `npm test`."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
+    sandbox: bool = False
+    """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
+    allow_hosts: list[str] = []
+    """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`."""
     wrapper: list[str] = []
     """Command prefix that runs setup, program and check in a sandbox or container."""
     delegate_to: list[QueueName] = []

@@ -48,6 +48,8 @@ class Job:
     program: str = ""
     arguments: list[str] = field(default_factory=list)
     wrapper: list[str] = field(default_factory=list)
+    sandbox: bool = False
+    allow_hosts: list[str] = field(default_factory=list)
     fetch: bool = False
     merge: list[str] = field(default_factory=list)
     inherited: list[Inherited] = field(default_factory=list)
@@ -56,6 +58,8 @@ class Job:
     may_decline: bool = False
     """For these three, see `StartDecision`."""
     copy: list[str] = field(default_factory=list)
+    directory: str = ""
+    reuse_workspace: bool = False
     setup: str = ""
     check: str = ""
     check_rounds: int = 1
