@@ -139,6 +139,7 @@ REMARKS = {
     "after the run": (record(DONE, pull={}), said(), FollowUp()),
     "after a final failure": (record(work(state="failed", reason="exhausted")), said("Try again"), FollowUp()),
     "beside a waiting repair": (record(work("repair", "pending"), pull={}), said(), FollowUp()),
+    "beside unapproved work": (record(work(state="pending", trusted=False), DONE, pull={}), said(), FollowUp()),
     "an answer": (record(ASKING), said(), Answer(ASKING)),
     "before the question": (record(ASKING), said(second=80), Join(ASKING)),
     "to a colleague": (record(ASKING), said("@bob what do you think?"), "addressed to somebody else"),

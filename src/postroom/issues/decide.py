@@ -218,6 +218,8 @@ def _not_for_us(record: Record, remark: Remark) -> Decline | None:
 def _carrier(record: Record, remark: Remark) -> Join | Mail | None:
     """Return the unfinished todo that can take a remark along. A waiting repair may yet be cancelled."""
     for each in reversed(record.live):
+        if record.forge.pull_state == "open" and not each.todo.trusted:  # it may never be approved
+            continue
         if each.todo.state == "claimed" and not _IMAGE.search(remark.activity.full_text):  # only a task has images
             return Mail(each)
         if each.todo.state != "claimed" and each.todo.kind != REPAIR and not each.is_waiting(FEEDBACK):
