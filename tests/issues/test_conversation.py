@@ -3,10 +3,11 @@
 import sys
 
 from issues.feedback.followed import on, sqlite
-from issues.publishing.project import FIX
+from issues.publishing.project import FIX, settle
 from issues.test_lifecycle import ask, complete
 from postroom.forges.git import environment
 from postroom.issues.publishing.effects import DAEMON
+from postroom.issues.publishing.pulls import OwnPulls
 from standins.forges.driver import git
 
 POSTROOM = f"{sys.executable} -m postroom"
@@ -178,3 +179,67 @@ async def test_a_commit_that_a_person_removes_during_a_run_is_not_pushed_again(t
     assert (await talk.rest())[-1].kind == "catch-up"
     tree = git(hosted.clone(tmp_path / "after"), "ls-tree", "--name-only", f"origin/{talk.branch}")
     assert tree.split() == ["README.md", "cart", "notes"]
+
+
+@sqlite
+@on("github")
+async def test_comments_from_before_the_label_are_only_context_for_a_late_poll(talk, hosted):
+    await talk.opened()
+    hosted.comment(issue := hosted.open_issue(), "An old opinion")
+    await talk.next_second()
+    hosted.label(issue)
+    assert len(await talk.rest()) == 2
+    assert ("An old opinion" in talk.tasks()[-1], hosted.reactions(issue)) == (True, [])
+
+
+@sqlite
+@on("github")
+async def test_a_comment_that_waits_for_approval_is_told_so_once(talk, hosted):
+    await talk.opened(todos_per_issue=1)
+    for text in ("Use cents", "And round them"):
+        hosted.comment(talk.ref, text)
+        await talk.poll()
+        await settle(talk.post)
+    [reply] = [each.body for each in hosted.comments(talk.ref) if each.author == "bot"]
+    assert f"postroom todo approve {(await talk.todos())[-1].id}" in reply
+
+
+@sqlite
+@on("github")
+async def test_a_question_about_feedback_is_asked_and_answered_on_the_pull_request(talk, hosted, anna):
+    await talk.opened()
+    await talk.change(runner={"queues": ["other"]})
+    hosted.comment(talk.ref, "Change the salt")
+    await talk.poll()
+    await ask(anna, "To what?")
+    await settle(talk.post)
+    assert "To what?" in hosted.comments(talk.ref)[-1].body
+    await talk.next_second()
+    hosted.comment(talk.ref, "To pepper")
+    await talk.poll()
+    assert (await talk.dispositions())[-1] == ("comment", "answered")
+
+
+@sqlite
+@on("github")
+async def test_a_comment_on_a_replaced_pull_request_is_declined(talk, hosted):
+    await talk.opened()
+    hosted.close(talk.ref)
+    await talk.next_second()
+    hosted.comment(talk.issue, "Another approach, please")
+    await talk.rest()
+    assert "was closed without a merge" in talk.tasks()[-1]
+    await talk.next_second()
+    hosted.comment(talk.ref, "Too late")
+    await talk.rest()
+    assert (await talk.dispositions())[-1] == ("comment", "declined")
+
+
+@sqlite
+@on("github")
+async def test_an_account_that_is_listed_as_a_bot_uses_the_automatic_rounds(talk, hosted):
+    await talk.opened(trusted_authors=["stranger"], bots=["Stranger"])
+    hosted.comment(talk.ref, "A finding", by="stranger")
+    await talk.rest()
+    [pull] = await OwnPulls(talk.state.database).of_subject(talk.subject)
+    assert pull.rounds == 1

@@ -48,7 +48,7 @@ async def test_the_task_has_the_thread_with_its_real_authors_and_no_unapproved_t
         "### owner commented",
         "> The cause is in total()",
         "The quotation is from stranger, who has no write access.",
-        "Not shown: 2 by people without write access.",
+        "Comments by people without write access, not shown: 2.",
         "## Linked: Taxes",
         "> Round half up",
         "```markdown\n## Why\n```",
@@ -73,7 +73,7 @@ async def test_a_long_thread_and_bad_attachments_are_bounded_and_the_run_goes_on
     await talk.opened()
     [task] = talk.tasks()
     assert "[cut: 901 older comments are left out]" in task
-    assert "[cut: 1 more of the linked issues]" in task
+    assert "[cut: 6 more of the linked issues]" in task
     assert ("Remark 999." in task, "Remark 900." in task) == (True, False)
     assert (task.count("is left out: "), list(talk.data.glob("runs/*.images"))) == (3, [])
 

@@ -21,6 +21,7 @@ from postroom.issues.model import (
     Work,
     milliseconds,
 )
+from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
 from postroom.issues.store import IssueStore
@@ -47,6 +48,7 @@ class Conversation:
             await OwnPulls(tx).reset_rounds(record.pull)
         if is_new and activity.verdict == Verdict.APPROVED:
             await self.follow_ups.notify(tx, record, f"{activity.actor} approved {wording.name_of(record)}")
+        awaits_approval = False
         match decide.remark(record, remark):
             case Decline(reason):
                 request = describe(record, remark, "declined", reason=reason)
@@ -59,6 +61,7 @@ class Conversation:
                 request = describe(record, remark, "answered" if is_answer else "joined", todo_id=work.todo.id)
                 request = replace(request, is_pending=not is_answer)
             case Join(work):
+                awaits_approval = not work.todo.trusted
                 request = replace(describe(record, remark, "joined", todo_id=work.todo.id), is_pending=True)
             case Mail(work):
                 if earlier and earlier.message_id:
@@ -67,9 +70,13 @@ class Conversation:
                 request = replace(request, is_pending=True, message_id=await _mail(tx, remark, work))
             case FollowUp() as decision:
                 id = await self.follow_ups.for_remark(tx, record, remark, decision, event_id=event_id)
+                awaits_approval = decision.needs_approval
                 has_joined = any(each.todo.id == id for each in record.work)
                 request = describe(record, remark, "joined" if has_joined else "started", todo_id=id)
         await self._store(tx, record, remark, request)
+        carried = (each for each in record.requests.values() if each.todo_id == request.todo_id)
+        if awaits_approval and all(each.kind == "label" for each in carried):
+            await self.replies.say(tx, _place_of(record, remark), wording.awaits_approval(record, str(request.todo_id)))
         return is_new or request.disposition != "declined"
 
     async def include(self, tx: TodoTransaction, record: Record, remark: Remark, *, todo_id: str) -> None:
@@ -86,9 +93,11 @@ class Conversation:
     async def _store(self, tx: TodoTransaction, record: Record, remark: Remark, request: Request) -> None:
         await IssueStore(tx, record.source.name).dispose(request)
         if record.source.respond_to and request.disposition != "declined" and remark.key not in record.requests:
-            activity = remark.activity
-            origin = record.origin.at_pull(activity.issue.ref.number) if remark.on_pull else record.origin
-            await self.replies.react(tx, origin, activity.action, activity.key)
+            await self.replies.react(tx, _place_of(record, remark), remark.activity.action, remark.activity.key)
+
+
+def _place_of(record: Record, remark: Remark) -> Origin:
+    return record.origin.at_pull(remark.activity.issue.ref.number) if remark.on_pull else record.origin
 
 
 def describe(

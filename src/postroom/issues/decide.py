@@ -130,6 +130,14 @@ def standing_label(record: Record) -> Activity | None:
 # Comments and reviews
 
 
+def conversation_start(record: Record) -> int:
+    """Return from when comments on the issue are requests. A late poll finds the label already on the opening."""
+    source = record.source
+    labelled = (each for each in record.forge.history if each.action == Action.LABELLED and source.require_label)
+    first = next((each for each in labelled if has_name([each.target], source.trust.label)), None)
+    return max(record.since, milliseconds(first.at)) if first else record.since
+
+
 def answer(source: Source, work: Sequence[Work], text: str, *, at: int | None, account: str = "") -> Answer | None:
     """Return the oldest question that a trusted comment answers. `at` is the latest time that it can be from."""
     if not (source.replies and text) or (source.is_forge and addresses_other(source, text, account)):

@@ -13,6 +13,7 @@ from postroom.issues.lifecycle import AGAIN
 from postroom.issues.model import Decline, FollowUp, Record, Remark, Request, Stop, View, Wait, milliseconds
 from postroom.issues.publishing import merges
 from postroom.issues.publishing.effects import cleanup_effect
+from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
@@ -42,8 +43,8 @@ class _Findings:
     wakes: int
     missed: Sequence[Arrival]
     """The events that no poll has brought. They go through the rules."""
-    handled_before: Request | None
-    """The disposition of a label that release 0.3 has handled."""
+    bygones: Sequence[Request]
+    """A label that release 0.3 has handled, and remarks on earlier pull requests."""
     remarks: Sequence[tuple[Remark, Arrival]]
     has_more: bool
     is_settled: bool
@@ -77,8 +78,8 @@ class Looks:
             await store.lock(origin.subject)
             is_current = await self._follow_pull(tx, poll, origin, found.view)
             await self.recorder.record(tx, found.missed)
-            if found.handled_before:
-                await store.dispose(found.handled_before)
+            for request in found.bygones:
+                await store.dispose(request)
             record = await self._hear(tx, poll, origin, found)
             decision = decide.repair(record) if is_current else Wait()
             if isinstance(decision, Stop):
@@ -118,12 +119,12 @@ class Looks:
         awaited = {id for id, each in absent.items() if milliseconds(each.at) > record.now - MISSED_AFTER_MS}
         heard = [each for each in activities if each.id not in awaited]
         missed = [each for each in heard[:MAX_REMARKS] if each.id in absent]
-        handled_before = None
+        bygones = [_too_late(record, *each) for each in await state.superseded_remarks(db, forge, record)]
         if label and label.id not in awaited:
             event = events.get(_event_key(poll, label))
             is_forgotten = milliseconds(label.at) < record.now - KEEP_EVENTS_MS
             if (event and await store.has_made_work(origin.subject)) or (not event and is_forgotten):
-                handled_before = _handled_before(record, label, event and event.todo_id)
+                bygones.append(_handled_before(record, label, event and event.todo_id))
             else:
                 missed.insert(0, label.model_copy(update={"key": label.key + AGAIN}) if event else label)
 
@@ -142,7 +143,7 @@ class Looks:
             view=view,
             wakes=wakes,
             missed=missed_events,
-            handled_before=handled_before,
+            bygones=bygones,
             remarks=list(zip(remarks, arrivals, strict=True)),
             has_more=has_more,
             is_settled=not (awaited or is_fresh),
@@ -221,6 +222,11 @@ def _handled_before(record: Record, label: Activity, todo_id: str | None) -> Req
         reason="" if todo_id else "it was handled before dispositions were stored",
         todo_id=todo_id,
     )
+
+
+def _too_late(record: Record, activity: Activity, pull: OwnPull) -> Request:
+    remark = Remark(key=state.request_key(record, activity), activity=activity, on_pull=True, is_trusted=False)
+    return describe(record, remark, "declined", reason=f"the pull request was {pull.state}")
 
 
 def _digest(view: View) -> str:

@@ -49,7 +49,8 @@ class _Effects:
                 await self._submit(tx, origin, todo)
             await self.replies.refresh(tx, origin)
             if each.kind == "asked":
-                await self.replies.comment(tx, origin, wording.question(todo, on_forge=outlet.provider in FORGE_KINDS))
+                target = await reply_target(OwnPulls(tx), origin, todo)
+                await self.replies.comment(tx, target, wording.question(todo, on_forge=outlet.provider in FORGE_KINDS))
             elif each.kind == "dead":
                 target = await reply_target(OwnPulls(tx), origin, todo)
                 await self.replies.comment(tx, target, wording.failure(todo, responds=outlet.responds))

@@ -20,6 +20,7 @@ from postroom.sources.hidden import remove_comments
 from postroom.sources.issues import is_own
 from postroom.sources.polling.model import Poll
 from postroom.sources.settings import Source
+from postroom.sources.trust import has_name
 
 REMARKS = (Action.COMMENT, Action.REVIEW)
 UNTRUSTED = "who has no write access"
@@ -127,12 +128,28 @@ async def open_remarks(db: Database | Transaction, record: Record) -> list[Activ
     """
     has_work = record.work or record.pull or any(each.todo_id for each in record.requests.values())
     comments = [each for each in remarks_in(record.forge.history) if each.action == Action.COMMENT]
-    on_issue = [each for each in comments if milliseconds(each.at) >= record.since]
+    since = decide.conversation_start(record)
+    on_issue = [each for each in comments if milliseconds(each.at) >= since]
     on_pull = [each for each in remarks_in(record.forge.pull_history) if each.id not in record.handled]
     found = {request_key(record, each): each for each in (on_issue if has_work else []) + on_pull}
     known = await IssueStore(db, record.source.name).known(found)
     known -= {key for key, each in record.requests.items() if each.is_pending}
     return sorted((each for key, each in found.items() if key not in known), key=lambda each: each.at)
+
+
+async def superseded_remarks(db: Database, forge: Forge, record: Record) -> list[tuple[Activity, OwnPull]]:
+    """Return the remarks without a disposition on the subject's other pull requests, which have ended."""
+    store, current, found = IssueStore(db, record.source.name), record.forge.own, []
+    for pull in await OwnPulls(db).of_subject(record.origin.subject):
+        if current and pull.number != current.number and pull.state != "open":
+            with suppress(Missing):
+                history = await forge.activities(Ref(number=pull.number, pull=True))
+                handled = await store.seen(pull)
+                remarks = {request_key(record, each): each for each in remarks_in(history) if each.id not in handled}
+                new = remarks.keys() - await store.known(remarks)
+                if new and not (await forge.pull_request(pull.number)).open:
+                    found += [(remarks[key], pull) for key in sorted(new)]
+    return found
 
 
 async def read_remark(poll: Poll, record: Record, activity: Activity) -> Remark:
@@ -144,7 +161,7 @@ async def read_remark(poll: Poll, record: Record, activity: Activity) -> Remark:
         activity=await visible(poll, activity) if is_trusted else silent,
         on_pull=is_on_pull(record, activity),
         is_trusted=is_trusted,
-        is_bot=is_trusted and await poll.forge.is_bot(activity.actor),
+        is_bot=is_trusted and (has_name(poll.source.bots, activity.actor) or await poll.forge.is_bot(activity.actor)),
     )
 
 

@@ -74,6 +74,8 @@ def _issue(record: Record, thread: Thread) -> Iterator[str]:
             yield quoted(_cut(thread.body, MAX_BODY)) or "It has no description."
     if record.pull and record.forge.pull_state == "open":
         yield f"Your work so far is in the pull request {record.pull.url}"
+    elif record.pull and record.forge.pull_state == "closed":
+        yield f"Your earlier pull request was closed without a merge: {record.pull.url} The branch still has its work."
 
 
 def _byline(issue: Issue, thread: Thread) -> str:
@@ -96,7 +98,7 @@ def _conversation(record: Record, work: Work, thread: Thread) -> Iterator[str]:
         is_above = state.request_key(record, entry.activity) in carried and text in own_text
         yield "This is the request at the top." if is_above else quoted(text)
     if thread.withheld:
-        yield f"Not shown: {thread.withheld:,} by people without write access."
+        yield f"Comments by people without write access, not shown: {thread.withheld:,}."
 
 
 def _heading(record: Record, entry: Entry) -> str:

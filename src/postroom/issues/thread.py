@@ -21,6 +21,7 @@ MAX_CHARACTERS = 60_000
 MAX_LOOKUPS = 100
 """For how many accounts the forge is asked about write access."""
 MAX_LINKED = 5
+MAX_LINK_LOOKUPS = 20
 MIN_QUOTE = 12
 """A quoted line that is shorter could be anybody's."""
 
@@ -50,7 +51,7 @@ class Thread:
     """How many older comments did not fit."""
     linked: list[Issue] = field(default_factory=list)
     linked_cut: int = 0
-    """How many more issues the texts name."""
+    """How many more issues the texts name: beyond the limit, missing, or by untrusted accounts."""
 
 
 async def read_thread(poll: Poll, record: Record, work: Work) -> Thread:
@@ -63,13 +64,15 @@ async def read_thread(poll: Poll, record: Record, work: Work) -> Thread:
     await _read_entries(poll, record, thread, label)
     texts = [thread.body or "", *(each.activity.full_text for each in thread.entries)]
     numbers = _references(record, texts)
-    thread.linked_cut = len(numbers[MAX_LINKED:])
-    for number in numbers[:MAX_LINKED]:
+    for number in numbers[:MAX_LINK_LOOKUPS]:
         with suppress(Permanent):
             linked = await poll.forge.issue(Ref(number=number))
             if await poll.trusts(linked.author):
                 body = await asyncio.to_thread(remove_comments, linked.body)
                 thread.linked.append(linked.model_copy(update={"body": body}))
+        if len(thread.linked) == MAX_LINKED:
+            break
+    thread.linked_cut = len(numbers) - len(thread.linked)
     return thread
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from postroom.forges.model import Activity, Check, LineComment, Ref, Verdict
+from postroom.issues import decide
 from postroom.issues.model import MAX_ROUNDS, Record, Remark
 from postroom.issues.state import item_of
 from postroom.queue.todos.model import Todo
@@ -82,3 +83,11 @@ def _line_comment(comment: LineComment) -> str:
 def _join(parts: list[str]) -> str:
     text = "\n\n".join(filter(None, parts))
     return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}\n[cut: the forge has the rest]"
+
+
+def awaits_approval(record: Record, todo_id: str) -> str:
+    command = f"run `postroom todo approve {todo_id}`"
+    if decide.is_capped(record.source, record.work):
+        limit = record.source.todos_per_issue
+        return f"This waits for approval, since the issue has had its {limit} todos for a day. To go on, {command}."
+    return f"This waits until the issue's present text is approved. Set the label again, or {command}."

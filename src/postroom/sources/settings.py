@@ -119,6 +119,8 @@ class Source(ApiSettings, BaseModel):
     """Authors whose events create no todos."""
     trusted_authors: list[Annotated[str, AfterValidator(check_author)]] | None = None
     """Accounts whose work needs no approval, or `["*"]`. Unset, a source without public authors trusts everyone."""
+    bots: list[str] = []
+    """Trusted accounts that are programs, although the forge does not say so. Their remarks use automatic rounds."""
     trigger_label: str = "postroom"
     """The label with which a trusted person approves an issue or pull request, or `""` for none."""
     require_label: bool = False
