@@ -76,6 +76,14 @@ def canonical_name(name: str) -> str:
     return name
 
 
+def check_directory(directory: str) -> str:
+    """Return a subfolder in its plain form; raise ValueError if it could lead out of the repository."""
+    path = Path(directory.strip())
+    if path.is_absolute() or {"..", ".git"} & set(path.parts) or "\0" in directory:
+        raise ValueError("directory must be a relative path inside the repository")
+    return "/".join(path.parts)
+
+
 def _find_root(path: Path) -> Path:
     """Return the nearest checkout. Files outside git belong to the file system's root."""
     return next((folder for folder in (path, *path.parents) if os.path.exists(folder / ".git")), Path("/"))

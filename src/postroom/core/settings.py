@@ -7,12 +7,14 @@ import unicodedata
 from collections.abc import Callable, Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
-from typing import Annotated, Any, Literal, NamedTuple, TypeVar, get_args
+from typing import Annotated, Any, Literal, NamedTuple, Self, TypeVar, get_args
 
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, model_validator
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
 from postroom.core.files import expand_path, read_text
+from postroom.core.hosts import Host
+from postroom.core.repository import check_directory
 from postroom.core.text import explain
 
 Model = TypeVar("Model", bound=BaseModel)
@@ -25,6 +27,11 @@ def _check_secret(secret: str) -> str:
     if not re.fullmatch(r"whsec_[A-Za-z0-9+/]+=*", secret):
         raise ValueError("a secret must be whsec_ followed by base64")
     return secret
+
+
+def _check_host(entry: str) -> str:
+    Host.parse(entry)
+    return entry.strip()
 
 
 def resolve_secret(reference: str) -> list[str]:
@@ -120,7 +127,7 @@ class Runner(Table):
     """Whether to fetch the base and the branch before each run."""
     copy_paths: Annotated[list[str], Field(alias="copy")] = []
     """Ignored files or folders, such as `.env`, to copy into each workspace. They are never committed."""
-    directory: str = ""
+    directory: Annotated[str, AfterValidator(check_directory)] = ""
     """Subfolder of the repository in which setup, program and check start."""
     reuse_workspace: bool = False
     """Whether a subject keeps its workspace between runs, so that `setup` is repeated only when needed."""
@@ -132,7 +139,7 @@ class Runner(Table):
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
     sandbox: bool = False
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
-    allow_hosts: list[str] = []
+    allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`."""
     wrapper: list[str] = []
     """Command prefix that runs setup, program and check in a sandbox or container."""
@@ -152,6 +159,12 @@ class Runner(Table):
     """No run starts once the reported cost of the UTC day has reached this amount."""
     daily_budget_tokens: Annotated[int, Field(gt=0)] | None = None
     """The same for input plus output tokens, for programs that report no cost."""
+
+    @model_validator(mode="after")
+    def _check_boundary(self) -> Self:
+        if self.sandbox and self.wrapper:
+            raise ValueError("sandbox and wrapper exclude each other")
+        return self
 
 
 NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "pull_request", "done"]

@@ -27,6 +27,8 @@ class Secrets:
     def __init__(self) -> None:
         self._values: set[str] = set()
         self._variables: set[str] = set()
+        self.files: set[str] = set()
+        """The files that hold secrets."""
 
     def learn(self, setting: Any, path: str = "") -> None:
         """Collect the secrets in the content of a settings file."""
@@ -60,7 +62,7 @@ class Secrets:
         secrets = set(self._values)
         for name, value in (*os.environ.items(), *own.items()):
             secrets.update([value] if _SECRET_NAME.search(name) else _passwords(value))
-        return Environment(variables=inherited | own, secrets=sorted(secrets))
+        return Environment(variables=inherited | own, secrets=sorted(secrets), configured=list(own))
 
     def _resolve(self, setting: str) -> list[str]:
         kind, _, place = setting.partition(":")
@@ -69,6 +71,7 @@ class Secrets:
             return [os.environ.get(place, "")]
         if kind == "file":
             with suppress(OSError, ValueError):  # the part that owns the setting reports this
+                self.files.add(str(expand_path(place).absolute()))
                 return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
         return [setting]
 

@@ -8,6 +8,8 @@ from typing import Any, Literal, TypedDict
 
 Ending = Literal["done", "failed", "released", "asked"]
 ClaimState = Literal["claimed", "done", "lost"]
+TASK_FOLLOWS = "What follows comes from others."
+"""In a prompt, the rules end before this."""
 MIN_FREE_BYTES = 32 * 1024 * 1024
 """With less free space, the disk counts as full."""
 
@@ -50,6 +52,10 @@ class Job:
     wrapper: list[str] = field(default_factory=list)
     sandbox: bool = False
     allow_hosts: list[str] = field(default_factory=list)
+    private: list[str] = field(default_factory=list)
+    """Files with the daemon's secrets, which the sandbox must not show."""
+    written: list[str] = field(default_factory=list)
+    """The runner's settings that the user has written. `.postroom.toml` cannot replace them."""
     fetch: bool = False
     merge: list[str] = field(default_factory=list)
     inherited: list[Inherited] = field(default_factory=list)
@@ -93,6 +99,8 @@ class Environment:
     secrets: list[str]
     fetch_variables: dict[str, str] = field(default_factory=dict)
     """For the supervisor's `git fetch` only."""
+    configured: list[str] = field(default_factory=list)
+    """The variables that the runner's `environment` names."""
 
 
 @dataclass(kw_only=True)
@@ -107,6 +115,7 @@ class Observations:
     commit: str | None = None
     changed: bool = False
     other_branches: list[str] = field(default_factory=list)
+    check_command: str | None = None
     check_exit_code: int | None = None
     check_output: str | None = None
     rounds: int = 0

@@ -111,6 +111,8 @@ class RunnerView:
     pause: Pause | None = None
     fault: str | None = None
     """What a broken runner lacks, such as its program."""
+    failed_trial: str | None = None
+    """Why the last trial of its setup and check failed."""
     daily_budget_usd: float | None = None
     daily_budget_tokens: int | None = None
 
@@ -174,6 +176,7 @@ class Progress(Input):
     commit: Note | None = None
     changed: bool = False
     other_branches: tuple[Note, ...] = ()
+    check_command: Note | None = None
     check_exit_code: Annotated[int, Field(ge=-255, le=255)] | None = None
     check_output: Note | None = None
     rounds: Annotated[int, Field(ge=0, le=1000)] = 0

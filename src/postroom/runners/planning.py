@@ -56,6 +56,7 @@ def build_job(
         wrapper=runner.wrapper,
         sandbox=runner.sandbox,
         allow_hosts=runner.allow_hosts,
+        written=sorted(runner.model_fields_set),
         directory=runner.directory,
         reuse_workspace=runner.reuse_workspace,
         setup=runner.setup,

@@ -18,6 +18,7 @@ where id = :id and (ended_at is null or outcome = 'expired')
 update runs
 set phase = :phase, session = coalesce(:session, session), summary = :summary, branch = :branch,
     base_commit = :base_commit, head_commit = :commit, changed = :changed, other_branches = :other_branches,
+    check_command = coalesce(:check_command, check_command),
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
     cost_usd = :cost_usd

@@ -167,7 +167,7 @@ class Scheduler:
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
         job = build_job(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, start=decision)
-        job = replace(job, inherited=inherited)
+        job = replace(job, inherited=inherited, private=sorted(self.secrets.files))
         await asyncio.to_thread(job.files.write_job, job)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
         if refusal := await self.store.start(runner, job, todo, digest=digest_of(job.token)):

@@ -26,7 +26,7 @@ def main(run_id: str, *, was_killed: bool) -> None:
     steps = Steps(Job.read(files.job), Environment(**json.load(sys.stdin)))
     if files.report.exists():
         report = json.loads(files.report.read_text())
-        vars(steps.seen).update({key: report[key] for key in vars(steps.seen)})
+        vars(steps.seen).update({key: report[key] for key in vars(steps.seen).keys() & report.keys()})
         steps.heartbeat.start()
     else:
         steps.heartbeat.start()

@@ -31,9 +31,14 @@ KNOWN: dict[str, type[Program]] = {"claude": ClaudeCode, "codex": Codex, "openco
 
 
 def program_for(
-    executable: str, arguments: Sequence[str] = (), *, repository: str | None = None, attachments: str = ""
+    executable: str,
+    arguments: Sequence[str] = (),
+    *,
+    repository: str | None = None,
+    attachments: str = "",
+    is_sandboxed: bool = False,
 ) -> Program:
     """Return the adapter for a runner's `program` setting, chosen by the executable's file name."""
     return KNOWN.get(PurePath(executable).name, CustomProgram)(
-        executable, arguments, repository=repository, attachments=attachments
+        executable, arguments, repository=repository, attachments=attachments, is_sandboxed=is_sandboxed
     )

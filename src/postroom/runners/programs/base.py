@@ -5,10 +5,21 @@ import shlex
 import sys
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from typing import ClassVar
 
 from postroom.runners.programs.events import Event
-from postroom.runners.programs.model import NO_USAGE, Denial, Entry, EntryKind, Invocation, Result, Trouble, Usage
+from postroom.runners.programs.model import (
+    NO_USAGE,
+    Denial,
+    Entry,
+    EntryKind,
+    Invocation,
+    ModelApi,
+    Result,
+    Trouble,
+    Usage,
+)
 
 MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
 """Postroom's MCP server. `-P` keeps the workspace's Python files from shadowing its imports."""
@@ -108,9 +119,24 @@ class Program(ABC):
     is_known: ClassVar[bool] = True
     """Whether the program gets Postroom's MCP tools and mail hook, reports its progress and can resume."""
     parser_class: ClassVar[type[Parser]]
+    hosts: ClassVar[Sequence[str]] = ()
+    """What a subscription needs in the sandbox."""
+    unneeded_hosts: ClassVar[Sequence[str]] = ()
+    """What the program asks for by itself, and can do without."""
+    state_folders: ClassVar[Sequence[str]] = ()
+    """The folders of the home with its login and conversations, which setup and check must not see."""
+    login_variables: ClassVar[Sequence[str]] = ()
+    """The variables with a subscription's token. Only the program gets them."""
+    login_arguments: ClassVar[Sequence[str]] = ()
 
     def __init__(
-        self, executable: str, arguments: Sequence[str], *, repository: str | None, attachments: str = ""
+        self,
+        executable: str,
+        arguments: Sequence[str],
+        *,
+        repository: str | None,
+        attachments: str = "",
+        is_sandboxed: bool = False,
     ) -> None:
         self.executable = executable
         self.arguments = list(arguments)
@@ -118,6 +144,8 @@ class Program(ABC):
         """The user's checkout, from which the workspace is cloned."""
         self.attachments = attachments
         """A folder outside the workspace that the agent must be able to read, or ""."""
+        self.is_sandboxed = is_sandboxed
+        """Whether it runs in Postroom's sandbox, where it may do everything."""
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -130,9 +158,21 @@ class Program(ABC):
     def permissions(self) -> str:
         """Describe what the program may do without asking."""
 
-    def suggest_arguments(self, check: str) -> list[str]:
-        """Return the arguments that let the program edit files and run a check command."""
+    def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
+        """Return the arguments that let the program work without a sandbox: edit files, and use the project's tools."""
         return []
+
+    def is_suggested(self, arguments: Sequence[str], check: str) -> bool:
+        """Return whether the arguments are what release 0.3 suggested."""
+        return list(arguments) == self.suggest_arguments(check)
+
+    def has_login(self, variables: Mapping[str, str], folder: Path) -> bool:
+        """Return whether the program can reach its model from the sandbox, whose `state_folders` are in `folder`."""
+        return False
+
+    def api_path(self, api: ModelApi) -> str:
+        """Return what the program expects after a provider's default URL."""
+        return ""
 
     def resume_command(self, session: str) -> str | None:
         """Return the shell command with which a person continues a conversation."""

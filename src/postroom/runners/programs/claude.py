@@ -3,6 +3,7 @@
 import json
 import shlex
 from collections.abc import Mapping
+from pathlib import Path
 
 from postroom.runners.programs import mail
 from postroom.runners.programs.base import MAX_DENIALS, MAX_TAIL, MCP_COMMAND, Parser, Program, option_value
@@ -112,6 +113,10 @@ class ClaudeCode(Program):
     """Claude Code."""
 
     parser_class = ClaudeParser
+    hosts = ("api.anthropic.com", "platform.claude.com")
+    state_folders = (".claude",)
+    login_variables = ("CLAUDE_CODE_OAUTH_TOKEN",)
+    login_arguments = ("auth", "login")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
@@ -128,11 +133,16 @@ class ClaudeCode(Program):
             *("--allowedTools", "mcp__postroom", "--disallowedTools", "mcp__plugin_postroom_postroom"),
             *("--output-format", "stream-json", "--verbose"),
             *(("--resume", session) if session else ()),
+            *(("--dangerously-skip-permissions",) if self.is_sandboxed else ()),
             *self.arguments,
         ]
         return Invocation(
             command=command, environment={**environment, "POSTROOM_MAIL_HOOK": shlex.join(mail.HOOK_COMMAND)}
         )
+
+    def has_login(self, variables: Mapping[str, str], folder: Path) -> bool:
+        names = ("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN", *self.login_variables)
+        return any(map(variables.get, names)) or (folder / ".claude/.credentials.json").exists()
 
     def permissions(self) -> str:
         """Describe the permission mode."""
@@ -142,7 +152,7 @@ class ClaudeCode(Program):
         granted = {"acceptEdits": "reading, editing the workspace", "auto": "what its classifier approves"}
         return self._with_arguments(f"{granted.get(mode or '', 'reading')}, and what its own settings allow")
 
-    def suggest_arguments(self, check: str) -> list[str]:
+    def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
         """Allow edits, the check, and the git commands that conclude a merge."""
         commands = [*([check, f"{check} *"] if check else []), "git add *", "git commit *"]
         return ["--permission-mode", "acceptEdits", "--allowedTools", *(f"Bash({command})" for command in commands)]

@@ -99,7 +99,7 @@ class Codex(Program):
             sandbox = "danger-full-access"
         return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))
 
-    def suggest_arguments(self, check: str) -> list[str]:
+    def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
         """Allow edits and commands inside Codex's own sandbox."""
         return ["--sandbox", "workspace-write"]
 

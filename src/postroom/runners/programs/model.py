@@ -107,6 +107,32 @@ class Result:
     """Names the denials and the narrowest setting that allows them. Empty without denials."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class ModelApi:
+    """A provider's API, as agent programs find it in their environment."""
+
+    name: str
+    keys: tuple[str, ...]
+    url_variable: str
+    url: str
+
+
+MODEL_APIS = (
+    ModelApi(
+        name="anthropic",
+        keys=("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN"),
+        url_variable="ANTHROPIC_BASE_URL",
+        url="https://api.anthropic.com",
+    ),
+    ModelApi(
+        name="openai",
+        keys=("OPENAI_API_KEY", "CODEX_API_KEY"),
+        url_variable="OPENAI_BASE_URL",
+        url="https://api.openai.com/v1",
+    ),
+)
+
+
 class EntryKind(StrEnum):
     """The kinds of transcript entries."""
 

@@ -73,6 +73,7 @@ def execute(
     output: Output,
     limits: Limits,
     is_interrupted: Callable[[], bool],
+    descriptors: Sequence[int] = (),
 ) -> Exit:
     """Run a command until it exits or reaches a limit, then end all that it started."""
     _adopt_orphans()
@@ -87,6 +88,7 @@ def execute(
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             start_new_session=True,
+            pass_fds=descriptors,
         )
     assert process.stdout
     with process.stdout as pipe:

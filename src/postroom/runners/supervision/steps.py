@@ -3,23 +3,27 @@
 import math
 import os
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
 from postroom.core.address import SOCKET
 from postroom.runners import sandbox
 from postroom.runners.job import Environment, Job, Observations
-from postroom.runners.programs import EntryKind, Result, Usage, program_for
+from postroom.runners.programs import EntryKind, Invocation, Result, Usage, program_for
+from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
 from postroom.runners.supervision.heartbeat import Heartbeat
-from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
+from postroom.runners.supervision.processes import Limits
+from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff
+from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
-MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
-MAX_TAIL = 6000
 MAX_NAMED = 5
+OVERRIDABLE = ("setup", "check", "directory")
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
 EXIT_TIMEOUT_S = 60.0
@@ -28,14 +32,6 @@ EXIT_TIMEOUT_S = 60.0
 
 class Interrupted(Exception):
     """The run has lost its lease, or was stopped."""
-
-
-class CommandResult(NamedTuple):
-    code: int
-    failure: str | None
-    """Why the command did not pass."""
-    tail: str
-    was_cut_off: bool = False
 
 
 class Turn(NamedTuple):
@@ -54,7 +50,13 @@ class Steps:
         self.seen = Observations()
         self.heartbeat = Heartbeat(job, self.seen)
         self._attachments = job.attachments if os.path.isdir(job.attachments) else ""  # else a mount would fail
-        self.program = program_for(job.program, job.arguments, repository=job.repository, attachments=self._attachments)
+        self.program = program_for(
+            job.program,
+            job.arguments,
+            repository=job.repository,
+            attachments=self._attachments,
+            is_sandboxed=job.sandbox,
+        )
         self.redactor = Redactor([*environment.secrets, job.token])
         self.workspace = Workspace(
             repository=job.repository,
@@ -66,15 +68,27 @@ class Steps:
             fetch_variables=environment.fetch_variables,
         )
         self.has_unsaved_work = False
-        self._variables = environment.variables | {
-            "PWD": job.workspace,
+        self.rules = ""
+        """What the repository's settings add to the prompt."""
+        self.refusal = ""
+        """Names the hosts that the sandbox refused to the last command."""
+        variables = environment.variables | {
             "POSTROOM_AGENT": job.agent,
             "POSTROOM_DATA": job.data,
             "POSTROOM_RUN": job.id,
             "POSTROOM_TOKEN": job.token,
-            "POSTROOM_URL": f"unix:{job.data}/{sandbox.SHARED_SOCKET if job.wrapper else SOCKET}",
+            "POSTROOM_URL": f"unix:{job.data}/{sandbox.SHARED_SOCKET if job.wrapper or job.sandbox else SOCKET}",
         }
-        self._wrapper: list[str] = []
+        self._shell = Shell(
+            workspace=self.workspace,
+            repository=Path(job.repository),
+            directory=job.directory,
+            variables=variables,
+            redactor=self.redactor,
+            log=self._log,
+            attachments=self._attachments,
+        )
+        self._settings, self._configured = job, environment.configured
         self._session, self._session_usage = job.session, Usage(**job.spent)
         self._usage = Usage()
         self._time_left_s: float = job.time_limit_s
@@ -86,22 +100,61 @@ class Steps:
             merge=job.merge, inherited=job.inherited, published=job.published, is_merged=job.is_merged
         )
         self.warn(prepared.warnings)
-        if self.job.wrapper:
-            self._wrapper = sandbox.expand(
-                self.job.wrapper,
+        self._follow_project(prepared.base)
+        if job.wrapper:
+            self._shell.wrapper = sandbox.expand(
+                job.wrapper,
                 workspace=self.workspace,
-                data=Path(self.job.data),
-                runner=self.job.runner,
+                data=Path(job.data),
+                runner=job.runner,
                 attachments=self._attachments,
             )
+        if job.sandbox:
+            from postroom.runners.sandbox.boundary import Sandbox, folders_of  # other runs need not load TLS
+
+            self._shell.sandbox = Sandbox(
+                data=Path(job.data),
+                runner=job.runner,
+                variables=self._shell.variables,
+                configured=self._configured,
+                private=[Path(each) for each in (job.repository, *job.private)],
+                allow_hosts=job.allow_hosts,
+                home=folders_of(Path(job.data), job.runner).home,
+            )
         return prepared
+
+    def _follow_project(self, base: str) -> None:
+        """Take from the repository's own settings what the runner's leave open."""
+        git, settings = Git(self.job.repository), self._settings
+        project = Project.read(git, base)
+        chosen = {name: value for name in OVERRIDABLE if (value := getattr(project, name)) is not None}
+        for name in chosen.keys() & settings.written:
+            if chosen.pop(name) != getattr(settings, name):
+                self.warn([f"The runner's `{name}` is used instead of the one in {FILE}."])
+        self.job = job = replace(settings, **chosen)
+        self.seen.check_command = job.check or None
+        if job.directory and not git("ls-tree", "--full-tree", "-d", base, "--", job.directory):
+            raise BrokenProject(f"the base has no directory {job.directory}")
+        self._shell.directory = job.directory
+        rules = [f"The todo is done only if `{job.check}` passes afterwards." if chosen.get("check") else ""]
+        rules += [
+            f"The project is in {job.directory}/, where you start." if job.directory else "",
+            project.instructions or "",
+        ]
+        self.rules = "".join(f"{each.strip()}\n" for each in rules if each)
 
     def set_up(self) -> CommandResult:
         return self._run_command("setup", self.job.setup, keep_edits=False)
 
     def look_up(self, executable: str) -> CommandResult:
         """Test whether a command can be found inside the wrapper."""
-        return self._shell('command -v "$0" >/dev/null', executable)
+        return self._run('command -v "$0" >/dev/null', executable)
+
+    def find_sandbox_obstacle(self) -> str | None:
+        """Return why no command starts in the sandbox."""
+        from postroom.runners.sandbox.bubblewrap import find_obstacle
+
+        return (found := self._run(":")).failure and (find_obstacle() or f"the sandbox does not start: {found.tail}")
 
     def converse(self, *, resumed: str, fresh: str) -> Turn:
         """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
@@ -142,8 +195,10 @@ class Steps:
         program, heartbeat = self.program, self.heartbeat
         parser = program.parser(spent=self._session_usage)
         proposals, exit_by, answered = heartbeat.directive.proposals, math.inf, not program.is_known
-        variables = self._variables | {"POSTROOM_PROPOSALS": str(proposals)}  # after one more, hooks bring no mail
-        invocation = program.invocation(environment=variables, session=self._session)
+
+        def build(variables: dict[str, str]) -> Invocation:
+            variables |= {"POSTROOM_PROPOSALS": str(proposals)}  # after one more, hooks bring no mail
+            return program.invocation(environment=variables, session=self._session)
 
         def receive(text: str) -> None:
             nonlocal answered
@@ -163,14 +218,10 @@ class Steps:
         silence_s = self.job.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None)
         limits = Limits(time_s=self._time_left_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_s)
         started_at = time.monotonic()
-        exit = self._execute(
-            invocation.command,
-            environment=invocation.environment,
-            stdin=prompt,
-            limits=limits,
-            receive=receive,
-            must_end=must_end,
-        )
+        with self._watching(must_end, unneeded_hosts=program.unneeded_hosts) as is_interrupted:
+            exit = self._shell.execute(
+                build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
+            )
         result = parser.finish(exit.code)
         self._time_left_s -= time.monotonic() - started_at
         self._usage += result.usage
@@ -180,7 +231,7 @@ class Steps:
             self.seen.summary = result.note
         return Turn(
             result=result,
-            cutoff=exit.cutoff and _describe(exit.cutoff, limits, self.job.time_limit_s),
+            cutoff=exit.cutoff and describe_cutoff(exit.cutoff, limits, self.job.time_limit_s),
             unanswered=exit.cutoff == "silence" and not answered,
         )
 
@@ -191,43 +242,23 @@ class Steps:
         self.seen.phase = phase
         self._announce(f"{phase}: {script}")
         self.workspace.begin_command()
-        result = self._shell(script)
+        result = self._run(script)
         if paths := self.workspace.end_command(keep_edits=keep_edits and not result.was_cut_off):
             rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
             names = ", ".join(map(repr, paths[:MAX_NAMED]))
             self.warn([f"Changes by {phase} to unignored files are not saved: {names}{rest}."])
         return result
 
-    def _shell(self, script: str, *arguments: str) -> CommandResult:
-        tail = ""
+    def _run(self, script: str, *arguments: str) -> CommandResult:
+        with self._watching() as is_interrupted:
+            return self._shell.run(script, *arguments, limit_s=self.job.command_limit_s, is_interrupted=is_interrupted)
 
-        def receive(text: str) -> None:
-            nonlocal tail
-            tail = (tail + text)[-MAX_TAIL:]
-
-        limits = Limits(time_s=self.job.command_limit_s, output_bytes=MAX_COMMAND_OUTPUT)
-        command = ["/bin/sh", "-c", script, *arguments]
-        code, cutoff = self._execute(command, environment=self._variables, limits=limits, receive=receive)
-        if cutoff:  # a command may answer SIGTERM with exit code 0
-            failure = _describe(cutoff, limits, self.job.command_limit_s)
-            return CommandResult(code=code or -1, failure=failure, tail=tail.strip(), was_cut_off=True)
-        return CommandResult(code=code, failure=f"exit code {code}" if code else None, tail=tail.strip())
-
-    def _execute(
-        self,
-        command: Sequence[str],
-        *,
-        environment: Mapping[str, str],
-        limits: Limits,
-        receive: Callable[[str], None],
-        stdin: str = "",
-        must_end: Callable[[], bool] = lambda: False,
-    ) -> Exit:
+    @contextmanager
+    def _watching(
+        self, must_end: Callable[[], bool] = lambda: False, *, unneeded_hosts: Sequence[str] = ()
+    ) -> Iterator[Callable[[], bool]]:
+        """Yield the test for whether a command must end. Afterwards, name the hosts that it was refused."""
         interruption = self.heartbeat.interruption
-
-        def log_and_receive(text: str) -> None:
-            self._log(text)
-            receive(text)
 
         def is_interrupted() -> bool:
             nonlocal interruption
@@ -236,18 +267,15 @@ class Steps:
 
         if interruption:
             raise Interrupted(interruption)
-        exit = execute(
-            [*self._wrapper, *command],
-            folder=self.job.workspace,
-            environment=environment,
-            stdin=stdin,
-            output=Output(self.redactor, log_and_receive),
-            limits=limits,
-            is_interrupted=is_interrupted,
-        )
+        yield is_interrupted
+        if box := self._shell.sandbox:
+            refused, box.contacts.refused = " ".join(sorted(box.contacts.refused - {*unneeded_hosts})), set()
+            self.refusal = refused and (
+                f"The sandbox refused {refused}. To allow that: postroom runner allow {self.job.runner} {refused}"
+            )
+            self.warn([self.refusal] if refused else [])
         if interruption:
             raise Interrupted(interruption)
-        return exit
 
     def _announce(self, step: str) -> None:
         self._log(("" if self._ends_line else "\n") + self.redactor.text(f"[postroom] {step}\n"))
@@ -255,12 +283,3 @@ class Steps:
     def _log(self, text: str) -> None:
         os.write(1, text.encode())
         self._ends_line = text.endswith("\n")
-
-
-def _describe(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:
-    return {
-        "time": f"it took longer than {time_limit_s} s",
-        "silence": f"it printed nothing for {limits.silence_s} s",
-        "output": f"it wrote more than {limits.output_bytes} bytes",
-        "interrupt": "it did not exit",
-    }[cutoff]

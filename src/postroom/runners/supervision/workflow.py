@@ -3,8 +3,9 @@
 import re
 from dataclasses import dataclass, replace
 
-from postroom.runners.job import Directive, Ending
+from postroom.runners.job import TASK_FOLLOWS, Directive, Ending
 from postroom.runners.programs import Trouble, TroubleKind
+from postroom.runners.project import BrokenProject
 from postroom.runners.supervision.steps import Steps, Turn
 from postroom.runners.workspaces.workspace import Saved
 
@@ -62,10 +63,15 @@ def _work_once(steps: Steps) -> Verdict | None:
         prompt += "\nYour work so far is saved, and more work of earlier steps is now merged. Check that all fits.\n"
     try:
         prepared = steps.prepare()
+    except BrokenProject as error:
+        return obstructed(str(error))
     except OSError as error:
         if job.merge or job.inherited:  # these revisions belong to the todo
             raise
         return obstructed(f"the workspace cannot be prepared: {error}")
+    job, prompt = steps.job, prompt.replace(f"\n{TASK_FOLLOWS}", f"\n{steps.rules}{TASK_FOLLOWS}", 1)
+    if job.sandbox and (obstacle := steps.find_sandbox_obstacle()):
+        return obstructed(obstacle)
     if prepared.notice:
         prompt += f"\n{prepared.notice}\n"
     if prepared.conflict:
@@ -75,7 +81,7 @@ def _work_once(steps: Steps) -> Verdict | None:
         if setup.failure:
             reason = f"setup `{job.setup}` failed ({setup.failure})"
             if prepared.commit == prepared.base_commit:
-                return obstructed(reason, output=setup.tail)
+                return obstructed(reason, output=f"{setup.tail}\n{steps.refusal}".strip())
             steps.warn([f"{reason}."])
             prompt += f"\nThe {reason}, perhaps because of earlier work on this branch:\n{setup.tail}\n"
     return _find_missing_command(steps) or _take_turns(steps, prompt)
@@ -84,6 +90,8 @@ def _work_once(steps: Steps) -> Verdict | None:
 def _find_missing_command(steps: Steps) -> Verdict | None:
     """Find out before any tokens are spent that the wrapper is broken, or that the check can never pass."""
     job = steps.job
+    if job.sandbox and "/" not in job.program and steps.look_up(job.program).failure:
+        return obstructed(f"the sandbox lacks {job.program}: it is in the repository or the data folder")
     if job.wrapper and (found := steps.look_up(job.program)).failure:
         return obstructed(f"{job.program} cannot be started inside the wrapper", output=found.tail)
     if (name := _COMMAND_NAME.match(job.check)) and steps.look_up(name[1]).failure:
@@ -134,7 +142,9 @@ def _judge(steps: Steps, turn: Turn, saved: Saved, said: Directive, *, has_propo
     if turn.cutoff:
         return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = said.outcome == "done"  # in an earlier round
-    if result.advice and not has_completed:
+    if result.advice and result.succeeded and steps.seen.changed:  # the check decides
+        steps.warn([f"{result.advice[0].upper()}{result.advice[1:]}"])
+    elif result.advice and not has_completed:
         return Verdict(outcome="failed", note=result.advice, retry=False)
     if not result.succeeded:
         return Verdict(outcome="failed", note=result.note)
@@ -158,5 +168,5 @@ def _verify(steps: Steps, saved: Saved, *, is_repeat: bool = False) -> str | Non
     if keep_edits and (edited := steps.save("Apply the changes made by the check")).commit != saved.commit:
         return _verify(steps, edited, is_repeat=True)
     if check.failure:
-        return f"check `{job.check}` failed ({check.failure})\n{check.tail}".strip()
+        return f"check `{job.check}` failed ({check.failure})\n{check.tail}\n{steps.refusal}".strip()
     return None

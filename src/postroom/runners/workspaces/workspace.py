@@ -37,6 +37,8 @@ class Prepared(NamedTuple):
     warnings: list[str]
     notice: str = ""
     """What the agent should know about a rewritten branch."""
+    base: str = ""
+    """The newest commit of the base, which the branch may lack."""
 
 
 class Mounts(NamedTuple):
@@ -144,7 +146,7 @@ class Workspace:
         state.write(self._state_file)
         fork = base if start == base else clone.git.query("merge-base", base, start) or base
         notice = "" if is_merged else " ".join(dict.fromkeys(notices))
-        return Prepared(start, fork, conflict, list(dict.fromkeys(warnings)), notice)
+        return Prepared(start, fork, conflict, list(dict.fromkeys(warnings)), notice, base)
 
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""

@@ -1,0 +1,58 @@
+"""Change the settings file, and keep the rest of it as it is."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+import tomlkit
+from tomlkit.items import AoT
+
+from postroom.core import settings
+from postroom.core.files import read_text
+
+Tables = Mapping[str, Mapping[str, Any]]
+"""Settings by the kind of their table, each with its `name`. A value of None removes a setting."""
+SUGGESTED = (
+    "at_once = 2  # how many issues are worked on at the same time; by default 1",
+    "daily_budget_usd = 20  # no run starts beyond this; for a program that reports no cost, daily_budget_tokens",
+)
+
+
+def render(tables: Tables, *, new: bool) -> str:
+    """Return tables as TOML."""
+    document = tomlkit.document()
+    for kind, values in tables.items():
+        _append(document, kind, values, new=new)
+    removed = [f"# without {key}" for values in tables.values() for key, value in values.items() if value is None]
+    return "\n".join([tomlkit.dumps(document).strip(), *removed])
+
+
+def store(file: Path, tables: Tables) -> None:
+    """Update the tables of these names, or append them, in one step."""
+    document = tomlkit.parse(read_text(file) if file.exists() else "")
+    for kind, values in tables.items():
+        table = next((each for each in document.get(kind, ()) if each.get("name") == values["name"]), None)
+        if table is None:
+            _append(document, kind, values, new=True)
+            continue
+        for key, value in values.items():
+            if value is None:
+                table.pop(key, None)
+            elif table.get(key) != value:
+                table[key] = value
+    settings.write(file, tomlkit.dumps(document))
+
+
+def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any], *, new: bool) -> None:
+    present = {key: value for key, value in values.items() if value is not None}
+    if not document.get(kind):
+        document.pop(kind, None)
+        document[kind] = tomlkit.aot()
+    table = tomlkit.item(present)
+    for line in SUGGESTED if new and kind == "runner" else ():
+        table.add(tomlkit.comment(line))
+    tables = document[kind]
+    if isinstance(tables, AoT):
+        table.add(tomlkit.nl())
+        table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
+    tables.append(table if isinstance(tables, AoT) else present)  # type: ignore[union-attr]

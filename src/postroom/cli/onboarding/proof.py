@@ -1,0 +1,87 @@
+"""Run a runner's trial on the terminal, and say what it has found."""
+
+import sys
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Literal
+
+import click
+
+from postroom.cli import output
+from postroom.cli.onboarding.dialog import say
+from postroom.core.settings import Runner, Settings, read
+from postroom.runners.environment import Secrets
+from postroom.runners.trial.model import Outcome, Request
+from postroom.runners.trial.process import run_trial
+
+SHOWN_LINES = 25
+
+
+def prove(
+    runner: Runner,
+    settings: Settings,
+    secrets: Secrets,
+    *,
+    fetch_variables: Mapping[str, str],
+    search: Literal["none", "files", "agent"] = "none",
+    learns_hosts: bool = False,
+    failed: Outcome | None = None,
+) -> Outcome:
+    """Of `setup`, `check` and `directory`, those that the runner does not set are open."""
+    written = {name: getattr(runner, name) for name in runner.model_fields_set}
+    request = Request(
+        runner=runner.name,
+        data=str(settings.data.resolve()),
+        repository=str(runner.repository.resolve()),
+        base=runner.base,
+        fetch=runner.fetch,
+        copy=runner.copy_paths,
+        directory=written.get("directory"),
+        setup=written.get("setup"),
+        check=written.get("check"),
+        program=runner.program,
+        arguments=runner.arguments,
+        wrapper=runner.wrapper,
+        sandbox=runner.sandbox,
+        allow_hosts=runner.allow_hosts,
+        private=sorted(secrets.files),
+        limit_s=runner.command_limit_s,
+        search=search,
+        learns_hosts=learns_hosts,
+    )
+    environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
+    say(f"Trying {runner.base} in a fresh workspace{', inside the sandbox' if runner.sandbox else ''}:")
+    outcome = run_trial(request, environment, tell=_show_progress, failed=failed)
+    if outcome.verdict == "proved":
+        say(f"`{outcome.check}` passes on the base, and fails on broken code.")
+    elif outcome.output:
+        click.echo(f"\n{output.indent(chr(10).join(outcome.output.splitlines()[-SHOWN_LINES:]))}\n")
+    if outcome.reason:
+        say(f"{outcome.reason[0].upper()}{outcome.reason[1:]}.")
+    if refused := " ".join(outcome.refused):
+        say(f"The sandbox refused {refused}. To allow that: postroom runner allow {runner.name} {refused}")
+    return outcome
+
+
+def read_secrets(settings: Settings) -> Secrets:
+    """Return what the daemon would keep from a run."""
+    secrets = Secrets()
+    secrets.learn(read(settings.config) | {"database": settings.database})
+    secrets.files.add(str(settings.config.absolute()))
+    return secrets
+
+
+def _show_progress(kind: str, text: str) -> None:
+    """On a terminal, a command's latest line of output stands below its step."""
+    is_live = sys.stdout.isatty()
+    click.echo("\r\x1b[K" * is_live, nl=False)
+    if kind == "warning":
+        output.warn(text)
+    elif kind != "output":
+        click.echo(f"{'  ' if kind == 'step' else '    '}{output.clean(text)}")
+    elif is_live:
+        click.secho(
+            f"    {output.clean(text).encode('ascii', 'replace').decode()}"[: output.terminal_width() - 1],
+            dim=True,
+            nl=False,
+        )

@@ -1,0 +1,60 @@
+"""`postroom runner try`, `allow` and `login`. They work on this machine's settings, with or without a daemon."""
+
+import asyncio
+import os
+import subprocess
+
+from postroom.cli.onboarding import document, plan, proof
+from postroom.cli.onboarding.dialog import say
+from postroom.cli.serve import load_settings
+from postroom.core.hosts import Host
+from postroom.core.settings import Runner, Settings
+from postroom.errors import Invalid, NotFound
+from postroom.runners.programs import program_for
+from postroom.runners.sandbox.boundary import folders_of
+from postroom.runners.sandbox.bubblewrap import find_obstacle
+from postroom.runners.trial.model import Commands, Failure
+
+
+def try_runner(name: str) -> int:
+    settings, runner = _find(name)
+    if runner.sandbox and (obstacle := find_obstacle()):
+        raise Invalid(obstacle)
+    fetch_variables = asyncio.run(plan.fetch_variables(settings.config, runner))
+    outcome = proof.prove(runner, settings, proof.read_secrets(settings), fetch_variables=fetch_variables)
+    Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
+    return int(not outcome.has_passed)
+
+
+def allow(name: str, hosts: tuple[str, ...]) -> None:
+    settings, runner = _find(name)
+    try:
+        for each in hosts:
+            Host.parse(each)
+    except ValueError as error:
+        raise Invalid(str(error), hint=f"postroom runner allow {name} example.com") from None
+    allowed = list(dict.fromkeys([*runner.allow_hosts, *(each.strip().lower() for each in hosts)]))
+    document.store(settings.config, {"runner": {"name": runner.name, "allow_hosts": allowed}})
+    say(f"From its next run on, the sandbox of {runner.name} admits {', '.join(allowed)}.")
+
+
+def log_in(name: str, arguments: tuple[str, ...]) -> int:
+    """Run the program's own login on this terminal. Its browser must reach it, so it is not in the sandbox."""
+    settings, runner = _find(name)
+    program = program_for(runner.program)
+    if not runner.sandbox:
+        raise Invalid(f"{runner.name} has no sandbox, so it uses your own login")
+    if not program.login_arguments:
+        raise Invalid(f"{runner.program} has no login that Postroom knows", hint="give it a key in `environment`")
+    folder = folders_of(settings.data, runner.name).login
+    folder.mkdir(0o700, parents=True, exist_ok=True)
+    variables = os.environ | {"HOME": str(folder)}
+    return subprocess.call([runner.program, *program.login_arguments, *arguments], env=variables, cwd=folder)
+
+
+def _find(name: str) -> tuple[Settings, Runner]:
+    settings = load_settings({})
+    if runner := next((each for each in settings.runner if each.name == name), None):
+        return settings, runner
+    known = ", ".join(each.name for each in settings.runner) or "none"
+    raise NotFound(f"{settings.config} has no runner {name}; it has {known}", hint="postroom init")

@@ -1,0 +1,59 @@
+"""For `doctor`: start a runner's sandbox, and try from inside what must be impossible."""
+
+import os
+import socket
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from postroom.cli.serve import load_settings
+from postroom.core.settings import Runner
+from postroom.runners.programs import program_for
+from postroom.runners.sandbox.boundary import Sandbox, folders_of
+from postroom.runners.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
+
+PROBE = """
+import os, socket, sys
+port, proxy = int(sys.argv[1]), int(os.environ["HTTPS_PROXY"].rpartition(":")[2])
+print(*(path for path in sys.argv[2:] if os.path.isdir(path) or os.path.isfile(path)), sep="\\n")
+if socket.socket().connect_ex(("127.0.0.1", port)) == 0:
+    print("this machine's loopback")
+with socket.create_connection(("127.0.0.1", proxy)) as connection:
+    connection.sendall(f"CONNECT 127.0.0.1:{port} HTTP/1.1\\r\\n\\r\\n".encode())
+    if b" 403 " not in connection.recv(100):
+        print("an unlisted host")
+"""
+
+
+def inspect(runner: Runner) -> tuple[bool, str, str]:
+    """Return whether the boundary holds, what was seen, and the fix."""
+    settings, fix = load_settings({}), f"postroom runner try {runner.name}"
+    if obstacle := find_obstacle():
+        return False, f"{runner.name}: {obstacle}", fix
+    private = [settings.token_file, settings.config, runner.repository / ".git/config", Path.home() / ".ssh"]
+    with TemporaryDirectory() as home, socket.create_server(("127.0.0.1", 0)) as unlisted:
+        box = Sandbox(
+            data=settings.data.resolve(),
+            runner=runner.name,
+            variables=os.environ,
+            configured=(),
+            private=[runner.repository, settings.config],
+            allow_hosts=runner.allow_hosts,
+            home=Path(home),
+        )
+        arguments = [str(unlisted.getsockname()[1]), *(str(each.absolute()) for each in private)]
+        with box.enter(Path(home)) as (prefix, variables, descriptors):
+            command = [*prefix, os.path.realpath(sys.executable), "-I", "-S", "-c", PROBE, *arguments]
+            done = subprocess.run(
+                command, env=variables, pass_fds=descriptors, capture_output=True, text=True, timeout=PROBE_TIMEOUT_S
+            )
+    if done.returncode:
+        return False, f"the sandbox of {runner.name} does not start: {done.stderr[-300:]}", fix
+    if leaks := done.stdout.strip().splitlines():
+        return False, f"the sandbox of {runner.name} can reach {', '.join(leaks)}", "postroom config"
+    program, login = program_for(runner.program), folders_of(settings.data, runner.name).login
+    hint = ""
+    if program.is_known and not program.has_login({**os.environ, **runner.environment}, login):
+        hint = f"; unless the daemon has an API key, run `postroom runner login {runner.name}`"
+    return True, f"{runner.name} was started, and cannot reach your files, the daemon's or other hosts{hint}", ""

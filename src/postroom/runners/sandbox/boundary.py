@@ -1,0 +1,161 @@
+"""A runner's sandbox: what a command sees of the machine, its variables and its way out."""
+
+import marshal
+import os
+import re
+import socket
+import sys
+import threading
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from postroom.core.hosts import Host
+from postroom.runners.programs import Program
+from postroom.runners.programs.model import MODEL_APIS
+from postroom.runners.sandbox import bubblewrap, toolchains
+from postroom.runners.sandbox.network import Network
+from postroom.runners.sandbox.proxy import Contacts, Proxy, Relay
+from postroom.runners.sandbox.wrapper import own_folders
+
+PROXY_PORT = 31280
+_ENTRY = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("entry.py"))]
+_SECRET = re.compile(
+    r"(?!POSTROOM_).*(TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS?|_KEY|_KEY_ID|_PAT)(_.*)?", re.IGNORECASE
+)
+_OUTSIDE = re.compile(
+    r"(HTTPS?|ALL|NO|FTP|NPM_CONFIG(_HTTPS)?)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY|DBUS_.*"
+    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX)_HOME|CLAUDE_CONFIG_DIR"
+    r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR",
+    re.IGNORECASE,
+)
+"""Variables that name a place or a proxy that the sandbox lacks."""
+
+
+class Folders(NamedTuple):
+    """What a runner's sandboxes keep between runs."""
+
+    home: Path
+    login: Path
+    """The agent program's login and conversations."""
+
+
+def folders_of(data: Path, runner: str) -> Folders:
+    return Folders(*(data / "sandboxes" / runner / name for name in Folders._fields))
+
+
+class Launch(NamedTuple):
+    """How to start one command."""
+
+    prefix: list[str]
+    variables: dict[str, str]
+    descriptors: Sequence[int] = ()
+
+
+@dataclass(kw_only=True)
+class Sandbox:
+    data: Path
+    runner: str
+    variables: Mapping[str, str]
+    """What a command would get without the sandbox."""
+    configured: Collection[str]
+    """The variables of the runner's `environment`, which pass whatever their names."""
+    private: Sequence[Path]
+    """The user's clone and the settings file. The data folder is private too."""
+    allow_hosts: Sequence[str]
+    home: Path
+    """Keeps the package caches."""
+    is_learning: bool = False
+    """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
+    contacts: Contacts = field(default_factory=Contacts)
+
+    def __post_init__(self) -> None:
+        self.private = [each.resolve() for each in (self.data, *self.private)]
+        self.login = folders_of(self.data, self.runner).login
+        self._tools = toolchains.find(self.variables, private=self.private)
+
+    @contextmanager
+    def enter(
+        self,
+        folder: Path,
+        *,
+        writable: Sequence[Path] = (),
+        read_only: Sequence[Path] = (),
+        program: Program | None = None,
+    ) -> Iterator[Launch]:
+        """Serve one command. Only an agent `program` gets its login and its model."""
+        allowed = [Host.parse(each) for each in (*self.allow_hosts, *(program.hosts if program else ()))]
+        if self.is_learning:
+            allowed += self._tools.local_mirrors
+            self.contacts.reached.update(map(str, self._tools.local_mirrors))
+        forwarded = list({each.port: each for each in allowed if each.is_loopback and each.port}.values())
+        variables, relays = self._variables(program)
+        links = {name: str(self.login / name) for name in (program.state_folders if program else ())}
+        for each in (self.home, *map(Path, links.values())):
+            each.mkdir(0o700, parents=True, exist_ok=True)
+        prefix = bubblewrap.command(
+            folder=folder,
+            read_only=[*self._tools.folders, *own_folders(self.data), *self._files_of(program), *read_only],
+            writable=[self.home, *map(Path, links.values()), *writable],
+            hidden=self.private,
+        )
+        proxy = Proxy(Network(allowed, self.variables, is_open=self.is_learning), relays, self.contacts)
+        orders = marshal.dumps(([PROXY_PORT, *(each.port for each in forwarded)], self._tools.settings, links))
+        outside, inside = socket.socketpair()
+
+        def serve() -> None:
+            with suppress(OSError), outside:
+                outside.sendall(orders)
+                proxy.serve(outside, forwarded)
+
+        server = threading.Thread(target=serve, daemon=True)
+        server.start()
+        with inside:
+            yield Launch([*prefix, *_ENTRY, str(inside.fileno())], variables, [inside.fileno()])
+
+    def _files_of(self, program: Program | None) -> list[Path]:
+        """Return the files that the runner's `program` and `arguments` name, such as a script."""
+        words = [program.executable, *program.arguments] if program else []
+        named = [Path(each) for each in words if os.path.isabs(each) and os.path.isfile(each)]
+        shown = [*toolchains.SYSTEM, *self._tools.folders]
+        files = dict.fromkeys([*named, *map(Path.resolve, named)])
+        return [each for each in files if each not in self.private and not any(map(each.is_relative_to, shown))]
+
+    def _variables(self, program: Program | None) -> tuple[dict[str, str], dict[str, Relay]]:
+        given, relays = self.variables, {}
+        variables = {
+            name: value
+            for name, value in given.items()
+            if name in self.configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name))
+        }
+        for api in MODEL_APIS:
+            keys = {name: given[name].strip() for name in api.keys if given.get(name)}
+            variables = {name: value for name, value in variables.items() if name not in keys}
+            if program and (keys or given.get(api.url_variable)):
+                placeholders = {name: f"postroom-{name.lower()}-placeholder" for name in keys}
+                url = given.get(api.url_variable) or api.url + program.api_path(api)
+                if urlsplit(url).scheme not in ("http", "https"):
+                    raise ValueError(f"{api.url_variable} is no web address")
+                relays[api.name] = Relay(url=url, keys={placeholders[name]: key for name, key in keys.items()})
+                variables |= placeholders | {api.url_variable: f"http://127.0.0.1:{PROXY_PORT}/{api.name}"}
+        if program:
+            variables |= {name: given[name] for name in program.login_variables if name in given}
+        return variables | self._tools.variables | _proxy_variables(given, self.home), relays
+
+
+def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:
+    """Java reads neither HOME nor the proxy variables, and Yarn and Node have their own."""
+    url, direct = f"http://127.0.0.1:{PROXY_PORT}", "localhost,127.0.0.1,::1"
+    java = [f"-D{kind}.proxyHost=127.0.0.1 -D{kind}.proxyPort={PROXY_PORT}" for kind in ("http", "https")]
+    java += [f'-Duser.home="{home}"', "-Daether.connector.http.useSystemProperties=true"]
+    return {
+        **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), url),
+        **dict.fromkeys(("NO_PROXY", "no_proxy"), direct),
+        **dict.fromkeys(("YARN_HTTP_PROXY", "YARN_HTTPS_PROXY"), url),
+        "NODE_USE_ENV_PROXY": "1",
+        "JAVA_TOOL_OPTIONS": " ".join([given.get("JAVA_TOOL_OPTIONS", ""), *java]).strip(),
+        "HOME": str(home),
+    }

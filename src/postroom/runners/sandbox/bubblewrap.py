@@ -1,0 +1,65 @@
+"""The command line of bubblewrap, and whether it can run here."""
+
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+
+from postroom.runners.sandbox.toolchains import SYSTEM, outermost
+
+PROBE_TIMEOUT_S = 10
+_REMEDIES = {
+    "/proc/sys/kernel/apparmor_restrict_unprivileged_userns": (
+        "1",
+        "AppArmor restricts user namespaces. Give bwrap a profile with the rule `userns,`, "
+        "or run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0",
+    ),
+    "/proc/sys/kernel/unprivileged_userns_clone": ("0", "Run: sudo sysctl kernel.unprivileged_userns_clone=1"),
+    "/proc/sys/user/max_user_namespaces": ("0", "Run: sudo sysctl user.max_user_namespaces=15000"),
+}
+
+
+def command(
+    *, folder: Path, read_only: Iterable[Path] = (), writable: Iterable[Path] = (), hidden: Iterable[Path] = ()
+) -> list[str]:
+    """Return the prefix for a command that starts in `folder`. Each path is mounted at itself.
+
+    `hidden` matters where a private place lies in one that is shown, such as settings in /etc.
+    """
+    words = [shutil.which("bwrap") or "bwrap", "--unshare-all", "--unshare-user", "--die-with-parent"]
+    words += ["--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp", "--tmpfs", "/var/tmp"]
+    if os.getuid() == 0:  # Claude Code skips no permissions for root
+        words += ["--uid", "65534", "--gid", "65534"]
+    read_only = [*SYSTEM, *read_only]
+    hidden = outermost(each for each in hidden if each.exists() and any(map(each.is_relative_to, read_only)))
+    mounts = [(each, ["--tmpfs"] if each.is_dir() else ["--ro-bind", os.devnull]) for each in hidden]
+    mounts += [(each, ["--ro-bind-try", str(each)]) for each in dict.fromkeys(read_only)]
+    mounts += [(each, ["--bind", str(each)]) for each in writable]
+    for place, option in sorted(mounts, key=lambda mount: len(mount[0].parts)):
+        words += [*option, str(place)]
+    return [*words, "--chdir", str(folder)]
+
+
+def find_obstacle() -> str | None:
+    """Start an empty sandbox. Return why that fails, and the remedy."""
+    if sys.platform != "linux":
+        return "the sandbox needs Linux; elsewhere, `wrapper` can start a container"
+    if not shutil.which("bwrap"):
+        return "bubblewrap is not installed. Install it, as with: sudo apt install bubblewrap"
+    try:
+        probe = [*command(folder=Path("/")), "/bin/sh", "-c", ":"]
+        done = subprocess.run(probe, capture_output=True, text=True, timeout=PROBE_TIMEOUT_S, stdin=subprocess.DEVNULL)
+    except (OSError, subprocess.TimeoutExpired) as error:
+        return f"bubblewrap does not start: {error}"
+    return f"bubblewrap does not start ({done.stderr.strip()[:200]}). {_remedy()}" if done.returncode else None
+
+
+def _remedy() -> str:
+    for file, (blocking, remedy) in _REMEDIES.items():
+        with suppress(OSError):
+            if Path(file).read_text().strip() == blocking:
+                return remedy
+    return "Allow unprivileged user namespaces; a container must also be allowed to mount /proc"

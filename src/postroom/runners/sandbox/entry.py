@@ -1,0 +1,57 @@
+"""`entry.py DOOR COMMAND…`: the first program inside a sandbox. It imports little, since every step starts it.
+
+It furnishes the home, listens on loopback, passes those sockets out through the descriptor DOOR, and becomes the
+command. The home is written from inside, because a link that an agent has left there must not lead anywhere else.
+"""
+
+import _socket
+import marshal
+import os
+import sys
+
+
+def main() -> None:
+    door = _socket.socket(fileno=int(sys.argv[1]))
+    with open(door.fileno(), "rb", closefd=False) as orders:
+        ports, files, links = marshal.load(orders)
+    for name, content in files.items():
+        with open(draft := _make_room(name), "xb") as file:
+            file.write(content)
+        os.replace(draft, os.path.expanduser(f"~/{name}"))
+    for name, target in links.items():
+        if os.path.isdir(path := os.path.expanduser(f"~/{name}")) and not os.path.islink(path):
+            os.rename(path, _make_room(name))
+        os.symlink(target, draft := _make_room(name))
+        os.replace(draft, path)
+    listeners = [_socket.socket() for _ in ports]
+    for listener, port in zip(listeners, ports, strict=True):
+        listener.bind(("127.0.0.1", port))
+        listener.listen(512)
+    descriptors = b"".join(each.fileno().to_bytes(4, sys.byteorder) for each in listeners)
+    door.sendmsg([b"."], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, descriptors)])
+    os.set_inheritable(door.fileno(), False)
+    _restore_signals()
+    try:
+        os.execvp(sys.argv[2], sys.argv[2:])
+    except OSError as error:
+        print(f"{sys.argv[2]}: {error.strerror} inside the sandbox", file=sys.stderr)
+        sys.exit(127)
+
+
+def _make_room(name: str) -> str:
+    """Return an unused path beside a file of the home. Other runs of the runner write there too."""
+    path = os.path.expanduser(f"~/{name}")
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    return f"{path}.{os.urandom(6).hex()}"
+
+
+def _restore_signals() -> None:
+    """Python ignores these two, and a command would inherit that."""
+    import _signal  # type: ignore[import-not-found]
+
+    for number in (_signal.SIGPIPE, _signal.SIGXFSZ):
+        _signal.signal(number, _signal.SIG_DFL)
+
+
+if __name__ == "__main__":
+    main()

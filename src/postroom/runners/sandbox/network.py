@@ -1,0 +1,139 @@
+"""Which hosts a sandbox may reach, and the connection to one."""
+
+import base64
+import ipaddress
+import re
+import socket
+import ssl
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from urllib.parse import SplitResult, unquote, urlsplit
+from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined]
+
+from postroom.core.hosts import Host
+
+CONNECT_TIMEOUT_S = 30.0
+MAX_HEAD = 64 * 1024
+
+
+class Refused(OSError):
+    """The host may not be reached. `entry` is what `allow_hosts` would need."""
+
+    def __init__(self, entry: str, reason: str) -> None:
+        super().__init__(reason)
+        self.entry = entry
+
+
+class Network:
+    """The way out. `variables` may name the user's own proxy. `is_open` admits every name, for a trial."""
+
+    def __init__(self, allowed: Iterable[Host], variables: Mapping[str, str], *, is_open: bool = False) -> None:
+        self.allowed = list(allowed)
+        self._is_open = is_open
+        lower = {name.lower(): value for name, value in sorted(variables.items())}  # lower case wins, as in curl
+        self._proxies = {kind: lower.get(f"{kind}_proxy") or lower.get("all_proxy", "") for kind in ("http", "https")}
+        self._bypass = {"no": lower.get("no_proxy", "")}
+
+    def admit(self, host: Host) -> None:
+        if not (self._is_open or any(each.covers(host) for each in self.allowed)):
+            raise Refused(str(host), f"{host} is not in the sandbox's allow_hosts")
+
+    def proxy_for(self, host: Host, scheme: str) -> SplitResult | None:
+        """Return the user's proxy, unless the host is exempt from it."""
+        proxy = self._proxies[scheme]
+        if not proxy or host.is_loopback or proxy_bypass_environment(host.authority, self._bypass):
+            return None
+        url = urlsplit(proxy if "://" in proxy else f"http://{proxy}")
+        if url.scheme not in ("http", "https"):
+            raise OSError(f"the sandbox supports HTTP proxies, but yours is {url.scheme}")
+        return url
+
+    def tunnel(self, host: Host, *, is_trusted: bool = False) -> socket.socket:
+        """Return a connection to an admitted host. One that `is_trusted` comes from the user's own variables."""
+        if not (proxy := self.proxy_for(host, "https")):
+            return _dial(host) if is_trusted else self.connect(host)
+        connection = self.connect_proxy(proxy, host, is_trusted=is_trusted)
+        try:
+            lines = [f"CONNECT {host.authority} HTTP/1.1", f"Host: {host.authority}", *credentials(proxy)]
+            connection.sendall(encode_head(lines))
+            if (status := read_head(connection)[0]).split()[1:2] != ["200"]:
+                raise OSError(f"your proxy answered {status[:100]}")
+        except OSError:
+            connection.close()
+            raise
+        return connection
+
+    def connect(self, host: Host) -> socket.socket:
+        """Connect directly, to the very address that was examined."""
+        errors = []
+        for address in self._addresses(host):
+            try:
+                return _dial(host._replace(name=address))
+            except OSError as error:
+                errors.append(error)
+        raise errors[0]
+
+    def connect_proxy(self, proxy: SplitResult, host: Host, *, is_trusted: bool = False) -> socket.socket:
+        if not is_trusted:  # the proxy may be on this machine
+            with suppress(socket.gaierror):  # or be the only one that can resolve names
+                self._addresses(host)
+        connection = _dial(Host.of(proxy))
+        return secure(connection, Host.of(proxy)) if proxy.scheme == "https" else connection
+
+    def _addresses(self, host: Host) -> list[str]:
+        """Resolve a name. An address of this machine counts only if it is listed itself."""
+        found = [str(each[4][0]) for each in socket.getaddrinfo(host.name, host.port, type=socket.SOCK_STREAM)]
+        listed = [each for each in self.allowed if each.name != "localhost" or host.is_loopback]
+        usable = [
+            address
+            for address in found
+            if not _is_here(address)
+            or any(each.covers(Host(address, host.port)) or (each.is_loopback and each.covers(host)) for each in listed)
+        ]
+        if not usable:
+            entry = str(Host(found[0], host.port))
+            raise Refused(entry, f"{host} is on this machine, and {entry} is not in the sandbox's allow_hosts")
+        return usable
+
+
+def secure(connection: socket.socket, host: Host) -> socket.socket:
+    return ssl.create_default_context().wrap_socket(connection, server_hostname=host.name)
+
+
+def credentials(proxy: SplitResult) -> list[str]:
+    """Return the header that logs in to a proxy, if its URL has a user."""
+    login = base64.b64encode(f"{unquote(proxy.username or '')}:{unquote(proxy.password or '')}".encode()).decode()
+    return [f"Proxy-Authorization: Basic {login}"] if proxy.username else []
+
+
+def read_head(connection: socket.socket) -> list[str]:
+    """Read the lines of an HTTP head, and nothing after it."""
+    head = bytearray()
+    while not head.endswith(b"\r\n\r\n"):
+        if len(head) > MAX_HEAD or not (byte := connection.recv(1)):
+            raise OSError("the HTTP head is incomplete or too long")
+        head += byte
+    return re.split(r"\r\n|\r|\n", head[:-4].decode("latin-1"))
+
+
+def encode_head(lines: Iterable[str]) -> bytes:
+    return "\r\n".join([*lines, "", ""]).encode("latin-1")
+
+
+def _dial(host: Host) -> socket.socket:
+    return socket.create_connection((host.name, host.port), CONNECT_TIMEOUT_S)
+
+
+def _is_here(address: str) -> bool:
+    """Whether an address is this machine's, or link-local like a cloud's metadata service."""
+    ip = ipaddress.ip_address(address.partition("%")[0])
+    ip = getattr(ip, "ipv4_mapped", None) or ip
+    if ip.is_loopback or ip.is_link_local or ip.is_unspecified:
+        return True
+    with (
+        suppress(OSError),
+        socket.socket(socket.AF_INET6 if ip.version == 6 else socket.AF_INET, socket.SOCK_DGRAM) as probe,
+    ):
+        probe.connect((str(ip), 9))  # only asks the routing table
+        return bool(probe.getsockname()[0] == str(ip))
+    return False

@@ -1,0 +1,1 @@
+"""Prove setup and check in a real workspace, before a runner relies on them. See docs/trial.md."""

@@ -1,0 +1,79 @@
+"""A trial is a process of its own, which cleans up however its caller ends. It reports in lines of JSON."""
+
+import json
+import os
+import select
+import subprocess
+import sys
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from postroom.runners.job import Environment
+from postroom.runners.trial.bench import Abandoned, Bench
+from postroom.runners.trial.model import Outcome, Request
+from postroom.runners.trial.search import search
+
+CLEANUP_TIMEOUT_S = 120
+
+
+def run_trial(
+    request: Request, environment: Environment, *, tell: Callable[[str, str], None], failed: Outcome | None = None
+) -> Outcome:
+    """`tell` gets the progress: `step`, `output`, `result` or `warning`, with a line of text."""
+    command, pipe = [sys.executable, "-P", "-m", __name__], subprocess.PIPE
+    process = subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, start_new_session=True)
+    assert process.stdin
+    assert process.stdout
+    try:
+        print(
+            json.dumps([asdict(request), asdict(environment), failed and asdict(failed)]),
+            file=process.stdin,
+            flush=True,
+        )
+        for kind, content in map(json.loads, process.stdout):
+            if kind == "outcome":
+                return Outcome(**content)
+            tell(kind, content)
+        return Outcome(verdict="impossible", reason="the trial's process was ended")
+    finally:
+        process.communicate(timeout=CLEANUP_TIMEOUT_S)  # this closes its input, which ends a running command
+
+
+def main() -> None:
+    values, environment, failed = json.loads(sys.stdin.readline())
+    request = Request(**values)
+    trials = Path(request.data, "trials")
+    made = [each for each in (trials, *trials.parents) if not each.exists()]
+    trials.parent.mkdir(0o700, parents=True, exist_ok=True)
+    trials.mkdir(exist_ok=True)
+    with suppress(Abandoned), TemporaryDirectory(prefix="trial-", dir=trials, ignore_cleanup_errors=True) as scratch:
+        try:
+            bench = Bench(
+                request, Environment(**environment), scratch=Path(scratch), tell=_tell, is_abandoned=_is_abandoned
+            )
+            outcome = search(bench, failed=failed and Outcome(**failed))
+        except (OSError, ValueError) as error:
+            outcome = Outcome(verdict="impossible", reason=str(error))
+        _tell("outcome", asdict(outcome))
+    with suppress(OSError):
+        for each in made:
+            each.rmdir()
+
+
+def _tell(kind: str, content: Any) -> None:
+    with suppress(BrokenPipeError):
+        line = f"{json.dumps([kind, content])}\n".encode()
+        while line:
+            line = line[os.write(1, line) :]
+
+
+def _is_abandoned() -> bool:
+    return bool(select.select([sys.stdin], [], [], 0)[0])
+
+
+if __name__ == "__main__":
+    main()
