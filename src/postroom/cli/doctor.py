@@ -6,10 +6,11 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from datetime import UTC, datetime
 from importlib.metadata import version
 from threading import Thread
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import click
 
@@ -20,6 +21,9 @@ from postroom.cli.runner import list_visible_runners
 from postroom.cli.setup import GONE, PROGRAMS, describe, server
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.request import call
+
+if TYPE_CHECKING:
+    from postroom.core.settings import Runner
 
 DEADLINE_S = 3.0
 """How long a check may take."""
@@ -100,11 +104,38 @@ def privacy() -> Iterator[Finding]:
     yield Finding("privacy", is_private, what, f"chmod 700 {folder}")
 
 
+def _configured_runners() -> list["Runner"]:
+    """`check_settings` names a mistake in the file."""
+    from postroom.cli.serve import load_settings
+
+    with suppress(click.UsageError):
+        return load_settings({}).runner
+    return []
+
+
+def _has_runners() -> bool:
+    return bool(list_visible_runners() or _configured_runners())
+
+
+def sandbox() -> Iterator[Finding]:
+    """Start each runner's sandbox, and look at the boundary from inside."""
+    runners = _configured_runners()
+    for runner in runners:
+        if runner.sandbox:
+            from postroom.cli.sandbox_check import inspect
+
+            yield Finding("sandbox", *inspect(runner))
+    newer = {"sandbox", "wrapper", "reuse_workspace"}
+    if older := ", ".join(runner.name for runner in runners if not newer & runner.model_fields_set):
+        offer = "`postroom init --update` in the repository offers a sandbox, a proved check and warm workspaces"
+        yield Finding("sandbox", True, f"optional for {older}: {offer}")
+
+
 def agents() -> Iterator[Finding]:
     """Look for agent programs that start a postroom which is gone, or that could be connected if none is."""
     known = {name: describe(program) for name, program in PROGRAMS.items()}
     connected = [name for name, status in known.items() if status == "connected"]
-    is_enough = connected or list_visible_runners()  # runners need no `postroom setup`
+    is_enough = connected or _has_runners()  # runners need no `postroom setup`
     wrong = [name for name, status in known.items() if status == GONE or (status == "not connected" and not is_enough)]
     for name in wrong[:1]:
         yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}")
@@ -132,10 +163,7 @@ def tmux() -> Iterator[Finding]:
     ok = shutil.which("tmux") is not None
     what = "it is installed" if ok else "it is not installed, so agents get messages only when they ask"
     yield Finding(
-        "tmux",
-        ok or bool(list_visible_runners()),
-        what,
-        f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux",
+        "tmux", ok or _has_runners(), what, f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux"
     )
 
 
@@ -204,7 +232,7 @@ def diagnose() -> tuple[list[Finding], int]:
     findings = examine(daemon)
     is_up = findings[0].ok
     checks = [status, sources, runners, mcp] * is_up + [disk, privacy] * data_folder().exists()
-    findings += examine(*checks, agents, tmux)
+    findings += examine(*checks, agents, tmux, sandbox)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
     wrong = sum(not finding.ok for finding in findings)

@@ -2,27 +2,27 @@
 
 import asyncio
 import sys
-import textwrap
 from pathlib import Path
 
 import click
 
 from postroom.cli import output, service
-from postroom.cli.onboarding import commands, credentials
+from postroom.cli.onboarding import boundary, credentials
 from postroom.cli.onboarding.checkout import Checkout
 from postroom.cli.onboarding.credentials import Credential
-from postroom.cli.onboarding.plan import Plan
+from postroom.cli.onboarding.dialog import confirm, say
+from postroom.cli.onboarding.plan import KINDS, Plan
+from postroom.cli.onboarding.workplace import Workplace
 from postroom.cli.serve import load_settings
 from postroom.core.files import expand_path
 from postroom.core.request import call
-from postroom.core.text import printable
+from postroom.core.settings import Runner
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError, Unavailable
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Access, ForgeKind, Location
-from postroom.runners.programs import program_for
-
-KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
+from postroom.runners.prompt import describe_permissions
+from postroom.runners.trial.model import Commands, Failure, Outcome
 
 
 @click.command()
@@ -30,6 +30,9 @@ KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": 
 @click.option("--program", help="Agent program. By default the first installed of claude, codex and opencode.")
 @click.option("--setup", metavar="COMMAND", help='Shell command that prepares a workspace; "" for none.')
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
+@click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
+@click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
+@click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")
 @click.option("--forge", type=click.Choice(list(KINDS), case_sensitive=False), help="Skip detecting the forge.")
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
@@ -43,6 +46,9 @@ def init(
     forge: str | None,
     url: str | None,
     no_service: bool,
+    no_trial: bool = False,
+    sandbox: bool | None = None,
+    update: bool = False,
 ) -> None:
     """Connect this repository: labelled issues become pull requests.
 
@@ -51,36 +57,79 @@ def init(
     settings, checkout = load_settings({}), Checkout.find(Path.cwd())
     location = _locate(checkout, KINDS.get(forge or ""), url)
     plan = Plan(file=settings.config, data=settings.data, location=location)
+    may_ask = not yes and sys.stdin.isatty()
+    workplace = Workplace(plan=plan, settings=settings, setup=setup, check=check, may_ask=may_ask)
     if not plan.has_runner:
-        guessed = commands.guess(checkout.root)
-        chosen = commands.Commands(
-            setup=guessed.setup if setup is None else setup, check=guessed.check if check is None else check
-        )
-        plan.add_runner(checkout, program=program, commands=chosen)
+        plan.add_runner(checkout, program=program, commands=Commands())
+    if update:
+        plan.offer_newer_settings()
+    is_tried, outcome = "runner" in plan.tables and not no_trial, None
     try:
-        credential = _find_credential(plan, token_file, may_ask=not yes and sys.stdin.isatty())
+        credential = _find_credential(plan, token_file, may_ask=may_ask)
         if not plan.source:
             plan.add_source(credential)
-        _describe(plan, credential)
-        if plan.tables and not (yes or _confirm("Go ahead?", default=False)):
+        proposed_check = workplace.propose(sandbox) if "runner" in plan.tables else ""
+        _describe(plan, credential, is_tried=is_tried)
+        if plan.tables and not (yes or confirm("Go ahead?", default=False)):
             raise Conflict("not confirmed, so nothing was changed", hint="postroom init --yes")
-        access = asyncio.run(_prepare_forge(plan, credential))
+        access, fetch_variables = asyncio.run(_verify_access(plan, credential, checkout))
+        _follow_forge(plan, checkout, access)
+        if is_tried:
+            outcome = _try(workplace, fetch_variables, credential)
+        asyncio.run(_create_label(plan, credential))
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
-    repository = access.repository
-    if source := plan.tables.get("source"):
-        source["accounts"] = [access.account]
-    base = f"{checkout.remote}/{repository.default_branch}"
-    if not plan.has_runner and base != checkout.base:
-        plan.tables["runner"]["base"] = base
-        _say(f"The base is {base} instead, the forge's default branch.")
-    if plan.tables:
+    runner = plan.planned_runner
+    if plan.changes:
         plan.write(credential)
-        _say(f"Wrote {plan.file}.")
+        say(f"Wrote {plan.file}.")
+    if outcome:
+        Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
     is_running = _is_running() or (not no_service and _start_service(yes))
     click.echo()
-    _say(f'Add the label "{plan.label}" to an issue at {repository.url}')
-    output.next_steps("postroom open" if is_running else "postroom serve  # nothing happens until the daemon runs")
+    if "runner" in plan.tables:
+        _warn(runner, outcome, check=outcome.check or runner.check if outcome else proposed_check)
+    say(f'Add the label "{plan.label}" to an issue at {access.repository.url}')
+    must_log_in = runner.sandbox and boundary.needs_login(runner.program, runner=runner.name, data=settings.data)
+    output.next_steps(
+        *[f"postroom runner login {runner.name}  # the sandbox cannot use your own login"] * must_log_in,
+        "postroom open" if is_running else "postroom serve  # nothing happens until the daemon runs",
+    )
+
+
+def _follow_forge(plan: Plan, checkout: Checkout, access: Access) -> None:
+    if "source" in plan.tables and not (plan.source and "accounts" in plan.source.model_fields_set):
+        plan.tables["source"]["accounts"] = [access.account]
+    base = f"{checkout.remote}/{access.repository.default_branch}"
+    if not plan.has_runner and base != checkout.base:
+        plan.tables["runner"]["base"] = base
+        say(f"The base is {base} instead, the forge's default branch.")
+
+
+def _try(workplace: Workplace, fetch_variables: dict[str, str], credential: Credential) -> Outcome:
+    """Run the trial, and show the settings again if it has changed them."""
+    plan = workplace.plan
+    shown = dict(plan.tables["runner"])
+    outcome = workplace.prove(fetch_variables, token=credential.token)
+    if has_changed := plan.tables["runner"] != shown:
+        click.echo(f"\n{output.indent(plan.text)}\n")
+    needs_consent = workplace.may_ask and (has_changed or not outcome.has_passed)
+    if needs_consent and not confirm(
+        f"Write the settings{'' if outcome.has_passed else ' anyway'}?", default=outcome.has_passed
+    ):
+        raise Conflict("not confirmed, so nothing was changed", hint="postroom init --setup COMMAND --check COMMAND")
+    return outcome
+
+
+def _warn(runner: Runner, outcome: Outcome | None, *, check: str) -> None:
+    if not check:
+        output.warn("pull requests will be unchecked; name a command with `postroom init --update --check COMMAND`")
+    if outcome and not outcome.has_passed and outcome.verdict != "no_check":
+        output.warn(f"THE TRIAL FAILED: {outcome.reason}. Mend that, then run: postroom runner try {runner.name}")
+    if not outcome and runner.sandbox and not runner.allow_hosts:
+        output.warn(
+            f"without a trial the sandbox knows no hosts; add them with: postroom runner allow {runner.name} HOST"
+        )
 
 
 def _locate(checkout: Checkout, kind: ForgeKind | None, url: str | None) -> Location:
@@ -105,11 +154,11 @@ def _find_credential(plan: Plan, token_file: str | None, *, may_ask: bool) -> Cr
     advice = f"Create one with {forge.scopes} at {location.url}{forge.token_page}"
     if not may_ask:
         raise NotFound(f"there is no token. {advice}", hint=f"{credentials.variables(location)[0]}=… postroom init")
-    _say(f"No token was found. {advice}")
+    say(f"No token was found. {advice}")
     return Credential(token=click.prompt("Token", hide_input=True).strip(), origin="your input")
 
 
-def _describe(plan: Plan, credential: Credential) -> None:
+def _describe(plan: Plan, credential: Credential, *, is_tried: bool) -> None:
     location = plan.location
     facts: dict[str, object] = {
         "forge": f"{location.kind} at {location.url}",
@@ -118,37 +167,45 @@ def _describe(plan: Plan, credential: Credential) -> None:
     }
     click.echo(f"{output.details(location.repository, facts)}\n")
     if not plan.tables:
-        _say(f"Already set up, so options have no effect. To change it, edit {plan.file}.")
+        say(f"Already set up, so options have no effect. To change it, add --update or edit {plan.file}.")
         return
-    _say(f"This will be added to {plan.file}:")
-    click.echo(f"\n{output.indent(plan.text)}\n")
-    _say(
+    if plan.changes:
+        say(f"This will be {'set in' if plan.source and plan.has_runner else 'added to'} {plan.file}:")
+        click.echo(f"\n{output.indent(plan.text)}\n")
+    say(
         f'Postroom will create the label "{plan.label}". When a person with write access sets it on an issue, '
         "Postroom runs the agent, pushes a branch, opens a pull request and comments. "
         "Their comments on that issue and pull request go to the agent, and can start further runs. "
         "Open issues that already have the label count too."
     )
     click.echo()
-    if runner := plan.tables.get("runner"):
-        _say(f"The agent is allowed: {program_for(runner['program'], runner.get('arguments', ())).permissions()}.")
-        _say("Setup and check run the agent's code as you. Set `wrapper` for a sandbox.")
-        if "check" not in runner:
-            output.warn("pull requests will be unchecked; name a command with --check")
+    if "runner" in plan.tables:
+        runner = plan.planned_runner
+        say(f"The agent is allowed: {describe_permissions(runner)}.")
+        if not (runner.sandbox or runner.wrapper):
+            say("Without a sandbox, the agent's code runs with all your rights.")
+        if is_tried:
+            hosts = " The hosts that they contact are added to `allow_hosts`." if runner.sandbox else ""
+            say(f"First, setup and check are run in a temporary workspace, and others are tried if they fail.{hosts}")
         click.echo()
 
 
-async def _prepare_forge(plan: Plan, credential: Credential) -> Access:
-    """Verify the token's rights, then create the label."""
+async def _verify_access(plan: Plan, credential: Credential, checkout: Checkout) -> tuple[Access, dict[str, str]]:
+    """Verify the token's rights. Also return the variables with which git uses it."""
     async with connect(plan.location, credential.token) as forge:
         access = await forge.access()
         if access.problems:
             raise Forbidden(" ".join(access.problems), hint=f"replace the token from {credential.origin}")
         for warning in access.warnings:
             output.warn(warning)
-        _say(f"The token of {access.account} can push and comment.")
+        say(f"The token of {access.account} can push and comment.")
+        return access, forge.git_environment(instead_of=checkout.url)
+
+
+async def _create_label(plan: Plan, credential: Credential) -> None:
+    async with connect(plan.location, credential.token) as forge:
         if plan.label and await forge.ensure_label(plan.label, description="Postroom works on this issue"):
-            _say(f'Created the label "{plan.label}".')
-        return access
+            say(f'Created the label "{plan.label}".')
 
 
 def _is_running() -> bool:
@@ -160,7 +217,7 @@ def _is_running() -> bool:
 
 
 def _start_service(yes: bool) -> bool:
-    if not (yes or _confirm("Start Postroom now, and at each login?", default=True)):
+    if not (yes or confirm("Start Postroom now, and at each login?", default=True)):
         return False
     try:
         click.get_current_context().invoke(service.install, env=())
@@ -168,19 +225,3 @@ def _start_service(yes: bool) -> bool:
         output.warn(f"the service was not started: {error}")
         return False
     return True
-
-
-def _confirm(question: str, *, default: bool) -> bool:
-    """Ask a question. The end of a script's input means no."""
-    try:
-        return click.confirm(question, default=default)
-    except click.Abort:
-        if sys.stdin.isatty():
-            raise
-        click.echo()
-        return False
-
-
-def _say(text: str) -> None:
-    width = min(output.terminal_width(), 100)
-    click.echo(textwrap.fill(printable(text), width, break_long_words=False, break_on_hyphens=False))

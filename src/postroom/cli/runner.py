@@ -65,6 +65,41 @@ def list_runners() -> None:
     output.table(call("GET", "/v1/runners"), RUNNERS, "No runners. Add a [[runner]] to postroom.toml.")
 
 
+@runner.command("try", cls=click.Command)
+@click.argument("name", type=RUNNER)
+def try_runner(name: str) -> int:
+    """Prove a runner's setup and check in a fresh workspace.
+
+    The check must pass on the base, and fail on broken code. Otherwise the exit code is 1.
+    """
+    from postroom.cli import runner_setup
+
+    return runner_setup.try_runner(name)
+
+
+@runner.command(cls=click.Command)
+@click.argument("name", type=RUNNER)
+@click.argument("hosts", nargs=-1, required=True)
+def allow(name: str, hosts: tuple[str, ...]) -> None:
+    """Let a runner's sandbox reach more hosts: NAME, *.NAME or NAME:PORT."""
+    from postroom.cli import runner_setup
+
+    runner_setup.allow(name, hosts)
+
+
+@runner.command(cls=click.Command, context_settings={"ignore_unknown_options": True})
+@click.argument("name", type=RUNNER)
+@click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
+def login(name: str, arguments: tuple[str, ...]) -> int:
+    """Log a sandboxed runner's program in to a subscription.
+
+    ARGUMENTS go to the program's own login command. Setup and check cannot read the login.
+    """
+    from postroom.cli import runner_setup
+
+    return runner_setup.log_in(name, arguments)
+
+
 @runner.command()
 @click.argument("todo", type=Id("todo"), required=False)
 @click.option("--runner", "name", type=RUNNER, help="Only this runner.")

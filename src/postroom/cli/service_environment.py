@@ -15,6 +15,9 @@ CARRIED = (
     "PATH", "XDG_*_HOME", "GITA_PROJECT_HOME", "TMUX_TMPDIR", "LANG", "LC_*", "TZ",
     # The network and libpq
     "*_PROXY", "*_proxy", "SSL_CERT_*", "*_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "PG*",
+    # Toolchains and package mirrors
+    "*ENV_ROOT", "RUSTUP_HOME", "JAVA_HOME", "PIP_*INDEX_URL", "PIP_CERT", "UV_*INDEX", "UV_*INDEX_URL", "*_REGISTRY",
+    "npm_config_registry", "GOPROXY",
     # The agent programs that runners start
     "*_API_KEY", "ANTHROPIC_*", "OPENAI_*", "CLAUDE_CONFIG_DIR", "CLAUDE_CODE_OAUTH_TOKEN", "CLAUDE_CODE_USE_*",
     "CODEX_HOME", "OPENCODE_CONFIG*",

@@ -12,6 +12,8 @@ from postroom.core.settings import Runner
 from postroom.runners import sandbox
 from postroom.runners.environment import find_unset
 from postroom.runners.job import MIN_FREE_BYTES
+from postroom.runners.sandbox import bubblewrap
+from postroom.runners.trial.model import Commands, Failure
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import list_remotes
 from postroom.runners.workspaces.workspace import check_copy_paths
@@ -27,6 +29,7 @@ class Member:
     settings: Runner
     fault: str | None = None
     """Why no run can start."""
+    failed_trial: str | None = None
     remotes: list[str] = field(default_factory=list)
     _git_config: tuple[Path, int] | None = None
     """The file that `remotes` came from, and its modification time."""
@@ -41,7 +44,9 @@ class Member:
         return {_normalize(name) for name in self.settings.serves or self.remotes}
 
     def inspect(self, data: Path) -> None:
-        """Update `fault` and `remotes`. This blocks."""
+        """Update what is found out. This blocks."""
+        runner = self.settings
+        self.failed_trial = Failure(data, runner.name).reason(Commands(runner.setup, runner.check))
         try:
             self.fault = self._find_fault(data)
         except OSError as error:
@@ -66,7 +71,9 @@ class Member:
         check_copy_paths(runner.repository, runner.copy_paths)
         if shutil.disk_usage(data).free < MIN_FREE_BYTES:
             return f"disk full at {data}"
-        if runner.wrapper:
+        if runner.sandbox and not shutil.which("bwrap"):
+            return bubblewrap.find_obstacle()
+        if runner.wrapper or runner.sandbox:
             sandbox.share_socket(data)
         return None
 

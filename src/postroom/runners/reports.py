@@ -11,6 +11,7 @@ from postroom.runners.model import Progress, Report, Run
 from postroom.runners.programs import program_for
 from postroom.runners.redaction import Redactor
 from postroom.runners.scheduler import Scheduler
+from postroom.runners.trial.model import Failure
 
 
 class Reports:
@@ -74,6 +75,8 @@ class Reports:
         elif not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
             await self.todos.refuse(run.todo_id, report.note)
         await self.store.finish(run, outcome=outcome, note=note)
+        if outcome == "done" and report.check_exit_code == 0:
+            Failure(self.scheduler.data, run.runner).settle()
         await self.scheduler.refresh()
         self.scheduler.announce(run.runner, "ended", run.id)
 

@@ -14,7 +14,7 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
 from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, StartDecision, Unroutable
-from postroom.runners.programs import program_for
+from postroom.runners.prompt import describe_permissions
 from postroom.runners.reports import Reports
 from postroom.runners.scheduler import Scheduler
 
@@ -38,6 +38,7 @@ class Runners:
             todos=blocking.todos, fleet=Fleet(settings.runner), data=self.data, decide=self._decide
         )
         self._scheduler.secrets.learn({"database": settings.database, "token": settings.token_file.read_text()})
+        self._scheduler.secrets.files.add(str(settings.config.absolute()))
         self._store = self._scheduler.store
         self._blocking = blocking
         self._file = settings.config
@@ -159,7 +160,6 @@ class Runners:
             status, state = "paused", f"is paused until {pause.until}: {pause.reason}"
         else:
             status, state = "idle", "waits for work"
-        permissions = program_for(runner.program, runner.arguments).permissions()
         return RunnerView(
             name=agent,
             runner=runner.name,
@@ -167,10 +167,11 @@ class Runners:
             queues=runner.queues,
             status=status,
             state=state,
-            permissions=f"{permissions}, inside {runner.wrapper[0]}" if runner.wrapper else permissions,
+            permissions=describe_permissions(runner),
             run_id=run.id if run else None,
             pause=pause,
             fault=member.fault,
+            failed_trial=member.failed_trial,
             daily_budget_usd=runner.daily_budget_usd,
             daily_budget_tokens=runner.daily_budget_tokens,
         )

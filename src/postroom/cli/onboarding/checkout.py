@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Self
 
 from postroom.errors import NotFound
+from postroom.runners.trial import candidates
 from postroom.runners.workspaces.git import Git, GitError, Repository
 from postroom.runners.workspaces.remotes import default_remote
 
@@ -17,6 +18,8 @@ class Checkout:
     """The remote's address, which may contain a password."""
     base: str
     """The remote's default branch as far as the clone knows it, such as `origin/main`."""
+    directory: str = ""
+    """The subfolder with the project, if `init` runs in one."""
 
     @classmethod
     def find(cls, folder: Path) -> Self:
@@ -28,4 +31,11 @@ class Checkout:
         if not (remote := default_remote(git)):
             raise NotFound(f"{git.folder} has no git remote", hint="git remote add origin URL")
         base = git.query("symbolic-ref", "--quiet", "--short", f"refs/remotes/{remote}/HEAD") or f"{remote}/main"
-        return cls(root=git.folder, remote=remote, url=git("remote", "get-url", "--", remote), base=base)
+        url, directory = git("remote", "get-url", "--", remote), _project_around(folder.resolve(), git.folder)
+        return cls(root=git.folder, remote=remote, url=url, base=base, directory=directory)
+
+
+def _project_around(folder: Path, root: Path) -> str:
+    """Return the nearest subfolder that can be tested by itself. In `src`, a person means the whole repository."""
+    inner = (each for each in (folder, *folder.parents) if root in each.parents)
+    return next((str(each.relative_to(root)) for each in inner if candidates.is_project(each)), "")

@@ -1,26 +1,31 @@
-"""The tables that `init` appends to the settings: one source, queue and runner for each repository."""
+"""What `init` writes into the settings: one source, queue and runner for each repository."""
 
 import re
 import shutil
+from contextlib import suppress
 from itertools import chain, count
 from pathlib import Path
 from typing import Any
 
-import tomlkit
-
+from postroom.cli.onboarding import document
 from postroom.cli.onboarding.checkout import Checkout
 from postroom.cli.onboarding.commands import Commands
-from postroom.cli.onboarding.credentials import Credential
+from postroom.cli.onboarding.credentials import Credential, resolve
 from postroom.core import settings
-from postroom.core.files import read_text
+from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
-from postroom.forges.model import Location
+from postroom.forges.connect import connect, locate
+from postroom.forges.errors import ForgeError
+from postroom.forges.model import ForgeKind, Location
 from postroom.runners.programs import KNOWN, program_for
 from postroom.sources.settings import SettingsFile, load_settings_file
 
+KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
 LABEL = "postroom"
 POLL_INTERVAL_S = 8
 """With the time of the poll itself, a label is seen within ten seconds."""
+NEWER_FOR_SOURCE = {"respond_to": "comments", "poll_interval_s": POLL_INTERVAL_S}
+NEWER_FOR_RUNNER = {"reuse_workspace": True}
 
 
 class Plan:
@@ -39,9 +44,11 @@ class Plan:
         self.name = _free_name(location.repository, known)
         self.queue = self.source.queue if self.source else self.name
         self.label = self.source.trigger_label if self.source else LABEL
-        self.has_runner = any(self.queue in runner.queues for runner in known.runner)
+        self.runner = next((runner for runner in known.runner if self.queue in runner.queues), None)
+        self.has_runner = self.runner is not None
         self.token_file = data.absolute() / "tokens" / self.name
         self.tables: dict[str, dict[str, Any]] = {}
+        """The new tables, or the changes to those that exist. A value of None removes a setting."""
 
     def add_source(self, credential: Credential) -> None:
         self.tables["source"] = {
@@ -52,9 +59,40 @@ class Plan:
             "token": credential.reference or f"file:{self.token_file}",
             "queue": self.queue,
             **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
-            "respond_to": "comments",
-            "poll_interval_s": POLL_INTERVAL_S,
+            **NEWER_FOR_SOURCE,
         }
+
+    def offer_newer_settings(self) -> None:
+        """Add to existing tables the settings that `init` would write today. What the user has written stays."""
+        for kind, table, newer in (
+            ("source", self.source, NEWER_FOR_SOURCE),
+            ("runner", self.runner, NEWER_FOR_RUNNER),
+        ):
+            if table:
+                missing = {key: value for key, value in newer.items() if key not in table.model_fields_set}
+                self.tables[kind] = {"name": table.name, **missing}
+
+    @property
+    def planned_runner(self) -> Runner:
+        """The runner's settings once the plan is written."""
+        before = self.runner.model_dump(exclude_unset=True, by_alias=True) if self.runner else {}
+        values = before | self.tables.get("runner", {})
+        return Runner(**{key: value for key, value in values.items() if value is not None})
+
+    def set_runner(self, **values: Any) -> None:
+        """Plan settings of the runner, as far as they are changes."""
+        before = self.runner.model_dump(exclude_unset=True) if self.runner else {}
+        table = self.tables["runner"] | values
+        self.tables["runner"] = {
+            key: value for key, value in table.items() if key == "name" or value != before.get(key)
+        }
+
+    def set_permissions(self, check: str, setup: str) -> None:
+        """Allow what these commands need, unless the user has chosen the arguments."""
+        runner, before = self.planned_runner, self.runner
+        program = program_for(runner.program)
+        if not (before and before.arguments) or program.is_suggested(before.arguments, before.check):
+            self.set_runner(arguments=(not runner.sandbox and program.suggest_arguments(check, setup)) or None)
 
     def add_runner(self, checkout: Checkout, *, program: str | None, commands: Commands) -> None:
         """Without `program`, take the first known one that is installed."""
@@ -69,28 +107,40 @@ class Plan:
             "serves": [self.location.repository],
             "base": checkout.base,
             "program": str(Path(found).absolute()) if "/" in found else found,
-            "arguments": program_for(found).suggest_arguments(commands.check),
+            "arguments": program_for(found).suggest_arguments(commands.check, commands.setup),
+            "directory": checkout.directory,
+            **NEWER_FOR_RUNNER,
             **commands._asdict(),
         }
         self.tables["runner"] = {key: value for key, value in table.items() if value}
 
     @property
+    def changes(self) -> dict[str, dict[str, Any]]:
+        return {kind: table for kind, table in self.tables.items() if table.keys() - {"name"}}
+
+    @property
     def text(self) -> str:
-        """The new tables as TOML."""
-        return tomlkit.dumps({name: [table] for name, table in self.tables.items()})
+        """The changes as TOML."""
+        return document.render(self.changes, new=not self.has_runner)
 
     def write(self, credential: Credential) -> None:
-        """Save the token, then append the tables. The rest of the file stays as it is."""
-        document = tomlkit.parse(read_text(self.file) if self.file.exists() else "")
-        for name, table in self.tables.items():
-            if not document.get(name):
-                document.pop(name, None)
-                document[name] = tomlkit.aot()
-            document[name].append(table)
+        """Save the token, then the tables."""
         self.token_file.parents[1].mkdir(0o700, parents=True, exist_ok=True)
         if not credential.reference:
             settings.write(self.token_file, f"{credential.token}\n")
-        settings.write(self.file, tomlkit.dumps(document))
+        document.store(self.file, self.changes)
+
+
+async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:
+    """Return git's variables for the token of the source that feeds a runner, if there is one."""
+    with suppress(ValueError, ForgeError, NotFound):  # the user's own credentials may still work
+        checkout = Checkout.find(runner.repository)
+        for source in load_settings_file(file, resolve_secrets=False).sources.values():
+            if source.is_forge and source.token and source.queue in runner.queues:
+                location = await locate(checkout.url, kind=KINDS[source.provider], url=source.base_url)
+                async with connect(location, resolve(source.token, location).token) as forge:
+                    return forge.git_environment(instead_of=checkout.url)
+    return {}
 
 
 def _free_name(repository: str, known: SettingsFile) -> str:

@@ -99,6 +99,8 @@ MOVED_NAMES = {
     "queue.todos.service": {"queue.todos.search": "PAGE"},
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
     # 0.3
+    "cli.onboarding.commands": {"runners.trial.candidates": "CHECKS NODE_INSTALLS"},
+    "runners.supervision.steps": {"runners.supervision.shell": "MAX_COMMAND_OUTPUT MAX_TAIL"},
     "cli.message": {"cli.main": "run_pigeon"},
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
     "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},

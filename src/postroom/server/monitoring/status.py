@@ -96,6 +96,13 @@ class Monitor:
             elif pause := runner.pause:
                 what, why, since = f"{name} is paused", f"{pause.reason} (until {pause.until})", pause.started_at
                 fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
+            elif runner.failed_trial:
+                what, why, since, fix = (
+                    f"{name} failed its trial",
+                    runner.failed_trial,
+                    None,
+                    f"postroom runner try {name}",
+                )
             else:
                 continue
             problems.append(Problem(kind="runner", name=name, what=what, why=why, since=since, fix=fix))
