@@ -5,6 +5,8 @@ import venv
 
 import pytest
 
+from postroom.issues.publishing import wording
+from postroom.issues.publishing.effects import DAEMON
 from postroom.runners.project import Project
 from runners.repositories import sh
 from runners.rig import emit, on_sqlite
@@ -104,4 +106,6 @@ async def test_after_a_refused_command_the_check_decides(rig):
     ending = emit(type="result", result="Fixed.", is_error=False, session_id="s1", permission_denials=denied)
     await rig.configure(f"touch fixed{ending}", acts_as="claude", check="test -e fixed")
     _, run = await rig.finish()
-    assert (run.outcome, run.check_exit_code, "Bash(ruff check)" in " ".join(run.warnings)) == ("done", 0, True)
+    assert (run.outcome, run.check_exit_code, run.refusals) == ("done", 0, ["Bash(ruff check)"])
+    report = wording.report("", todo=await rig.post.app.state.todos.get(DAEMON, run.todo_id), runs=[run], commit="")
+    assert "refused: `Bash(ruff check)`" in report.text

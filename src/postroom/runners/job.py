@@ -120,6 +120,7 @@ class Observations:
     check_output: str | None = None
     rounds: int = 0
     warnings: list[str] = field(default_factory=list)
+    refusals: list[str] = field(default_factory=list)
     input_tokens: int = 0
     cached_tokens: int = 0
     output_tokens: int = 0

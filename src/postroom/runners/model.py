@@ -71,13 +71,16 @@ class Run:
     cost_usd: float | None = None
     """None if the program reports no cost."""
     stopped_by: str | None = None
+    refusals: Sequence[str] = ()
+    """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
     title: str = ""
     """Not a column: the title of its todo."""
 
     def __post_init__(self) -> None:
         self.changed = bool(self.changed)  # SQLite returns a number
-        self.other_branches, self.warnings = (
-            json.loads(stored) if isinstance(stored, str) else stored for stored in (self.other_branches, self.warnings)
+        self.other_branches, self.warnings, self.refusals = (
+            json.loads(stored) if isinstance(stored, str) else stored
+            for stored in (self.other_branches, self.warnings, self.refusals)
         )
 
 
@@ -181,6 +184,7 @@ class Progress(Input):
     check_output: Note | None = None
     rounds: Annotated[int, Field(ge=0, le=1000)] = 0
     warnings: tuple[Note, ...] = ()
+    refusals: tuple[Note, ...] = ()
     input_tokens: Count = 0
     cached_tokens: Count = 0
     output_tokens: Count = 0

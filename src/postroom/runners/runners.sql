@@ -21,7 +21,7 @@ set phase = :phase, session = coalesce(:session, session), summary = :summary, b
     check_command = coalesce(:check_command, check_command),
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
-    cost_usd = :cost_usd
+    cost_usd = :cost_usd, refusals = :refusals
 where id = :id;
 
 -- name: finish

@@ -11,6 +11,7 @@ from postroom.cli import output
 from postroom.cli.onboarding.dialog import say
 from postroom.core.settings import Runner, Settings, read
 from postroom.runners.environment import Secrets
+from postroom.runners.supervision.shell import describe_refusal
 from postroom.runners.trial.model import Outcome, Request
 from postroom.runners.trial.process import run_trial
 
@@ -58,8 +59,8 @@ def prove(
         click.echo(f"\n{output.indent(chr(10).join(outcome.output.splitlines()[-SHOWN_LINES:]))}\n")
     if outcome.reason:
         say(f"{outcome.reason[0].upper()}{outcome.reason[1:]}.")
-    if refused := " ".join(outcome.refused):
-        say(f"The sandbox refused {refused}. To allow that: postroom runner allow {runner.name} {refused}")
+    if outcome.refused:
+        click.echo(describe_refusal(runner.name, outcome.refused))
     return outcome
 
 

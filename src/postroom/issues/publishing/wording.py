@@ -46,6 +46,7 @@ def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str) -> Mes
         f"{opening}\n\n**Observed by Postroom**\n",
         f"- Commit: {commit}",
         f"- Check: {check}",
+        *([f"- The agent was refused: {', '.join(map(_code, run.refusals))}"] if run.refusals else []),
         f"- Cost: {_cost(runs)}",
         f"- Trace: `postroom trace {todo.id}`",
         "\n**Summary by the agent**" if summary else "",

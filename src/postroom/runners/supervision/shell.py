@@ -1,5 +1,6 @@
 """Start commands in a workspace: in the sandbox, in the user's wrapper, or directly."""
 
+import shlex
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -134,3 +135,9 @@ def describe_cutoff(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:
         "output": f"it wrote more than {limits.output_bytes} bytes",
         "interrupt": "it did not exit",
     }[cutoff]
+
+
+def describe_refusal(runner: str, hosts: Sequence[str]) -> str:
+    """Name the hosts that the sandbox has refused, if any, with the command that allows them."""
+    command = shlex.join(["postroom", "runner", "allow", runner, *hosts])
+    return f"The sandbox refused {', '.join(hosts)}. To allow that: {command}" if hosts else ""

@@ -3,7 +3,7 @@
 import math
 import os
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -17,7 +17,7 @@ from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.processes import Limits
-from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff
+from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff, describe_refusal
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
@@ -223,6 +223,7 @@ class Steps:
                 build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
             )
         result = parser.finish(exit.code)
+        self._note_refusals(map(str, result.denials))
         self._time_left_s -= time.monotonic() - started_at
         self._usage += result.usage
         self._session, self._session_usage = result.session, self._session_usage + result.usage
@@ -234,6 +235,9 @@ class Steps:
             cutoff=exit.cutoff and describe_cutoff(exit.cutoff, limits, self.job.time_limit_s),
             unanswered=exit.cutoff == "silence" and not answered,
         )
+
+    def _note_refusals(self, refusals: Iterable[str]) -> None:
+        self.seen.refusals = list(dict.fromkeys([*self.seen.refusals, *map(self.redactor.text, refusals)]))
 
     def _observe(self, session: str | None, usage: Usage) -> None:
         vars(self.seen).update(vars(usage), session=session)
@@ -269,11 +273,10 @@ class Steps:
             raise Interrupted(interruption)
         yield is_interrupted
         if box := self._shell.sandbox:
-            refused, box.contacts.refused = " ".join(sorted(box.contacts.refused - {*unneeded_hosts})), set()
-            self.refusal = refused and (
-                f"The sandbox refused {refused}. To allow that: postroom runner allow {self.job.runner} {refused}"
-            )
+            refused, box.contacts.refused = sorted(box.contacts.refused - {*unneeded_hosts}), set()
+            self.refusal = describe_refusal(self.job.runner, refused)
             self.warn([self.refusal] if refused else [])
+            self._note_refusals(refused)
         if interruption:
             raise Interrupted(interruption)
 
