@@ -47,7 +47,7 @@ class Ci(ABC):
         if check.job_id is None:
             return b"", ""
         try:
-            return await self._http.tail(self._log_path(check.job_id), size), ""
+            return await self._http.tail(self._log_path(check), size), ""
         except (Missing, Denied, BadResponse):
             return b"", ""
         except RateLimited:
@@ -58,8 +58,8 @@ class Ci(ABC):
     async def _annotations(self, check: Check) -> list[str]:
         return []
 
-    def _log_path(self, job_id: int) -> str:
-        return f"actions/jobs/{job_id}/logs"
+    def _log_path(self, check: Check) -> str:
+        return f"actions/jobs/{check.job_id}/logs"
 
     def _failure(self, log: str) -> str:
         """Return a log as plain text, up to its failure."""

@@ -48,6 +48,8 @@ class Forge(ABC):
     """What a token needs, as a phrase for messages."""
     token_page: ClassVar[str]
     """The path of the web page that creates tokens."""
+    _issues_setting: ClassVar[str]
+    """Where a repository's issues are turned on."""
     _ci_type: ClassVar[type[Ci]]
     _attachments_type: ClassVar[type[Attachments]]
     _page: ClassVar[Query] = {"per_page": 100}
@@ -65,6 +67,9 @@ class Forge(ABC):
         self._ci = self._ci_type(self._http)
         self._attachments = self._attachments_type(self._http, self.url)
         self._account = ""
+        fork = Location(kind=location.kind, url=location.url, repository=location.fork)
+        self.fork: Forge | None = type(self)(fork, token) if location.fork else None
+        """The client for `location.fork`."""
 
     async def __aenter__(self) -> Self:
         return self
@@ -74,6 +79,8 @@ class Forge(ABC):
 
     async def aclose(self) -> None:
         await self._http.client.aclose()
+        if self.fork:
+            await self.fork.aclose()
 
     # Setup and permissions
 
@@ -84,6 +91,20 @@ class Forge(ABC):
 
     @abstractmethod
     async def repository(self) -> Repository: ...
+
+    async def push_target(self, repository: Repository) -> Repository:
+        """Given `repository()`, return the repository that gets our branches. No code goes to an unrelated one."""
+        if not self.fork:
+            return repository
+        fork = await self.fork.repository()
+        if fork.parent.lower() != repository.name.lower():
+            raise Rejected(f"{fork.name} is not a fork of {repository.name}", hint="Correct `fork` in the settings.")
+        return fork
+
+    def issues_are_off(self, repository: Repository) -> ForgeError:
+        """Return the error for a repository without `has_issues`."""
+        hint = f"Turn them on at {repository.url}, under {self._issues_setting}."
+        return Denied(f"the issues of {repository.name} are turned off", hint=hint)
 
     @abstractmethod
     async def can_write(self, account: str) -> bool:
@@ -99,11 +120,18 @@ class Forge(ABC):
         problems, warnings = [], await self._warnings()
         if repository.name.lower() != self.location.repository.lower():
             warnings.append(f"The repository is now named {repository.name}. Update the settings and the git remote.")
-        if repository.archived:
-            problems.append(f"{repository.name} is archived. Unarchive it.")
-        elif not repository.can_push:
-            problems.append(f"{account} cannot push to {repository.name}. Give the account write access.")
-        elif not (await self._token_can_push(repository) and await self._token_can_comment()):
+        target = await self.push_target(repository)
+        if not repository.can_push and self.fork:
+            warnings.append(
+                f"{account} cannot write to {repository.name}, so the account may be unable to set labels, and the "
+                "forge may hide who can write. List the maintainers in trusted_authors: otherwise their labels may "
+                "wait for your approval, and their reviews start nothing."
+            )
+        if archived := next((each for each in (repository, target) if each.archived), None):
+            problems.append(f"{archived.name} is archived. Unarchive it.")
+        elif not target.can_push:
+            problems.append(f"{account} cannot push to {target.name}. Give the account write access.")
+        elif not (await self._token_can_push(target) and await self._token_can_comment()):
             problems.append(f"The token cannot write. Create one with {self.scopes} at {self.url}{self.token_page}.")
         return Access(account=account, repository=repository, problems=tuple(problems), warnings=tuple(warnings))
 
@@ -111,7 +139,15 @@ class Forge(ABC):
         """Create a label unless it exists in any letter case. Return whether it was created."""
         if await self._label_spellings(name):
             return False
-        await self._http.write("POST", "labels", dict, {"name": name, "color": self._color, "description": description})
+        label = {"name": name, "color": self._color, "description": description}
+        try:
+            await self._http.write("POST", "labels", dict, label)
+        except (Denied, Missing) as error:
+            if (repository := await self.repository()).can_push:
+                raise
+            message = f'{repository.name} has no label "{name}", and {await self.account()} may not create it'
+            hint = "Ask a maintainer to create the label, or to give the account write access."
+            raise Denied(message, hint=hint, status=error.status) from None
         return True
 
     # Reading issues
@@ -181,10 +217,11 @@ class Forge(ABC):
     async def pull_request(self, number: int) -> PullRequest: ...
 
     async def find_pull_request(self, head: str, *, include_closed: bool = False) -> PullRequest | None:
-        """Return the oldest open pull request from a branch of this repository, or else the newest closed one."""
+        """Return the oldest open pull request from a branch of `push_target`, or else the newest closed one."""
+        target = await self.push_target(await self.repository())
         for closed in (False, True) if include_closed else (False,):
-            pulls = [each for each in await self._pulls(head, closed=closed) if each.head == head and not each.fork]
-            if pulls:
+            found = await self._pulls(target, head, closed=closed)
+            if pulls := [each for each in found if (each.head_repository, each.head) == (target.id, head)]:
                 return min(pulls, key=lambda each: -each.number if closed else each.number)
         return None
 
@@ -266,19 +303,27 @@ class Forge(ABC):
     async def delete_branch(self, branch: str) -> None:
         """Delete a branch. Idempotent."""
 
-    def git_environment(self, *, instead_of: str = "", resend: bool = True) -> dict[str, str]:
-        """Return the variables with which git can fetch from and push to `Repository.clone_url`.
+    def git_environment(
+        self, *, instead_of: str = "", resend: bool = True, settings: Sequence[tuple[str, str]] = ()
+    ) -> dict[str, str]:
+        """Return the variables with which git can fetch from and push to `Repository.clone_url`, also the fork's.
 
         `instead_of` is another address of the repository, such as its SSH URL, for which git then uses HTTP too.
         The HTTP address is also mapped to itself: the longest match wins over a user's rule that turns it into SSH.
         Without `resend`, no connection is reused: curl silently repeats a request whose reused connection has died.
         """
-        url = f"{self.url}/{self.location.repository}.git"
-        rewrites = [
-            (f"url.{url}.{key}", old) for key in ("insteadOf", "pushInsteadOf") for old in (url, instead_of) if old
-        ]
+        rewrites = [*self.git_rewrites(instead_of), *(self.fork.git_rewrites() if self.fork else ())]
         once = [(f"http.{self.url}/.extraHeader", "Connection: close"), ("http.version", "HTTP/1.1")]
-        return git.environment(self.url, self._token, *rewrites, *([] if resend else once))
+        return git.environment(self.url, self._token, *rewrites, *settings, *([] if resend else once))
+
+    @property
+    def git_url(self) -> str:
+        return f"{self.url}/{self.location.repository}.git"
+
+    def git_rewrites(self, instead_of: str = "") -> list[tuple[str, str]]:
+        """Return the settings of `git_environment` that are about this repository's addresses."""
+        url = self.git_url
+        return [(f"url.{url}.{key}", old) for key in ("insteadOf", "pushInsteadOf") for old in (url, instead_of) if old]
 
     def git_error(self, output: str) -> ForgeError:
         """Classify the output of a failed push or fetch."""
@@ -396,8 +441,8 @@ class Forge(ABC):
         """List at least the activities at or after a time, except OPENED and EDITED."""
 
     @abstractmethod
-    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
-        """List at least the open, or the closed and merged, pull requests from a branch."""
+    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
+        """List at least the open, or the closed and merged, pull requests from a branch of `push_target`."""
 
     @abstractmethod
     async def _pulls_into(self, base: str) -> list[PullRequest]:

@@ -24,6 +24,7 @@ from postroom.forges.model import (
     Location,
     PullRequest,
     Ref,
+    Repository,
     Verdict,
 )
 
@@ -55,6 +56,7 @@ class GiteaAttachments(Attachments):
 class Gitea(GitHubStyle):
     scopes = "the scopes write:repository, write:issue and read:user"
     token_page = "/user/settings/applications"
+    _issues_setting = "Settings > Advanced Settings > Issues, with the built-in tracker"
     _ci_type = GiteaCi
     _attachments_type = GiteaAttachments
     _page: ClassVar[Query] = {"limit": 50}
@@ -216,7 +218,7 @@ class Gitea(GitHubStyle):
     async def _pulls_into(self, base: str) -> list[PullRequest]:
         return await self._http.pages("pulls", self._pull, {"base_branch": base, "state": "open", **self._page})
 
-    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
+    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
         """Gitea cannot filter by head."""
         return await self._http.pages("pulls", self._pull, {"state": "closed" if closed else "open", **self._page})
 

@@ -8,10 +8,10 @@ from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import login
 from postroom.forges.github_attachments import GitHubAttachments
 from postroom.forges.github_ci import GitHubCi
-from postroom.forges.github_style import GitHubStyle, read_issue
+from postroom.forges.github_style import GitHubStyle, owner_of, read_issue
 from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import Query
-from postroom.forges.model import Action, Activity, Issue, LineComment, PullRequest, Ref, Verdict
+from postroom.forges.model import Action, Activity, Issue, LineComment, PullRequest, Ref, Repository, Verdict
 
 _ACTIONS = {
     "labeled": Action.LABELLED,
@@ -32,6 +32,7 @@ _ADD_EYES = "mutation($id: ID!) { addReaction(input: {subjectId: $id, content: E
 class GitHub(GitHubStyle):
     scopes = "the scope repo (fine-grained: write Contents, Issues and Pull requests; read Actions and Commit statuses)"
     token_page = "/settings/tokens"
+    _issues_setting = "Settings > General > Features > Issues"
     _ci_type = GitHubCi
     _attachments_type = GitHubAttachments
     _color = "5319e7"
@@ -139,9 +140,14 @@ class GitHub(GitHubStyle):
         actor, at = login(raw["actor"]), raw["created_at"]
         return [Activity(key=str(raw["id"]), action=_ACTIONS[event], issue=issue, actor=actor, at=at, target=target)]
 
-    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
-        owner = (await self.repository()).name.partition("/")[0]  # the current one, in case of a transfer
-        query = {"head": f"{owner}:{head}", "state": "closed" if closed else "open", **self._page}
+    async def _fork_options(self, fork: Repository) -> dict[str, Any]:
+        """By default GitHub lets maintainers push to the branch, and refuses an account that may not grant that."""
+        owner = owner_of(fork.name).lower()
+        sibling = {"head_repo": fork.name} if owner == owner_of(fork.parent).lower() else {}
+        return {"maintainer_can_modify": owner == (await self.account()).lower(), **sibling}
+
+    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
+        query = {"head": f"{owner_of(target.name)}:{head}", "state": "closed" if closed else "open", **self._page}
         return await self._http.pages("pulls", self._pull, query)
 
     async def _pulls_into(self, base: str) -> list[PullRequest]:

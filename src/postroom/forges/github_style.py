@@ -32,9 +32,15 @@ class GitHubStyle(Forge):
         await self._http.request("POST", f"{comment_path}/reactions", body={"content": "eyes"})
 
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
-        return await self._http.write(
-            "POST", "pulls", self._pull, {"head": head, "base": base, "title": title, "body": body}
-        )
+        content: dict[str, Any] = {"head": head, "base": base, "title": title, "body": body}
+        if self.fork:
+            fork = await self.fork.repository()
+            content |= {"head": f"{owner_of(fork.name)}:{head}", **await self._fork_options(fork)}
+        return await self._http.write("POST", "pulls", self._pull, content)
+
+    async def _fork_options(self, fork: Repository) -> dict[str, Any]:
+        """Return further fields for a new pull request from a fork."""
+        return {}
 
     async def _open_issues(self, label: str) -> list[Issue]:
         return await self._http.pages("issues", read_issue, {"state": "open", "labels": label, **self._page})
@@ -63,6 +69,9 @@ class GitHubStyle(Forge):
             private=raw["private"],
             archived=raw["archived"],
             can_push=raw.get("permissions", {}).get("push", False),
+            id=raw["id"],
+            has_issues=raw["has_issues"] and not raw.get("external_tracker"),  # Gitea counts a link to another tracker
+            parent=(raw.get("parent") or {}).get("full_name", ""),
         )
 
     def _comment(self, ref: Ref, raw: Any) -> Comment:
@@ -92,6 +101,7 @@ class GitHubStyle(Forge):
             fork=not head["repo"] or head["repo"]["id"] != base["repo"]["id"] or not self._head_branch(head),
             conflict=self._conflict(raw) if raw["state"] == "open" else None,
             closed_at=None if raw["state"] == "open" else raw["merged_at"] or raw.get("closed_at"),
+            head_repository=head["repo"]["id"] if head["repo"] else None,
         )
 
     @abstractmethod
@@ -99,6 +109,10 @@ class GitHubStyle(Forge):
 
     @abstractmethod
     def _conflict(self, pull: Any) -> bool | None: ...
+
+
+def owner_of(repository: str) -> str:
+    return repository.partition("/")[0]
 
 
 def read_issue(raw: Any) -> Issue:

@@ -45,6 +45,7 @@ class GitLabAttachments(Attachments):
 class GitLab(Forge):
     scopes = "the scope api"
     token_page = "/-/user_settings/personal_access_tokens"
+    _issues_setting = "Settings > General > Visibility, project features, permissions > Issues"
     _ci_type = GitLabCi
     _attachments_type = GitLabAttachments
     _edit_method = "PUT"
@@ -64,6 +65,9 @@ class GitLab(Forge):
                 private=raw["visibility"] != "public",
                 archived=raw["archived"],
                 can_push=max(roles, default=0) >= DEVELOPER,
+                id=raw["id"],
+                has_issues=raw.get("issues_access_level") != "disabled",
+                parent=raw.get("forked_from_project", {}).get("path_with_namespace", ""),
             )
 
         repository = await self._http.get("", read)
@@ -169,7 +173,7 @@ class GitLab(Forge):
             notes = with_parents(notes, await self._http.pages(f"{path}/discussions", _note_ids, self._page))
         return found + note_activities(issue, notes, now=now)
 
-    async def _pulls(self, head: str, *, closed: bool) -> list[PullRequest]:
+    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
         pulls = await self._http.pages(
             "merge_requests", _read_pull, {"source_branch": head, "scope": "all", **self._page}
         )
@@ -181,7 +185,11 @@ class GitLab(Forge):
 
     async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
         content = {"source_branch": head, "target_branch": base, "title": title, "description": body}
-        return await self._http.write("POST", "merge_requests", _read_pull, content)
+        if not self.fork:
+            return await self._http.write("POST", "merge_requests", _read_pull, content)
+        # The request goes to the fork, but the merge request and its number belong to the target.
+        path, target = f"/projects/{(await self.fork.repository()).id}/merge_requests", await self.repository()
+        return await self._http.write("POST", path, _read_pull, {**content, "target_project_id": target.id})
 
 
 def _path(ref: Ref) -> str:
@@ -225,6 +233,7 @@ def _read_pull(raw: Any) -> PullRequest:
         fork=raw["source_project_id"] != raw["target_project_id"],
         conflict=raw["has_conflicts"] if checked else None,
         closed_at=None if raw["state"] in _OPEN else raw.get("merged_at") or raw.get("closed_at"),
+        head_repository=raw["source_project_id"],
     )
 
 

@@ -3,6 +3,7 @@
 import re
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 from urllib.parse import quote
 
@@ -33,6 +34,8 @@ class _Pipeline:
     ref: str
     failed: bool
     """False for a pipeline that only collects the statuses of an external CI."""
+    project: int | None
+    """The id of the fork that it runs in, if any. Its child pipelines run there too."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,12 +53,14 @@ class GitLabCi(Ci):
         checks: list[Check] = []
         refused: list[str] = []
         with noting_refusal(STATUSES, refused):
-            checks += await self._http.pages(f"repository/commits/{quote(sha)}/statuses", _read_status, _PAGE)
-            checks.sort(key=lambda each: each.job_id or 0)
+            checks += await self._statuses(sha, None)
         with noting_refusal("pipelines", refused), suppress(Missing):
             if pipeline := await self._head_pipeline(sha, pull) or await self._latest_pipeline(sha):
+                if pipeline.project:
+                    with noting_refusal(STATUSES, refused):
+                        checks += _in_project(await self._statuses(sha, pipeline.project), pipeline.project)
                 described = {each.id: each.description for each in checks}  # only its status has a job's description
-                for each in await self._checks(pipeline):
+                for each in _in_project(await self._checks(pipeline), pipeline.project):
                     checks.append(
                         each.model_copy(update={"description": each.description or described.get(each.id, "")})
                     )
@@ -63,11 +68,15 @@ class GitLabCi(Ci):
             refused = []
         return CheckResults(checks=tuple({check.name: check for check in checks}.values()), refused=tuple(refused))
 
+    async def _statuses(self, sha: str, project: int | None) -> list[Check]:
+        path = _path(project, f"repository/commits/{quote(sha)}/statuses")
+        return sorted(await self._http.pages(path, _read_status, _PAGE), key=lambda each: each.job_id or 0)
+
     async def _head_pipeline(self, sha: str, pull: int | None) -> _Pipeline | None:
         """After a push, the head pipeline is still that of the commit before. Merged results run on a merge commit."""
         if pull is None:
             return None
-        pipeline = await self._http.get(f"merge_requests/{pull}", lambda raw: _read_pipeline(raw.get("head_pipeline")))
+        pipeline = await self._http.get(f"merge_requests/{pull}", _read_head_pipeline)
         if not pipeline or pipeline.sha == sha:
             return pipeline
         if not pipeline.ref.startswith("refs/merge-requests/") or pipeline.ref.endswith("/head"):
@@ -80,9 +89,9 @@ class GitLabCi(Ci):
         return await self._http.get("pipelines", lambda raw: _read_pipeline(raw[0]) if raw else None, query)
 
     async def _checks(self, pipeline: _Pipeline, depth: int = 0) -> list[Check]:
-        path = f"pipelines/{pipeline.id}"
+        path = _path(pipeline.project, f"pipelines/{pipeline.id}")
         checks = await self._http.pages(f"{path}/jobs", _read_job, _PAGE)
-        bridges = await self._http.pages(f"{path}/bridges", _read_bridge, _PAGE)
+        bridges = await self._http.pages(f"{path}/bridges", partial(_read_bridge, pipeline.project), _PAGE)
         if pipeline.failed and not checks and not bridges:
             return [await self._http.get(path, _read_empty_pipeline)]
         for bridge in bridges:
@@ -93,22 +102,37 @@ class GitLabCi(Ci):
                 checks.append(child.model_copy(update={"name": f"{bridge.check.name} / {child.name}"}))
         return checks
 
-    def _log_path(self, job_id: int) -> str:
-        return f"jobs/{job_id}/trace"
+    def _log_path(self, check: Check) -> str:
+        return _path(check.project, f"jobs/{check.job_id}/trace")
 
     def _failure(self, log: str) -> str:
         return logs.gitlab_failure(log)
+
+
+def _path(project: int | None, path: str) -> str:
+    return f"/projects/{project}/{path}" if project else path
+
+
+def _in_project(checks: list[Check], project: int | None) -> list[Check]:
+    return [each.model_copy(update={"project": project}) for each in checks]
 
 
 def _excused(check: Check) -> Check:
     return check.model_copy(update={"state": CheckState.NEUTRAL}) if check.state is CheckState.FAILED else check
 
 
-def _read_pipeline(raw: Any) -> _Pipeline | None:
+def _read_head_pipeline(merge_request: Any) -> _Pipeline | None:
+    """A fork runs its branches' pipelines, and those of a merge request unless its author may run the target's."""
+    raw = merge_request.get("head_pipeline")
+    in_fork = raw and raw["project_id"] != merge_request["target_project_id"]
+    return _read_pipeline(raw, int(raw["project_id"]) if in_fork else None)
+
+
+def _read_pipeline(raw: Any, project: int | None = None) -> _Pipeline | None:
     if not raw:
         return None
     failed = raw["status"] == "failed" and raw.get("source") != "external"
-    return _Pipeline(id=int(raw["id"]), sha=str(raw["sha"]), ref=str(raw["ref"]), failed=failed)
+    return _Pipeline(id=int(raw["id"]), sha=str(raw["sha"]), ref=str(raw["ref"]), failed=failed, project=project)
 
 
 def _read_empty_pipeline(raw: Any) -> Check:
@@ -143,7 +167,7 @@ def _read_job(raw: Any) -> Check:
     return check.model_copy(update={"ran": check.state is not CheckState.FAILED or bool(raw["started_at"])})
 
 
-def _read_bridge(raw: Any) -> _Bridge:
+def _read_bridge(project: int | None, raw: Any) -> _Bridge:
     downstream = raw.get("downstream_pipeline")
     is_child = downstream and downstream["project_id"] == raw["pipeline"]["project_id"]
     check = _read_status(raw)
@@ -153,5 +177,5 @@ def _read_bridge(raw: Any) -> _Bridge:
     return _Bridge(
         check=check.model_copy(update=changes),
         may_fail=bool(raw["allow_failure"]),
-        child=_read_pipeline(downstream) if is_child else None,
+        child=_read_pipeline(downstream, project) if is_child else None,
     )

@@ -23,6 +23,8 @@ class Location(Record):
     """The forge's web address, such as `https://github.com`."""
     repository: str
     """`owner/name`; on GitLab also `group/subgroup/name`."""
+    fork: str = ""
+    """The fork on the same forge that gets our branches, if the repository itself does not."""
 
 
 class Repository(Record):
@@ -35,6 +37,10 @@ class Repository(Record):
     archived: bool
     can_push: bool
     """Whether the account's role allows pushing. The token may allow less: see `Forge.access`."""
+    id: int = 0
+    has_issues: bool = True
+    parent: Text = ""
+    """For a fork, the name of the repository that it was forked from."""
 
 
 class Access(Record):
@@ -96,6 +102,8 @@ class PullRequest(Record):
     """None while unknown. Reliable only in the result of `Forge.pull_request`."""
     closed_at: AwareDatetime | None = None
     """When it was merged or closed."""
+    head_repository: int | None = None
+    """The id of the repository that has the branch, unless that was deleted."""
 
     @property
     def ref(self) -> Ref:
@@ -212,6 +220,8 @@ class Check(Record):
     url: Text
     job_id: int | None = None
     """Set if the forge may have a log."""
+    project: int | None = None
+    """The id of the fork that has run the job, if any."""
     ran: bool = True
     """False if it failed without running a step, so that no commit can fix it. The description has the reason."""
 

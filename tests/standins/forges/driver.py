@@ -107,6 +107,13 @@ class Hosted(ABC):
         """The stranger forks the repository, commits to a branch there, and opens a pull request."""
 
     @abstractmethod
+    def fork(self, *, by="bot") -> "Hosted":
+        """Return a new fork, with issues, to which only its owner can write."""
+
+    @abstractmethod
+    def turn_issues_off(self): ...
+
+    @abstractmethod
     def edit(self, ref, *, by="owner", **fields):
         """Change `title` or `body`."""
 

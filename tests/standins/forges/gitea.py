@@ -154,9 +154,17 @@ class GiteaRepository(Hosted):
         )
 
     def open_fork_pull(self, head, title="A change", body=""):
-        fork = self.api("POST", "forks", by="stranger", name=self.name.partition("/")[2])
-        GiteaRepository(self.server, fork["full_name"]).commit(head, {"fork.txt": "fork\n"}, by="stranger")
+        self.fork(by="stranger").commit(head, {"fork.txt": "fork\n"}, by="stranger")
         return self.open_pull(f"stranger:{head}", title, body, by="stranger")
+
+    def fork(self, *, by="bot"):
+        created = self.api("POST", "forks", by=by, name=self.name.partition("/")[2])
+        fork = GiteaRepository(self.server, created["full_name"])
+        fork.api("PATCH", "", by=by, has_issues=True)
+        return fork
+
+    def turn_issues_off(self):
+        self.api("PATCH", "", by="root", has_issues=False)
 
     def edit(self, ref, *, by="owner", **fields):
         self.api("PATCH", f"issues/{ref.number}", by=by, **fields)
@@ -219,7 +227,7 @@ class GiteaRepository(Hosted):
         return f"/attachments/{response.raise_for_status().json()['uuid']}"
 
     def make_private(self):
-        self.api("PATCH", "", private=True)
+        self.api("PATCH", "", by="root", private=True)
 
     def set_status(self, sha, state, *, name="ci", description="", log=None):
         state = {"pending": "pending", "passed": "success", "failed": "failure"}[state]
@@ -247,7 +255,7 @@ class GiteaRepository(Hosted):
         self.api("PATCH", "", archived=True)
 
     def rename(self):
-        self.name = self.api("PATCH", "", name=self.name.partition("/")[2] + "-renamed")["full_name"]
+        self.name = self.api("PATCH", "", by="root", name=self.name.partition("/")[2] + "-renamed")["full_name"]
 
     def labels(self):
         return [label["name"] for label in self.api("GET", "labels")]

@@ -119,12 +119,18 @@ class GitHubServer(StandIn):
     @route("GET", "")
     def get_repository(self, call):
         repository = call.repository
-        rights = {"admin": call.account == "owner", "push": call.account != "stranger", "pull": True}
+        rights = {"admin": repository.name.startswith(f"{call.account}/"), "pull": True}
+        rights["push"] = repository.lets_push(call.account)
         shown = {"id": repository.id, "full_name": repository.name, "html_url": f"{self.url}/{repository.name}"}
+        shown["has_issues"] = repository.has_issues
+        if repository.parent:
+            shown |= {"fork": True, "parent": {"id": repository.parent.id, "full_name": repository.parent.name}}
         return Reply(200, shown | {"default_branch": "main", "archived": repository.archived, "permissions": rights})
 
     @route("GET", "collaborators/{username}/permission")
     def get_permission(self, call, name):
+        if not call.repository.lets_push(call.account):
+            raise refuse(403, "Must have push access to view collaborator permission.")
         permission = {"owner": "admin", "bot": "write", "stranger": "read"}.get(name.lower())
         return Reply(200, {"permission": permission}) if permission else refuse(404, f"{name} is not a user")
 
@@ -134,6 +140,8 @@ class GitHubServer(StandIn):
 
     @route("POST", "labels")
     def create_label(self, call):
+        if not call.repository.lets_push(call.account):
+            raise refuse(404, "Not Found")
         if not re.fullmatch("[0-9a-f]{6}", call.body["color"]):
             raise invalid("color is invalid")
         call.repository.label_names.append(call.body["name"])
@@ -188,13 +196,20 @@ class GitHubServer(StandIn):
 
     @route("POST", "pulls")
     def create_pull(self, call):
-        repository, head, base = call.repository, call.body["head"], call.body["base"]
-        branches = repository.branches()
-        if repository.find(head=head, base=base, state="open", fork=False):
-            raise invalid(f"A pull request already exists for owner:{head}.")
-        if not {head, base} <= branches.keys() or branches[head] == branches[base]:
+        repository, body, base = call.repository, call.body, call.body["base"]
+        owner, _, head = body["head"].rpartition(":")
+        network = [each for each in self.repositories if repository in (each, each.parent)]
+        named = (each for each in network if body.get("head_repo") in (None, each.name))
+        source = next(each for each in named if each.name.startswith(f"{owner or 'owner'}/"))
+        if source is not repository and body.get("maintainer_can_modify", True) and owner != call.account:
+            raise invalid("fork_collab Fork collab can't be granted by someone without permission")
+        if repository.find(head=head, base=base, state="open", source=source):
+            raise invalid(f"A pull request already exists for {owner or 'owner'}:{head}.")
+        tips = source.branches().get(head), repository.branches().get(base)
+        if None in tips or tips[0] == tips[1]:
             raise invalid(f"No commits between {base} and {head}")
-        return Reply(201, show_pull(call, repository.items[repository.open_pull(by=call.account, **call.body)]))
+        ref = repository.open_pull(head, body["title"], body["body"], by=call.account, base=base, source=source)
+        return Reply(201, show_pull(call, repository.items[ref]))
 
     @route("GET", "pulls/{pull_number}")
     def get_pull(self, call, number):
@@ -362,7 +377,7 @@ def show_issue(call, item):
 
 
 def show_pull(call, item):
-    owner, source = ("stranger", 1) if item.fork else ("owner", call.repository.id)
+    owner, source = (item.source.name.partition("/")[0], item.source.id) if item.source else ("stranger", 1)
     return show_item(call, item) | {
         "draft": False,
         "merged_at": timestamp(item.closed_at or item.updated_at) if item.state == "merged" else None,

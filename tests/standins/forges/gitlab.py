@@ -1,6 +1,7 @@
 """A stand-in for GitLab, modelled on its API entities and system notes."""
 
 import re
+from dataclasses import replace
 from datetime import datetime, timedelta
 from urllib.parse import unquote
 
@@ -97,11 +98,16 @@ class GitLabServer(StandIn):
             "archived": call.repository.archived,
             "permissions": {"project_access": ROLES[call.account], "group_access": None},
         }
+        project["issues_access_level"] = "enabled" if call.repository.has_issues else "disabled"
+        if parent := call.repository.parent:
+            project["forked_from_project"] = {"id": parent.id, "path_with_namespace": parent.name}
+            project["permissions"]["project_access"] = role_in(call.repository, call.account)
         return Reply(200, project)
 
     @route("GET", "members/all/{user_id}")
     def get_member(self, call, user_id):
-        return Reply(200, ROLES[USERS[int(user_id) - 1]])
+        role = role_in(call.repository, USERS[int(user_id) - 1])
+        return Reply(200, role) if role else refuse(404, "404 Not found")
 
     @route("GET", "labels")
     def list_labels(self, call):
@@ -131,9 +137,14 @@ class GitLabServer(StandIn):
             conflict = not call.repository.merged_tree(item)
             shown |= {"has_conflicts": conflict, "detailed_merge_status": "conflict" if conflict else "mergeable"}
             heads = [item.sha, *git(call.repository.folder, "rev-list", item.sha, "--not", "main").split()]
-            runs = [run for run in call.repository.runs if (run.merges or run.sha) in heads and not run.parent]
+            runs = {
+                run.id: show_pipeline(replace(call, repository=project), run)
+                for project in {call.repository, item.source or call.repository}
+                for run in project.runs
+                if (run.merges or run.sha) in heads and not run.parent
+            }
             if "runs" not in self.refused:
-                shown["head_pipeline"] = show_pipeline(call, runs[-1]) if runs else None
+                shown["head_pipeline"] = runs[max(runs)] if runs else None
         return Reply(200, shown)
 
     @route("PUT", "merge_requests/{iid}")
@@ -197,13 +208,16 @@ class GitLabServer(StandIn):
 
     @route("POST", "merge_requests")
     def create_merge_request(self, call):
-        repository, head, base = call.repository, call.body["source_branch"], call.body["target_branch"]
-        if repository.find(head=head, base=base, state="open", fork=False):
+        """The path names the source project."""
+        source, head, base = call.repository, call.body["source_branch"], call.body["target_branch"]
+        target = self.lookup(str(call.body.get("target_project_id", source.id)))
+        if target.find(head=head, base=base, state="open", source=source):
             raise refuse(409, ["Another open merge request already exists for this source branch"])
-        if head not in repository.branches():
+        if head not in source.branches():
             raise refuse(400, {"source_branch": ["does not exist"]})
-        ref = repository.open_pull(head, call.body["title"], call.body["description"], by=call.account, base=base)
-        return Reply(201, show_item(call, repository.items[ref]))
+        title, body = call.body["title"], call.body["description"]
+        ref = target.open_pull(head, title, body, by=call.account, base=base, source=source)
+        return Reply(201, show_item(replace(call, repository=target), target.items[ref]))
 
     @route("GET", "repository/commits/{sha}/statuses")
     def list_statuses(self, call, sha):
@@ -262,6 +276,12 @@ def find(call, kind, number):
     raise refuse(404, "404 Not found")
 
 
+def role_in(repository, account):
+    if repository.parent:
+        return ROLES["owner"] if repository.lets_push(account) else None
+    return ROLES[account]
+
+
 def show_user(name):
     return {"id": USERS.index(name) + 1, "username": name}
 
@@ -283,7 +303,7 @@ def show_item(call, item):
     }
     if item.ref.pull:
         shown |= {"source_branch": item.head, "target_branch": item.base, "sha": item.sha, "draft": False}
-        shown |= {"source_project_id": 1 if item.fork else repository.id, "target_project_id": repository.id}
+        shown |= {"source_project_id": item.source.id if item.source else 1, "target_project_id": repository.id}
         shown |= {"has_conflicts": False, "detailed_merge_status": "unchecked"}
         at = item.closed_at and item.closed_at.isoformat()
         shown |= {

@@ -46,6 +46,8 @@ class Item:
     base: str = "main"
     sha: str = ""
     fork: bool = False
+    source: "SimulatedRepository | None" = None
+    """The repository with the branch. `open_fork_pull` makes none."""
     closed_at: datetime | None = None
     reactions: list = field(default_factory=list)
     """The id of a comment or review, the account and the reaction's name."""
@@ -81,7 +83,7 @@ class Run:
 
 
 class SimulatedRepository(Hosted):
-    def __init__(self, server, name):
+    def __init__(self, server, name, parent=None):
         self.server, self.name, self.kind, self.url, self.tokens = server, name, server.kind, server.url, server.tokens
         self.id = next(ids)
         self.former_name = None
@@ -89,12 +91,24 @@ class SimulatedRepository(Hosted):
         self.items, self.deleted, self.statuses, self.label_names = {}, set(), {}, []
         self.runs, self.uploads, self.private = [], {}, False
         self.folder = server.folder / f"{self.id}.git"
-        work = server.folder / str(self.id)
-        git("/", "init", "--initial-branch=main", work)
-        (work / "README.md").write_text("# Shop\n")
-        git(work, "add", ".")
-        git(work, "commit", "-m", "Initial commit")
+        self.parent, self.has_issues = parent, True
+        work = parent.folder if parent else server.folder / str(self.id)
+        if not parent:
+            git("/", "init", "--initial-branch=main", work)
+            (work / "README.md").write_text("# Shop\n")
+            git(work, "add", ".")
+            git(work, "commit", "-m", "Initial commit")
         git("/", "clone", "--bare", work, self.folder)
+
+    def fork(self, *, by="bot"):
+        self.server.repositories.append(SimulatedRepository(self.server, f"{by}/{self.name.split('/')[-1]}", self))
+        return self.server.repositories[-1]
+
+    def turn_issues_off(self):
+        self.has_issues = False
+
+    def lets_push(self, account):
+        return self.name.startswith(f"{account}/") if self.parent else account != "stranger"
 
     def branches(self):
         refs = git(self.folder, "for-each-ref", "--format=%(refname:lstrip=2) %(objectname)", "refs/heads")
@@ -102,9 +116,15 @@ class SimulatedRepository(Hosted):
 
     def pushed(self):
         branches = self.branches()
-        for item in self.find(pull=True, state="open"):
-            if not item.fork and branches.get(item.head, item.sha) != item.sha:
-                item.sha, item.updated_at = branches[item.head], self.server.now()
+        for target in filter(None, (self, self.parent)):
+            for item in target.find(source=self, state="open"):
+                if branches.get(item.head, item.sha) != item.sha:
+                    target._copy_head(item)
+                    item.sha, item.updated_at = branches[item.head], self.server.now()
+
+    def _copy_head(self, item):
+        if item.fork:
+            git(self.folder, "fetch", item.source.folder, f"+refs/heads/{item.head}:refs/pull/{item.ref.number}/head")
 
     def merged_tree(self, item):
         """Return None for a conflict."""
@@ -138,8 +158,12 @@ class SimulatedRepository(Hosted):
     def open_issue(self, title="Fix the cart", body="", *, by="owner"):
         return self._open(pull=False, title=title, body=body, by=by)
 
-    def open_pull(self, head, title="A change", body="", *, by="owner", base="main"):
-        return self._open(pull=True, title=title, body=body, by=by, head=head, base=base, sha=self.branches()[head])
+    def open_pull(self, head, title="A change", body="", *, by="owner", base="main", source=None):
+        source = source or self
+        branch = {"head": head, "sha": source.branches()[head], "source": source, "fork": source is not self}
+        ref = self._open(pull=True, title=title, body=body, by=by, base=base, **branch)
+        self._copy_head(self.items[ref])
+        return ref
 
     def open_fork_pull(self, head, title="A change", body=""):
         sha = git(self.folder, "commit-tree", "-p", "main", "-m", title, "main^{tree}", author="stranger").strip()

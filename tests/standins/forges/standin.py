@@ -195,7 +195,7 @@ class StandIn:
         repository = self.lookup(name)
         if "git-receive-pack" in (path, request.query.get("service")):
             call = self._authenticate(request)
-            if call.read_only or call.account == "stranger" or repository.archived:
+            if call.read_only or not repository.lets_push(call.account) or repository.archived:
                 raise Reply(403, b"Write access to repository not granted.")
         variables = {
             "PATH": os.environ["PATH"],
