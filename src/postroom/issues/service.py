@@ -161,8 +161,9 @@ class Issues:
         number: int | None = None
         if re.fullmatch(r"!\d{1,15}" if source.provider == "gitlab" else r"#\d{1,15}", facts.number):
             number = int(facts.number[1:])
-        elif facts.provenance.is_check and facts.provenance.code != "fork":
-            if pull := await self._pulls.by_head(name, repository, branch=facts.branch, commit=facts.ref):
+        elif facts.provenance.is_check and (source.fork or facts.provenance.code != "fork"):
+            branch = "" if source.fork else facts.branch  # only the commit tells our fork from others
+            if pull := await self._pulls.by_head(name, repository, branch=branch, commit=facts.ref):
                 return pull
             number = await IssueStore(self._db, name).find_number(repository, facts.ref)
         return await self._pulls.by_number(name, repository, number) if number else None

@@ -1,16 +1,13 @@
 """What a run needs from the forge before it starts: a confirmation, its task, and access to the commits."""
 
 import asyncio
-import re
-from contextlib import suppress
 from dataclasses import dataclass, replace
-from urllib.parse import urlsplit
 
 from postroom.core.settings import Runner
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Attachment, Ref
-from postroom.issues import decide, state, task
+from postroom.issues import decide, fetching, state, task
 from postroom.issues.conversation import Conversation
 from postroom.issues.model import FEEDBACK, Record, Work
 from postroom.issues.publishing.effects import describe
@@ -26,7 +23,6 @@ from postroom.runners.model import StartDecision
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 
 RETRY_START_S = 60
 MAX_IMAGES = 10
@@ -53,10 +49,11 @@ class Starter:
                 return StartDecision(veto=f"cannot confirm the work: {describe(error)}", retry_in_s=wait_s)
             if decision.veto is not None:
                 return decision
-        credentials = await self._credentials(runner, origin) if runner.fetch else {}
-        if origin and origin.item and todo.kind in ON_THEIR_COMMIT:
+        credentials = await fetching.variables(self.sources, runner, origin) if runner.fetch else {}
+        if source and origin and origin.item and todo.kind in ON_THEIR_COMMIT:
             commit, checkout = str(facts_of(todo).get("ref")), Checkout(runner.repository, credentials)
-            if await asyncio.to_thread(checkout.obtain, commit, online=runner.fetch):
+            remote = await asyncio.to_thread(fetching.remote_of, runner, source, origin)
+            if await asyncio.to_thread(checkout.obtain, commit, online=runner.fetch, remote=remote):
                 decision = replace(decision, merge=[commit])
         return replace(decision, fetch_variables=credentials)
 
@@ -75,7 +72,7 @@ class Starter:
         opens_pull = source.publish and view.pull_state != "open"
         template = await asyncio.to_thread(checkout.pull_request_template, runner.base) if opens_pull else ""
         decision = StartDecision(
-            merge=await asyncio.to_thread(_base_to_merge, checkout, record, work),
+            merge=await asyncio.to_thread(_base_to_merge, runner, record, work),
             task=task.write_task(record, work, thread, template=template),
             guidance=task.guidance(record, work),
             images=await _read_images(forge, record, thread),
@@ -101,34 +98,13 @@ class Starter:
         if remarks:
             await self.todos.transaction(include)
 
-    async def _credentials(self, runner: Runner, origin: Origin | None) -> dict[str, str]:
-        """Return git's variables for the source that covers the default remote. An SSH remote is read over HTTP."""
-        sources = [each for each in self.sources.all.values() if each.is_forge and each.token]
-        found = await asyncio.to_thread(Checkout(runner.repository).hosted_remote) if sources else None
-        if not found:
-            return {}
-        remote, url = found
-        for source in sources:
-            address = urlsplit(source.base_url)
-            name = remote.repository.removeprefix(f"{address.path.strip('/')}/")
-            covered = [*source.repositories, *([origin.repository] if origin and origin.source == source.name else [])]
-            is_alias = source.queue in runner.queues and has_name(runner.serves, name) and not re.match("https?:", url)
-            if has_name(covered, name) and (remote.host == address.hostname or is_alias):
-                with suppress(ForgeError):  # the user's own credentials may still work
-                    if origin and origin.source == source.name and has_name([origin.repository], name):
-                        forge, _ = await open_forge(self.sources.forges, origin)  # git follows no rename
-                    else:
-                        forge = await self.sources.forges.get(source.name, name)
-                    return forge.git_environment(instead_of=url)
-        return {}
 
-
-def _base_to_merge(checkout: Checkout, record: Record, work: Work) -> list[str]:
+def _base_to_merge(runner: Runner, record: Record, work: Work) -> list[str]:
     """A follow-up gets a conflicting base merged, since the agent may not be allowed to do that."""
     pull, kind = record.forge.pull, work.todo.kind
     if not (pull and pull.open and kind in (REPAIR, FEEDBACK)):
         return []
-    remote = checkout.default_remote()
+    remote = fetching.remote_of(runner, record.source, record.origin)
     return [f"{remote}/{pull.base}"] if remote and (kind == REPAIR if pull.conflict is None else pull.conflict) else []
 
 

@@ -12,9 +12,19 @@ from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repositor
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
 from postroom.runners.workspaces.push import Push, Pushed, remote_branch
+from postroom.runners.workspaces.remotes import BRANCH_REMOTE, Remote
 from postroom.runners.workspaces.saving import CONTINUATION
 
-__all__ = ["FETCH_TIMEOUT_S", "PUSH_TIMEOUT_S", "Checkout", "GitError", "Pushed", "remote_branch"]
+__all__ = [
+    "BRANCH_REMOTE",
+    "FETCH_TIMEOUT_S",
+    "PUSH_TIMEOUT_S",
+    "Checkout",
+    "GitError",
+    "Pushed",
+    "Remote",
+    "remote_branch",
+]
 
 MAX_TEMPLATE_BYTES = 16_384
 _TEMPLATE = re.compile(r"(.*/)?pull_request_template\.md|.*/merge_request_templates/default\.md", re.IGNORECASE)
@@ -30,16 +40,20 @@ class Checkout:
     def default_remote(self) -> str | None:
         return remotes.default_remote(self._git)
 
-    def hosted_remote(self) -> tuple[remotes.Remote, str] | None:
-        """Return the first remote that is on a host, and its address as it is configured."""
-        found = remotes.list_remotes(self._git.folder)
-        return (found[0], self._git("config", f"remote.{found[0].name}.url")) if found else None
+    def hosted_remotes(self) -> dict[Remote, str]:
+        """Map the remotes that are on a host, `origin` first, to their addresses as they are configured."""
+        return {each: self._git.config[f"remote.{each.name}.url"] for each in remotes.list_remotes(self._git.folder)}
 
-    def obtain(self, commit: str, *, online: bool) -> bool:
+    def remote_with(self, revision: str) -> str | None:
+        """Return the remote that a revision names or tracks."""
+        upstream = remotes.find_upstream(self._git, revision)
+        return upstream[0] if upstream else None
+
+    def obtain(self, commit: str, *, online: bool, remote: str | None) -> bool:
         """Fetch by id rather than by branch: approval of a fork's code covers only that commit."""
         if not re.fullmatch(r"[0-9a-f]{40,64}", commit):
             return False
-        if online and not self._git.resolve(commit) and (remote := self.default_remote()):
+        if online and not self._git.resolve(commit) and remote:
             remotes.fetch(self._git, remote, commit)
         return bool(self._git.resolve(commit))
 
@@ -72,13 +86,15 @@ class Checkout:
         forge: Forge,
         url: str,
         *,
+        base_url: str,
         bases: Sequence[str],
         issue: str,
         is_update: bool,
         published: Sequence[str],
     ) -> Pushed:
         """Fast-forward the run's branch on the forge, without restoring any of its former heads, `published`."""
-        return Push(run, forge, url).send(bases=bases, issue=issue, is_update=is_update, published=published)
+        push = Push(run, forge, url, base_url=base_url)
+        return push.send(bases=bases, issue=issue, is_update=is_update, published=published)
 
     def remove_merged(self, branch: str, commit: str, *, url: str) -> list[str]:
         """Delete the local branches of a pull request that was merged at `commit`, and return those that are kept.

@@ -37,6 +37,10 @@ def _check_repositories(names: list[str]) -> list[str]:
     return list({name.lower(): name for name in names}.values())
 
 
+def _check_fork(name: str) -> str:
+    return name and _check_repositories([name])[0]
+
+
 class ApiSettings(BaseModel):
     """The part of a `[[source]]` table that is about requests to the provider."""
 
@@ -54,6 +58,8 @@ class ApiSettings(BaseModel):
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
     """Whether to push a finished run and open a pull request."""
+    fork: Annotated[str, AfterValidator(_check_fork)] = ""
+    """A fork of the source's one repository, as `owner/name`, to which branches are pushed instead."""
     respond_to: Literal["comments", "mentions"] | None = None
     """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
     ignore_checks: list[str] = []
@@ -61,7 +67,7 @@ class ApiSettings(BaseModel):
 
     def check_api(self, provider: str) -> None:
         """Raise ValueError if these settings cannot work together, or with the provider."""
-        for name in ("poll", "publish", "replies", "respond_to"):
+        for name in ("poll", "publish", "replies", "respond_to", "fork"):
             supported = {*FORGE_KINDS, *(DEFAULT_URLS if name == "replies" else ())}
             if getattr(self, name) and provider not in supported:
                 raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")
@@ -69,6 +75,8 @@ class ApiSettings(BaseModel):
                 raise ValueError(f'{name} needs a token, such as token = "env:NAME"')
         if self.poll and not self.repositories:
             raise ValueError('poll needs repositories, such as repositories = ["acme/shop"]')
+        if self.fork and (len(self.repositories) != 1 or self.repositories[0].lower() == self.fork.lower()):
+            raise ValueError('fork needs its parent as the only repository, such as repositories = ["acme/shop"]')
         if is_gh(self.token) and provider != "github":
             raise ValueError('token = "gh" works only with github')
         if self.token and not self.url and provider not in DEFAULT_URLS:

@@ -49,7 +49,8 @@ class Connections:
         """Return the client for a repository of a forge source. Callers do not close it."""
         source = self.source(name)
         token = await self.token(name)
-        location = Location(kind=FORGE_KINDS[source.provider], url=source.base_url, repository=repository)
+        kind = FORGE_KINDS[source.provider]
+        location = Location(kind=kind, url=source.base_url, repository=repository, fork=source.fork)
         old = self._open.get((name, location))
         if old and old.token == token:
             return old.forge

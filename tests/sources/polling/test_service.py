@@ -208,3 +208,25 @@ async def test_the_page_shows_quota_and_errors_as_text(polled, github, browser):
     page = await test_pages.read(browser, "/webhooks")
     assert f"{github.server.remaining:,} of 5,000" in page
     assert "&lt;b&gt;Expired" in page
+
+
+@sqlite_only
+async def test_issues_that_are_turned_off_in_a_quiet_repository_are_a_problem(post, anna, hosted, monkeypatch):
+    monkeypatch.setattr("postroom.sources.polling.poller.RECHECK_S", 0)
+    polled = Polled(post, anna, hosted)
+    await polled.configure(require_label=True)
+    hosted.turn_issues_off()
+    await polled.attempt()
+    [problem] = await polled.problems()
+    assert ("are turned off" in problem["why"], "under Settings" in str(problem)) == (True, True), problem
+
+
+@sqlite_only
+async def test_a_renamed_or_unrelated_fork_is_a_problem(polled, github):
+    fork = github.fork()
+    await polled.configure(fork=fork.name)
+    fork.rename()
+    github.open_issue()
+    assert f"the fork was renamed to {fork.name}" in (await polled.attempt())["error"]
+    fork.parent = None
+    assert "is not a fork of" in (await polled.attempt())["error"]

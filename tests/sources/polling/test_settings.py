@@ -20,6 +20,9 @@ VALID = {"name": "forge", "provider": "github", "token": "env:T", "repositories"
         ({"provider": "forgejo"}, "address of the server"),
         ({"provider": "gitlab", "token": "gh"}, "only with github"),
         ({"provider": "slack"}, "poll works only with"),
+        ({"fork": "https://private@github.com/ann/shop"}, "owner/name"),
+        ({"fork": "Acme/Shop"}, "its parent as the only repository"),
+        ({"fork": "ann/shop", "repositories": ["acme/shop", "acme/blog"]}, "its parent as the only repository"),
         ({"require_label": True, "trigger_label": " "}, "needs a forge and a trigger_label"),
     ],
 )

@@ -4,7 +4,10 @@ import asyncio
 from dataclasses import dataclass
 from pathlib import Path
 
+from postroom.forges.errors import Denied, Missing
+from postroom.forges.forge import Forge
 from postroom.issues.publishing.effects import DAEMON
+from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.outbox.model import Attempt, RetryAfter
@@ -42,11 +45,25 @@ class Cleanup:
         kept = []
         for checkout in (Checkout(folder, forge.git_environment()) for folder in sorted(folders)):
             kept += await asyncio.to_thread(checkout.remove_merged, pull.branch, pull.head, url=repository.clone_url)
-        tip = await forge.branch_head(pull.branch)
-        if tip == pull.head:
-            for stacked in await forge.pulls_based_on(pull.branch):  # deleting their base would close them
-                await forge.retarget(stacked.number, (await forge.pull_request(pull.number)).base)
-            await forge.delete_branch(pull.branch)
+        holder = forge.fork or forge
+        tip = await holder.branch_head(pull.branch)
+        if tip == pull.head and await _release(forge, pull):
+            await holder.delete_branch(pull.branch)
         elif tip:
             kept.append(f"{pull.branch} on the forge")
         return {"kept": kept}
+
+
+async def _release(forge: Forge, pull: OwnPull) -> bool:
+    """Retarget the pull requests into a merged branch, which its deletion would close. Return whether all are.
+
+    Those inside a fork stay, since the fork's branches lack the merge.
+    """
+    if forge.fork:
+        try:
+            return not await forge.fork.pulls_based_on(pull.branch)
+        except (Missing, Denied):  # the fork has pull requests turned off
+            return True
+    for stacked in await forge.pulls_based_on(pull.branch):
+        await forge.retarget(stacked.number, (await forge.pull_request(pull.number)).base)
+    return True

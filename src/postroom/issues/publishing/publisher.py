@@ -125,6 +125,11 @@ class Publisher:
 
     async def _push(self, work: _Work, record: Record, pull: PullRequest | None) -> Pushed:
         checkout, issue, origin = Checkout(work.run.repository or ""), record.forge.issue, work.origin
+        target = await work.forge.push_target(work.repository)
+        if pull and pull.head_repository != target.id:
+            raise PermanentFailure(
+                f"the branch of {pull.url} is not in {target.name}. Set `fork` as it was before, and retry."
+            )
         if pull:
             bases = [pull.base]
         else:
@@ -136,7 +141,8 @@ class Publisher:
             checkout.push,
             work.run,
             work.forge,
-            work.repository.clone_url,
+            target.clone_url,
+            base_url=work.repository.clone_url,
             bases=bases,
             issue=origin.item,
             is_update=bool(pull),

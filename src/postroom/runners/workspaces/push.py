@@ -36,10 +36,10 @@ def remote_branch(run: Run) -> str:
 
 
 class Push:
-    """One run's way to one repository."""
+    """One run's way to one repository. If that is a fork, the bases are at `base_url`."""
 
-    def __init__(self, run: Run, forge: Forge, url: str) -> None:
-        self._run, self._forge, self._url = run, forge, url
+    def __init__(self, run: Run, forge: Forge, url: str, *, base_url: str = "") -> None:
+        self._run, self._forge, self._url, self._base_url = run, forge, url, base_url or url
         self._git = Repository(run.repository or "")
         self._heads = Heads(self._git, remote_branch(run))
 
@@ -49,7 +49,10 @@ class Push:
         assert run.commit
         for each in self._heads.in_doubt():
             self._heads.end_push(each, has_arrived=self._forge_has(each))
-        tips = self._fetch([branch, *bases])
+        if self._base_url == self._url:
+            tips = self._fetch(self._url, [branch, *bases])
+        else:
+            tips = self._fetch(self._base_url, bases) | self._fetch(self._url, [branch])
         tip = tips.get(branch, "")
         base = self._choose_base(bases, tips, tip if is_update else "")
         commit = defuse_commits(git, run.commit, published=tips.values(), issue=issue)
@@ -66,7 +69,7 @@ class Push:
         try:
             self._push(commit, branch)
         except Rejected:
-            if self._fetch([branch]).get(branch, "") != tip:
+            if self._fetch(self._url, [branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
             raise
         return Pushed(state="pushed", commit=commit, head=commit, base=base)
@@ -99,18 +102,19 @@ class Push:
         for base in bases:
             if any(self._git.contains(commit, start) for commit in (tips.get(base), tip) if commit):
                 return base
+        remote = "origin" if self._base_url == self._url else "upstream"
         raise Rejected(
             f"the run started from {start[:10]}, which is not in {bases[0]} on the forge",
-            hint=f'Push that commit and retry. To keep local commits out of runs, set base = "origin/{bases[0]}".',
+            hint=f'Push that commit and retry. To keep local commits out of runs, set base = "{remote}/{bases[0]}".',
         )
 
-    def _fetch(self, branches: Sequence[str]) -> dict[str, str]:
+    def _fetch(self, url: str, branches: Sequence[str]) -> dict[str, str]:
         """Return the commits of those branches that exist on the forge, downloading them if needed."""
         refs = {f"refs/heads/{branch}": branch for branch in branches}
-        lines = self._remote("ls-remote", "--heads", self._url, *refs).splitlines()
+        lines = self._remote("ls-remote", "--heads", url, *refs).splitlines()
         tips = {ref: commit for commit, _, ref in (line.partition("\t") for line in lines) if ref in refs}
         if missing := [ref for ref, commit in tips.items() if not self._git.resolve(commit)]:
-            self._remote("fetch", "--quiet", "--no-tags", "--no-write-fetch-head", self._url, *missing)
+            self._remote("fetch", "--quiet", "--no-tags", "--no-write-fetch-head", url, *missing)
         return {refs[ref]: commit for ref, commit in tips.items()}
 
     def _remote(self, *arguments: str, resend: bool = True) -> str:

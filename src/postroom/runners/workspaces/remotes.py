@@ -10,6 +10,8 @@ from typing import NamedTuple
 
 from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repository
 
+BRANCH_REMOTE = "postroom.remote"
+"""The git setting that names the remote with the runs' branches. It comes with a run's variables for fetching."""
 _URL = re.compile(r"[\w+]+://(?:[^/]*@)?(\[.+\]|[^/:]+)(?::\d*)?/(.+)")
 _SCP = re.compile(r"(?:[^/:]*@)?([^/:]+):(?!//)(.+)")
 
@@ -38,6 +40,11 @@ def default_remote(git: Repository) -> str | None:
     return next(iter(_names(git)), None)
 
 
+def branch_remote(git: Repository) -> str | None:
+    """Return the remote to which the runs' branches are pushed."""
+    return git.config.get(BRANCH_REMOTE) or default_remote(git)
+
+
 def fetch(git: Repository, remote: str, *arguments: str) -> list[str]:
     """Fetch from a remote or URL; return a warning if that fails."""
     try:
@@ -50,7 +57,7 @@ def fetch(git: Repository, remote: str, *arguments: str) -> list[str]:
 
 def fetch_branch(git: Repository, branch: str) -> list[str]:
     """Fetch the remote counterpart of a run's branch. A pattern is used because it may match nothing."""
-    remote = default_remote(git)
+    remote = branch_remote(git)
     return fetch(git, remote, "--prune", f"+refs/heads/{branch}*:refs/remotes/{remote}/{branch}*") if remote else []
 
 

@@ -116,7 +116,7 @@ class Workspace:
             self._fetcher, inherited, base=self._base, online=self._fetch, warnings=warnings
         )
         base, refs, ref = commits[self._base], source.refs(*_SHARED_REFS), f"refs/heads/{self.branch}"
-        counterpart = f"refs/remotes/{remotes.default_remote(source)}/{self.branch}"
+        counterpart = f"refs/remotes/{remotes.branch_remote(self._fetcher)}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
         lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
         stale, heads = [], Heads(source, self.branch)

@@ -2,10 +2,10 @@
 
 import logging
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from postroom.errors import Unavailable
-from postroom.forges.errors import Denied, ForgeError, Moved, RateLimited, Temporary
+from postroom.forges.errors import Denied, ForgeError, Moved, Permanent, RateLimited, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Changes, Quota
 from postroom.queue.todos.service import Todos
@@ -26,6 +26,8 @@ SLOWDOWN = 5
 MANY_REPOSITORIES = 10
 PACE_S = 0.8
 """With more repositories on one forge, the interval grows to this much for each."""
+RECHECK_S = 3600
+"""How often the settings of a quiet repository are read. With its issues turned off, it stays quiet."""
 
 logger = logging.getLogger(__name__)
 
@@ -38,6 +40,7 @@ class Poller:
     todos: Todos
     sources: Sources
     issues: IssueOwner
+    _recheck_at: dict[tuple[str, str], float] = field(default_factory=dict)
 
     async def poll(self, source: Source, repository: str, *, round_started: float) -> bool:
         """Poll once and record the outcome. Return whether the source's other repositories may follow.
@@ -77,8 +80,10 @@ class Poller:
         if is_polled := source.polls(poll.repository):
             changes = await forge.changes(start.cursor, label=source.trust.label)
             poll.activities = [each for each in changes.activities if not is_own(each.action, each.text)]
-            if poll.activities or start.has_error or not start.cursor:
+            key, now = (source.name, poll.repository), time.monotonic()
+            if poll.activities or start.has_error or not start.cursor or now >= self._recheck_at.get(key, now):
                 warning = await _check_repository(source, forge)
+                self._recheck_at[key] = now + RECHECK_S
         else:
             await self.issues.look(poll)
         arrivals = await read_events(poll, handled=await self.issues.find_feedback(poll))
@@ -110,8 +115,17 @@ class Poller:
 async def _check_repository(source: Source, forge: Forge) -> ForgeError | None:
     """Return what needs a person although polling works. An old name redirects only until somebody reuses it."""
     found = await forge.repository()
+    hint = "Update the settings and the git remote."
     if found.name.lower() != forge.location.repository.lower():
-        return Moved(f"the repository was renamed to {found.name}", hint="Update the settings and the git remote.")
+        return Moved(f"the repository was renamed to {found.name}", hint=hint)
+    if source.require_label and not found.has_issues:
+        return forge.issues_are_off(found)
+    try:
+        target = await forge.push_target(found)
+    except Permanent as error:
+        return error
+    if source.fork and target.name.lower() != source.fork.lower():
+        return Moved(f"the fork was renamed to {target.name}", hint=hint)
     if not found.can_push and source.trusted_authors is None:
         message = "the token's account has only read access, so the forge may not reveal who can write"
         return Denied(message, hint="Give the account write access, or set trusted_authors.")

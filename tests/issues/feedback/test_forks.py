@@ -1,0 +1,128 @@
+"""Issues and pull requests in a repository, and our branches in its fork."""
+
+import pytest
+
+from issues.feedback.followed import Followed, on, sqlite
+from issues.publishing.project import FIX, settle
+from postroom.forges.git import environment
+from postroom.sources.model import Facts, Provenance
+from standins.forges.driver import git
+from standins.server import Cut
+
+pytestmark = sqlite
+
+
+class Forked(Followed):
+    """The fork is behind its parent. `remotes` names the clone's remotes for the fork and the parent."""
+
+    def __init__(self, post, hosted, remotes=("origin", "upstream")):
+        super().__init__(post, hosted)
+        self.fork, self.base = hosted.fork(), f"{remotes[1]}/main"
+        hosted.clone(self.folder)
+        git(self.folder, "remote", "remove", "origin")
+        for name, each in zip(remotes, (self.fork, hosted), strict=True):
+            if name:  # only the token's HTTP address works
+                git(self.folder, "remote", "add", name, f"ssh://git@127.0.0.1:1/{each.name}.git")
+        hosted.commit("main", {"news": "new\n"})
+        self.script(FIX)
+
+    async def configure(self, *, runner=(), **settings):
+        await super().configure(**{"fork": self.fork.name, **settings}, runner={"base": self.base, **dict(runner)})
+
+    def head(self):
+        return self.fork.branches()[self.branch]
+
+
+@pytest.fixture(autouse=True)
+def no_ssh(monkeypatch):
+    monkeypatch.setenv("GIT_SSH_COMMAND", "false")
+
+
+@on("github", "gitlab")  # onboarding/test_forks.py covers Gitea
+async def test_a_review_a_failed_check_and_a_conflict_are_followed_up_until_the_merge(post, hosted, anna):
+    forked = await Forked(post, hosted).open(poll=True)
+    fork, branch = forked.fork, forked.branch
+    assert (list(hosted.branches()), fork.read(branch, "news")) == (["main"], "new\n")
+    hosted.review(forked.ref, "More")
+    await forked.look()
+    (fork if hosted.kind == "gitlab" else hosted).add_job(forked.head(), "failed")
+    await forked.look()
+    assert len(fork.read(branch, "cart").split()) == 3
+    forked.script("grep '<<<<<<<' cart && echo both > cart")
+    hosted.commit("main", {"cart": "theirs\n"})
+    todos = await forked.look()
+    assert [(each.kind, each.state) for each in todos] == [("feedback", "done"), ("repair", "done"), ("repair", "done")]
+
+    forked.script("cp cart copy")
+    step = await anna.create("inbox", "Next step", after=todos[-1].id)
+    hosted.commit(branch, {"other": "the parent's branch of the same name\n"})
+    hosted.merge(forked.ref)
+    await forked.look()
+    assert (list(fork.branches()), branch in hosted.branches()) == (["main"], True)
+    assert git(forked.folder, "rev-parse", f"postroom/{step.id}^").strip() == hosted.branches()["main"]
+    assert git(forked.folder, "show", f"postroom/{step.id}:copy") == "both\n"
+
+
+@on("github")
+@pytest.mark.parametrize("remotes", [("origin", "upstream"), ("mine", "origin"), (None, "origin")], ids=str)
+async def test_a_persons_push_and_rewrite_in_the_fork_are_fetched(post, hosted, remotes, tmp_path):
+    forked = await Forked(post, hosted, remotes).open(poll=True)
+    fork, branch, first = forked.fork, forked.branch, forked.head()
+    fork.commit(branch, {"note": "mine\n"}, by="bot")
+    forked.script("cp note copy")
+    hosted.comment(forked.ref, "Copy my note")
+    await forked.look()
+    assert fork.read(branch, "copy") == "mine\n"
+
+    push = ("push", "--force", "origin", f"{first}:refs/heads/{branch}")
+    git(fork.clone(tmp_path / "person"), *push, env=environment(fork.url, fork.tokens["bot"]))
+    forked.script("ls > listing")
+    hosted.comment(forked.ref, "List the files")
+    assert [each.kind for each in await forked.look()] == ["feedback", "feedback"]
+    assert sorted(fork.read(branch, "listing").split()) == ["README.md", "cart", "listing", "news"]
+
+
+@on("github", "gitlab")
+async def test_a_lost_response_opens_no_second_pull_request(post, hosted):
+    forked, server = Forked(post, hosted), hosted.server
+
+    def lose(request):
+        if request.method == "POST" and request.path.endswith(("/pulls", "/merge_requests")):
+            server.answer(request)
+            raise Cut
+
+    server.intercept = lose
+    await forked.configure(repositories=[hosted.name])
+    await forked.add()
+    assert len(await settle(post)) == 1
+    await post.let_pass(600)
+    assert await settle(post) == []
+    assert (len(hosted.pulls()), "ready for review" in forked.status()) == (1, True)
+
+
+@on("github")
+async def test_a_check_webhook_is_ours_by_its_commit_and_not_by_a_branch_name(post, hosted):
+    forked = await Forked(post, hosted).open(poll=False)
+    source, check = forked.state.sources.get("forge"), Provenance(is_check=True, code="fork")
+    for commit, is_ours in {forked.head(): True, "0" * 40: False}.items():
+        facts = Facts(repository=hosted.name, branch=forked.branch, ref=commit, provenance=check)
+        assert await forked.state.issues.take_webhook(source, facts) == is_ours
+
+
+@on("github")
+async def test_an_update_is_not_pushed_past_its_pull_request(post, hosted):
+    forked = await Forked(post, hosted).open(poll=True)
+    await forked.change(fork="")
+    await forked.add()
+    [failure] = await settle(post)
+    assert ("Set `fork` as it was" in failure, list(hosted.branches())) == (True, ["main"])
+
+
+@on("github")
+async def test_a_branch_with_a_pull_request_inside_the_fork_is_kept(post, hosted):
+    forked = await Forked(post, hosted).open(poll=True)
+    forked.fork.commit("stacked", {"more": "more\n"}, by="bot")
+    forked.fork.open_pull("stacked", by="bot", base=forked.branch)
+    hosted.merge(forked.ref)
+    await forked.look()
+    assert ((await forked.stored()).state, forked.branch in forked.fork.branches()) == ("merged", True)
