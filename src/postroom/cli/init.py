@@ -2,12 +2,13 @@
 
 import asyncio
 import sys
+from functools import cache
 from pathlib import Path
 
 import click
 
 from postroom.cli import output, service
-from postroom.cli.onboarding import boundary, credentials
+from postroom.cli.onboarding import boundary, credentials, forks
 from postroom.cli.onboarding.checkout import Checkout
 from postroom.cli.onboarding.credentials import Credential
 from postroom.cli.onboarding.dialog import confirm, say
@@ -36,6 +37,7 @@ from postroom.runners.trial.model import Commands, Failure, Outcome
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")
 @click.option("--forge", type=click.Choice(list(KINDS), case_sensitive=False), help="Skip detecting the forge.")
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
+@click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
 @click.option("--no-service", is_flag=True, help="Do not install and start the service.")
 def init(
     yes: bool,
@@ -49,15 +51,19 @@ def init(
     no_trial: bool = False,
     sandbox: bool | None = None,
     update: bool = False,
+    remote: str | None = None,
 ) -> None:
     """Connect this repository: labelled issues become pull requests.
 
     Shows the settings and the agent's permissions, and asks before it changes anything. Idempotent.
     """
-    settings, checkout = load_settings({}), Checkout.find(Path.cwd())
+    settings, checkout = load_settings({}), Checkout.find(Path.cwd(), remote)
     location = _locate(checkout, KINDS.get(forge or ""), url)
     plan = Plan(file=settings.config, data=settings.data, location=location)
     may_ask = not yes and sys.stdin.isatty()
+    find_credential = cache(lambda: _find_credential(plan, token_file, may_ask=may_ask))
+    checkout, location = forks.choose(checkout, plan, find_credential, is_named=bool(remote), yes=yes, say=say)
+    plan = Plan(file=settings.config, data=settings.data, location=location)
     workplace = Workplace(plan=plan, settings=settings, setup=setup, check=check, may_ask=may_ask)
     if not plan.has_runner:
         plan.add_runner(checkout, program=program, commands=Commands())
@@ -65,7 +71,7 @@ def init(
         plan.offer_newer_settings()
     is_tried, outcome = "runner" in plan.tables and not no_trial, None
     try:
-        credential = _find_credential(plan, token_file, may_ask=may_ask)
+        credential = find_credential()
         if not plan.source:
             plan.add_source(credential)
         proposed_check = workplace.propose(sandbox) if "runner" in plan.tables else ""
@@ -98,8 +104,10 @@ def init(
 
 
 def _follow_forge(plan: Plan, checkout: Checkout, access: Access) -> None:
-    if "source" in plan.tables and not (plan.source and "accounts" in plan.source.model_fields_set):
-        plan.tables["source"]["accounts"] = [access.account]
+    if source := plan.tables.get("source"):
+        found = {"accounts": [access.account], **forks.trust(access)}
+        written = plan.source.model_fields_set if plan.source else ()
+        source |= {key: value for key, value in found.items() if key not in written}
     base = f"{checkout.remote}/{access.repository.default_branch}"
     if not plan.has_runner and base != checkout.base:
         plan.tables["runner"]["base"] = base
@@ -114,9 +122,8 @@ def _try(workplace: Workplace, fetch_variables: dict[str, str], credential: Cred
     if has_changed := plan.tables["runner"] != shown:
         click.echo(f"\n{output.indent(plan.text)}\n")
     needs_consent = workplace.may_ask and (has_changed or not outcome.has_passed)
-    if needs_consent and not confirm(
-        f"Write the settings{'' if outcome.has_passed else ' anyway'}?", default=outcome.has_passed
-    ):
+    question = "Write these settings?" if outcome.has_passed else "Write the settings anyway?"
+    if needs_consent and not confirm(question, default=outcome.has_passed):
         raise Conflict("not confirmed, so nothing was changed", hint="postroom init --setup COMMAND --check COMMAND")
     return outcome
 
@@ -194,6 +201,7 @@ async def _verify_access(plan: Plan, credential: Credential, checkout: Checkout)
     """Verify the token's rights. Also return the variables with which git uses it."""
     async with connect(plan.location, credential.token) as forge:
         access = await forge.access()
+        forks.require_issues(forge, access.repository)
         if access.problems:
             raise Forbidden(" ".join(access.problems), hint=f"replace the token from {credential.origin}")
         for warning in access.warnings:

@@ -22,13 +22,15 @@ class Checkout:
     """The subfolder with the project, if `init` runs in one."""
 
     @classmethod
-    def find(cls, folder: Path) -> Self:
-        """Return the repository around a folder; raise NotFound if there is none, or it has no remote."""
+    def find(cls, folder: Path, remote: str | None = None) -> Self:
+        """Return the repository around a folder; raise NotFound if there is none, or it lacks the remote."""
         try:
             git = Repository(Git(folder)("rev-parse", "--show-toplevel"))
         except GitError as error:
             raise NotFound(str(error), hint="cd YOUR-REPOSITORY && postroom init") from None
-        if not (remote := default_remote(git)):
+        if remote and f"remote.{remote}.url" not in git.config:
+            raise NotFound(f"{git.folder} has no git remote {remote}", hint="git remote --verbose")
+        if not (remote := remote or default_remote(git)):
             raise NotFound(f"{git.folder} has no git remote", hint="git remote add origin URL")
         base = git.query("symbolic-ref", "--quiet", "--short", f"refs/remotes/{remote}/HEAD") or f"{remote}/main"
         url, directory = git("remote", "get-url", "--", remote), _project_around(folder.resolve(), git.folder)

@@ -18,6 +18,8 @@ from postroom.forges.connect import connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import ForgeKind, Location
 from postroom.runners.programs import KNOWN, program_for
+from postroom.runners.workspaces.git import Repository
+from postroom.runners.workspaces.remotes import find_upstream
 from postroom.sources.settings import SettingsFile, load_settings_file
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
@@ -56,6 +58,7 @@ class Plan:
             "provider": self.location.kind,
             "url": self.location.url,
             "repositories": [self.location.repository],
+            **({"fork": self.location.fork} if self.location.fork else {}),
             "token": credential.reference or f"file:{self.token_file}",
             "queue": self.queue,
             **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
@@ -133,8 +136,9 @@ class Plan:
 
 async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:
     """Return git's variables for the token of the source that feeds a runner, if there is one."""
-    with suppress(ValueError, ForgeError, NotFound):  # the user's own credentials may still work
-        checkout = Checkout.find(runner.repository)
+    with suppress(OSError, ValueError, ForgeError, NotFound):  # the user's own credentials may still work
+        upstream = find_upstream(Repository(runner.repository), runner.base)
+        checkout = Checkout.find(runner.repository, upstream[0] if upstream else None)
         for source in load_settings_file(file, resolve_secrets=False).sources.values():
             if source.is_forge and source.token and source.queue in runner.queues:
                 location = await locate(checkout.url, kind=KINDS[source.provider], url=source.base_url)

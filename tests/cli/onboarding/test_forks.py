@@ -1,0 +1,122 @@
+"""`postroom init` in a clone with remotes for a fork and its parent."""
+
+import tomllib
+
+import pytest
+
+from cli.onboarding.test_init import init as init
+from postroom.cli.onboarding.credentials import VARIABLES
+from processes import serve, until
+from standins.forges.driver import git
+
+
+def clone(folder, **remotes):
+    """Clone the first repository, which `main` then tracks, and add the others."""
+    (name, first), *others = remotes.items()
+    git("/", "clone", "--quiet", "--origin", name, first.clone_url, folder)
+    for name, each in others:
+        git(folder, "remote", "add", name, each.clone_url)
+    return folder
+
+
+def token(hosted, account="bot"):
+    return {VARIABLES[hosted.kind][0]: hosted.tokens[account]}
+
+
+def written(tmp_path):
+    """Return where the issues are, where branches go instead, and the base."""
+    settings = tomllib.loads((tmp_path / "d/postroom.toml").read_text())
+    [source], [runner] = settings["source"], settings["runner"]
+    return *source["repositories"], source.get("fork"), runner["base"]
+
+
+def test_a_fork_without_issues_takes_those_of_its_parent(hosted, init, tmp_path):
+    fork = hosted.fork()
+    fork.turn_issues_off()
+    shop = clone(tmp_path / "shop", origin=fork)
+    code, said = init(shop, "--yes", **token(hosted))
+    assert (code, "are turned off" in said, "under Settings" in said, "--remote upstream" in said) == (1, *[True] * 3)
+    git(shop, "remote", "add", "upstream", hosted.clone_url)
+    code, said = init(shop, "--yes", **token(hosted))
+    assert (code, f"pull requests are in {hosted.name}, and branches go to {fork.name}" in said) == (0, True), said
+    assert (written(tmp_path), hosted.labels()) == ((hosted.name, fork.name, "upstream/main"), ["postroom"])
+
+
+@pytest.mark.timeout(400)
+async def test_from_init_to_the_merge_across_a_private_fork(gitea, init, tmp_path):
+    fork = gitea.fork()
+    shop = clone(tmp_path / "shop", upstream=gitea, origin=fork)
+    gitea.commit("main", {"news": "new\n"})
+    gitea.make_private()
+    fork.make_private()
+    (tmp_path / "bin/fixer").write_text("#!/bin/sh\ncat news >> cart")
+    code, said = init(shop, "--yes", "--program", "../bin/fixer", **token(gitea))
+    assert code == 0, said
+    assert "Already set up" in init(shop, "--yes")[1]
+    file = tmp_path / "d/postroom.toml"
+    file.write_text(file.read_text().replace("poll_interval_s = 8", "poll_interval_s = 1"))
+    gitea.label(issue := gitea.open_issue())
+
+    def branches(repository):
+        return [each["name"] for each in repository.api("GET", "branches", by="bot")]
+
+    def updates():
+        return str(gitea.comments(pull.ref)).count("Pushed an update")
+
+    def is_current():
+        """Gitea copies a fork's new head in the background."""
+        head = fork.api("GET", f"branches/{pull.head}", by="bot")["commit"]["id"]
+        return gitea.api("GET", f"git/refs/pull/{pull.ref.number}/head")[0]["object"]["sha"] == head and head
+
+    with serve(tmp_path / "d"):
+        await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)
+        [pull] = gitea.pulls()
+        assert (branches(gitea), pull.head in branches(fork)) == (["main"], True)
+        fork.api("POST", "contents/note", by="bot", branch=pull.head, content="bWluZQ==")
+        await until(is_current, 60)
+        gitea.review(pull.ref, "Once more")
+        await until(lambda: updates() == 1 and is_current(), 120)
+        gitea.set_status(is_current(), "failed")
+        await until(lambda: updates() == 2 and is_current(), 120)
+        gitea.merge(pull.ref)
+        await until(lambda: branches(fork) == ["main"] and "merged" in gitea.comments(issue)[0].body, 60)
+    sizes = {each["name"]: each["size"] for each in gitea.api("GET", "contents")}
+    assert (sizes["cart"], sizes["note"], len(gitea.pulls())) == (3 * len("new\n"), len("mine"), 1)
+
+
+@pytest.mark.parametrize(
+    ("remotes", "flags", "typed", "expected"),
+    [
+        ("origin=fork upstream=parent", "--yes", "", ("fork", None, "origin/main")),
+        ("origin=fork upstream=parent", "--yes --remote upstream", "", ("parent", "fork", "upstream/main")),
+        ("origin=fork upstream=parent", "--no-service", "y\nupstream\ny\n", ("parent", "fork", "upstream/main")),
+        ("upstream=parent origin=fork", "--yes --remote origin", "", ("fork", None, "origin/main")),
+        ("origin=parent theirs=foreign mine=fork", "--yes", "", ("parent", "fork", "origin/main")),
+        ("origin=parent theirs=foreign", "--yes", "", ("parent", None, "origin/main")),
+    ],
+)
+def test_the_choice_of_the_remote_with_the_issues(github, init, tmp_path, remotes, flags, typed, expected):
+    known = {"parent": github, "fork": github.fork(), "foreign": github.fork(by="stranger")}
+    shop = clone(tmp_path / "shop", **{name: known[kind] for name, kind in (x.split("=") for x in remotes.split())})
+    code, said = init(shop, *flags.split(), typed=typed, **token(github))
+    assert code == 0, said
+    assert written(tmp_path) == tuple(known[each].name if each in known else each for each in expected)
+
+
+def test_a_reader_of_the_parent_is_refused_without_the_label_and_warned_with_it(github, init, tmp_path):
+    shop, login = (
+        clone(tmp_path / "shop", upstream=github, origin=github.fork(by="stranger")),
+        token(github, "stranger"),
+    )
+    refusals = {
+        "no git remote other": init(shop, "--remote", "other"),
+        "not confirmed": init(shop, typed="n\n", **login),
+    }
+    assert not any(path.endswith("/user") for _, path, _ in github.server.requests)
+    refusals["Ask a maintainer to create the label"] = init(shop, "--yes", **login)
+    for cause, (code, said) in refusals.items():
+        assert (code, cause in said, (tmp_path / "d").exists()) == (1, True, False), said
+    github.label(github.open_issue())
+    code, said = init(shop, "--yes", **login)
+    assert (code, "List the maintainers in trusted_authors" in said) == (0, True), said
+    assert 'trusted_authors = ["stranger"]' in (tmp_path / "d/postroom.toml").read_text()
