@@ -42,6 +42,7 @@ PACKAGES = [
     Package(name="chromium", program="chromium"),
     Package(name="curl", program="curl"),
     Package(name="git", program="git"),
+    Package(name="git-lfs", program="git-lfs"),
     Package(name="gitea", program="gitea", conda_version="1.25.5"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),

@@ -1,17 +1,18 @@
 """Files that setup and check write, in a repository that does not ignore them."""
 
 import psutil
+import pytest
 
-from runners.repositories import files, sh
+from requirements import require
+from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 from runners.rig import on_sqlite
-
-pytestmark = on_sqlite
 
 
 def branches(rig):
     return sh(rig.shop, "git branch --list 'postroom/*'").split()
 
 
+@on_sqlite
 async def test_only_what_the_agent_wrote_or_staged_is_saved(rig):
     sh(rig.folder, "git init -q lib; cd lib; commit code")
     sh(rig.shop, "git submodule add ../lib; commit lock; commit stale")
@@ -26,12 +27,14 @@ async def test_only_what_the_agent_wrote_or_staged_is_saved(rig):
     assert "coverage" in run.warnings[-1]
 
 
+@on_sqlite
 async def test_a_failed_setup_leaves_no_branch(rig):
     await rig.configure(setup="touch debug.log; false")
     _, run = await rig.finish()
     assert (run.outcome, branches(rig)) == ("released", [])
 
 
+@on_sqlite
 async def test_edits_by_the_check_are_committed_and_checked(rig):
     await rig.configure("echo ugly > code", check="git rev-parse HEAD; echo pretty > code")
     todo, run = await rig.finish()
@@ -40,6 +43,7 @@ async def test_edits_by_the_check_are_committed_and_checked(rig):
     assert branches(rig) == [run.branch]
 
 
+@on_sqlite
 async def test_a_check_that_edits_every_time_is_repeated_once(rig):
     await rig.configure("touch stamps", check="echo x >> stamps; cat stamps")
     todo, run = await rig.finish()
@@ -47,6 +51,7 @@ async def test_a_check_that_edits_every_time_is_repeated_once(rig):
     assert "stamps" in run.warnings[-1]
 
 
+@on_sqlite
 async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig):
     check = "touch coverage; echo $PPID > $RIG/pid; echo x > $RIG/token; sleep 100"
     await rig.configure("touch fix", check=check)
@@ -55,3 +60,43 @@ async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig)
         psutil.Process(int((rig.folder / "pid").read_text())).kill()
     _, run = await rig.finish(id)
     assert (files(rig.shop, run.branch), branches(rig)) == ({"fix"}, [run.branch])
+
+
+@on_sqlite
+async def test_installed_packages_and_python_byproducts_are_never_work(rig):
+    sh(rig.shop, "mkdir -p web fixture.egg-info; commit web/app; commit fixture.egg-info/old")
+    made = "env/pyvenv.cfg .tox/py/pyvenv.cfg web/node_modules/a shop.egg-info/a web/__pycache__/a"
+    await rig.configure(
+        "mkdir -p __pycache__ fixtures/node_modules; touch __pycache__/b env/b web/node_modules/b "
+        "fixture.egg-info/new fixtures/node_modules/mine; git add -A; git diff --cached --name-only > $RIG/staged; "
+        "git add -f env",
+        setup=f"for file in {made}; do mkdir -p $(dirname $file); touch $file; done",
+    )
+    _, run = await rig.finish()
+    work = ["fixture.egg-info/new", "fixtures/node_modules/mine"]
+    assert sh(rig.shop, f"git diff --name-only main {run.branch}").split() == work
+    assert ((rig.folder / "staged").read_text().split(), run.warnings, branches(rig)) == (work, [], [run.branch])
+
+
+def test_a_conflict_is_not_taken_for_a_change_by_setup(tmp_path):
+    shop = make_repository(tmp_path)
+    sh(shop, "commit cart ours")
+    space = workspace(shop)
+    assert space.prepare(merge=["release"]).conflict
+    space.begin_command()
+    assert space.end_command() == []
+
+
+@pytest.mark.parametrize("attributes", ["filter=lfs -text", "text", "text eol=crlf"])
+def test_a_file_that_predates_its_attributes_is_converted_only_when_edited(tmp_path, attributes):
+    shop = make_repository(tmp_path)
+    if "lfs" in attributes:
+        require("git-lfs")
+        sh(shop, "git lfs install --local --skip-repo")
+    sh(shop, r"printf 'a\r\nb\n' | tee left.dat touched.dat > edited.dat; git add .; git commit -m data")
+    sh(shop, f"commit .gitattributes '*.dat {attributes}'")
+    assert attempt(
+        shop, "git add -A; git commit --allow-empty -m none; touch touched.dat; echo c >> edited.dat"
+    ).changed
+    assert sh(shop, f"git diff --name-only main {BRANCH}") == "edited.dat"
+    assert ("git-lfs" in sh(shop, f"git cat-file blob {BRANCH}:edited.dat")) == ("lfs" in attributes)

@@ -292,3 +292,11 @@ async def test_a_lead_files_a_diamond_and_two_runners_work_on_it(site):
         assert (last["title"], (await site.boss.get_plan(plan.id)).state) == ("Step d", "done")
     assert {each["runner"] for each in runs} == {"one", "two"}
     assert site.home.run(f"git ls-tree --name-only {run['branch']}").split() == sorted(each["id"] for each in runs)
+
+
+@only("claude")
+async def test_claude_starts_with_the_git_status(site):
+    site.model.script = [COMPLETE, "It is fixed."]
+    async with site.serving(setup="touch made-by-setup"):
+        await site.work()
+    assert "?? made-by-setup" in site.heard("system", "user")

@@ -245,3 +245,14 @@ def test_remotes_are_parsed(shop):
 def test_a_hanging_git_is_ended_with_its_children(shop):
     with pytest.raises(GitError, match="did not finish within"):
         Git(shop, {"alias.hang": "!sleep 600"})("hang", timeout_s=0.2)
+
+
+@pytest.mark.parametrize("settings", ["copied", "included", "hidden"])
+def test_the_repositorys_settings_are_copied_only_on_request(laptop, settings):
+    sh(laptop, r"""printf '[url "a.b\\"c"]\n\tkey = secret\n\tkey =\n\tflag\n' >> .git/config""")
+    space = workspace(laptop, settings=settings)
+    space.prepare()
+    query = "git config --local --includes --get-regexp '^url.*key'; git config --bool 'url.a.b\"c.flag'"
+    assert sh(space.folder, query, check=False) == ("" if settings == "hidden" else sh(laptop, query))
+    text = (space.mounts().writable[1] / "config").read_text()
+    assert ("secret" in text, "[include]" in text) == (settings == "copied", settings == "included")

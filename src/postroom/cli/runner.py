@@ -61,8 +61,10 @@ def runner() -> None:
 
 @runner.command("list")
 def list_runners() -> None:
-    """List runners with their state, and the reason for any pause."""
-    output.table(call("GET", "/v1/runners"), RUNNERS, "No runners. Add a [[runner]] to postroom.toml.")
+    """List runners with their state, the reason for any pause, and their use of the disk."""
+    runners = call("GET", "/v1/runners")
+    disk = [Column("DISK", _describe_disk, rank=3)] if any(each.get("disk_bytes") for each in runners) else []
+    output.table(runners, [*RUNNERS[:-1], *disk, RUNNERS[-1]], "No runners. Add a [[runner]] to postroom.toml.")
 
 
 @runner.command("try", cls=click.Command)
@@ -250,6 +252,10 @@ def _describe_run(run: dict[str, Any]) -> str:
     blocks = {"note": run["note"], "warnings": "\n".join(run["warnings"]), "check output": code and run["check_output"]}
     lines = [f"  {click.style(name, dim=True)}\n{output.indent(text)}" for name, text in blocks.items() if text]
     return "\n".join([output.details(f"{short(run['id'])} {run['title']}", fields), *lines])
+
+
+def _describe_disk(runner: dict[str, Any]) -> str:
+    return f"{runner['disk_bytes'] / 1e9:.2f} of {runner['disk_limit_bytes'] / 1e9:g} GB"
 
 
 def _describe_budget(runner: dict[str, Any]) -> str:

@@ -131,6 +131,8 @@ class Runner(Table):
     """Subfolder of the repository in which setup, program and check start."""
     reuse_workspace: bool = False
     """Whether a subject keeps its workspace between runs, so that `setup` is repeated only when needed."""
+    disk_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] = 20
+    """Disk space for idle workspaces and the sandbox's package caches. The longest idle go first."""
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
     check: str = ""
@@ -165,6 +167,10 @@ class Runner(Table):
         if self.sandbox and self.wrapper:
             raise ValueError("sandbox and wrapper exclude each other")
         return self
+
+    @property
+    def disk_limit_bytes(self) -> int:
+        return round(self.disk_limit_gb * 10**9)
 
 
 NotifyEvent = Literal["question", "approval", "runner", "dead", "stuck", "pull_request", "done"]

@@ -14,6 +14,7 @@ from postroom.runners.environment import find_unset
 from postroom.runners.job import MIN_FREE_BYTES
 from postroom.runners.sandbox import bubblewrap
 from postroom.runners.trial.model import Commands, Failure
+from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import list_remotes
 from postroom.runners.workspaces.workspace import check_copy_paths
@@ -31,6 +32,7 @@ class Member:
     """Why no run can start."""
     failed_trial: str | None = None
     remotes: list[str] = field(default_factory=list)
+    kept: disk.Usage = field(default_factory=disk.Usage)
     _git_config: tuple[Path, int] | None = None
     """The file that `remotes` came from, and its modification time."""
 
@@ -48,6 +50,7 @@ class Member:
         runner = self.settings
         self.failed_trial = Failure(data, runner.name).reason(Commands(runner.setup, runner.check))
         try:
+            self.kept = disk.usage(data, self.settings.name)
             self.fault = self._find_fault(data)
         except OSError as error:
             self.fault = str(error)

@@ -66,6 +66,7 @@ class Job:
     copy: list[str] = field(default_factory=list)
     directory: str = ""
     reuse_workspace: bool = False
+    disk_limit_bytes: int = 20 * 10**9
     setup: str = ""
     check: str = ""
     check_rounds: int = 1

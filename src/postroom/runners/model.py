@@ -44,7 +44,7 @@ class Run:
     repository: str | None = None
     """The repository's path on the machine of the run."""
     workspace: str | None = None
-    """The folder that the run works in. It is removed when the run ends."""
+    """The folder that the run works in. It is removed when the run ends, unless the runner reuses it."""
     base: str | None = None
     phase: Phase | None = None
     """The current step, until the run ends."""
@@ -118,6 +118,10 @@ class RunnerView:
     """Why the last trial of its setup and check failed."""
     daily_budget_usd: float | None = None
     daily_budget_tokens: int | None = None
+    idle_workspaces: int = 0
+    disk_bytes: int = 0
+    """The size of the runner's idle workspaces and package caches, as measured after its last run."""
+    disk_limit_bytes: int = 0
 
 
 @dataclass(frozen=True, kw_only=True)

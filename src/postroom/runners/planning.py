@@ -59,6 +59,7 @@ def build_job(
         written=sorted(runner.model_fields_set),
         directory=runner.directory,
         reuse_workspace=runner.reuse_workspace,
+        disk_limit_bytes=runner.disk_limit_bytes,
         setup=runner.setup,
         check=runner.check,
         check_rounds=runner.check_rounds,

@@ -17,6 +17,7 @@ from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, Sta
 from postroom.runners.prompt import describe_permissions
 from postroom.runners.reports import Reports
 from postroom.runners.scheduler import Scheduler
+from postroom.runners.workspaces import disk
 
 SHOWN_LOG = 64 * 1024
 PAGE = 50
@@ -62,6 +63,10 @@ class Runners:
     def repositories(self) -> set[Path]:
         """Return the folders that this daemon's runners work on."""
         return {member.settings.repository.resolve() for member in self._scheduler.fleet.members.values()}
+
+    async def remove_workspaces(self, branch: str) -> list[str]:
+        """Remove a branch's idle workspaces on this machine, and return what was kept of them."""
+        return await asyncio.to_thread(disk.remove_idle, self.data, branch)
 
     async def list_unroutable(self) -> list[Unroutable]:
         """Return the waiting todos that no runner of their queue may take."""
@@ -174,4 +179,7 @@ class Runners:
             failed_trial=member.failed_trial,
             daily_budget_usd=runner.daily_budget_usd,
             daily_budget_tokens=runner.daily_budget_tokens,
+            idle_workspaces=member.kept.workspaces,
+            disk_bytes=member.kept.bytes,
+            disk_limit_bytes=runner.disk_limit_bytes,
         )

@@ -8,8 +8,9 @@ import json
 import os
 import shutil
 import sys
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any
 
 from postroom.core.address import data_folder
@@ -18,6 +19,7 @@ from postroom.runners.programs import TroubleKind
 from postroom.runners.supervision.processes import end_processes
 from postroom.runners.supervision.steps import Interrupted, Steps
 from postroom.runners.supervision.workflow import Verdict, obstructed, work
+from postroom.runners.workspaces import disk
 
 
 def main(run_id: str, *, was_killed: bool) -> None:
@@ -34,16 +36,21 @@ def main(run_id: str, *, was_killed: bool) -> None:
         with suppress(OSError):  # a full disk must not hold up the report
             files.write_report(report)
     if not steps.has_unsaved_work:  # otherwise the next attempt saves it
-        steps.warn(steps.workspace.remove())
+        steps.warn(disk.release(steps.job, steps.workspace))
     steps.heartbeat.report(report | {"warnings": steps.seen.warnings})
-    for file in (files.job, files.report, files.started):
-        file.unlink(missing_ok=True)
+    try:
+        for warning in disk.trim(steps.job):  # after the report, since nobody should wait for it
+            print(f"[postroom] {warning}")
+    finally:
+        for file in (files.job, files.report, files.started):
+            file.unlink(missing_ok=True)
 
 
 def _execute(steps: Steps) -> Verdict:
     try:
         steps.job.files.started.touch()
-        return work(steps)
+        with disk.Caches(Path(steps.job.data), steps.job.runner).in_use() if steps.job.sandbox else nullcontext():
+            return work(steps)
     except (Interrupted, OSError) as error:
         return _failure(error)
 

@@ -53,6 +53,18 @@ async def test_a_merge_during_a_run_keeps_the_unmerged_work_under_another_name(f
     assert git(followed.folder, "show", f"{kept}:cart") == "late\n"
 
 
+async def test_a_merge_removes_the_warm_workspace(followed, hosted, post):
+    config = post.settings.config
+    config.write_text(config.read_text().replace("[[runner]]", "[[runner]]\nreuse_workspace = true"))
+    await post.let_pass(0)
+    hosted.comment(followed.ref, "One more thing")
+    await followed.look()
+    [workspace] = post.settings.data.glob("worktrees/*/*/cart")
+    hosted.merge(followed.ref)
+    await followed.look()
+    assert (workspace.parent.exists(), git(followed.folder, "branch", "--list", "postroom/*")) == (False, "")
+
+
 async def test_a_branch_that_is_checked_out_is_kept(followed, hosted):
     git(followed.folder, "checkout", followed.branch)
     hosted.merge(followed.ref)

@@ -39,10 +39,10 @@ class Cleanup:
         runs = [run for todo in page.todos for run in await self.runners.list_runs(todo.id)]
         if any(not run.ended_at for run in runs):  # a cancelled run still saves its work to the branch
             raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
+        kept = await self.runners.remove_workspaces(pull.branch)
         forge, repository = await open_forge(self.connections, origin)
         folders = self.runners.repositories() & {Path(run.repository) for run in runs if run.repository}
         folders |= {Path(pull.folder)} if pull.daemon == self.outbox.daemon else set()
-        kept = []
         for checkout in (Checkout(folder, forge.git_environment()) for folder in sorted(folders)):
             kept += await asyncio.to_thread(checkout.remove_merged, pull.branch, pull.head, url=repository.clone_url)
         holder = forge.fork or forge

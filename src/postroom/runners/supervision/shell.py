@@ -12,6 +12,7 @@ from postroom.runners.programs import Invocation, Program
 from postroom.runners.redaction import Redactor
 from postroom.runners.supervision import own_code
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
+from postroom.runners.workspaces.clone import Settings
 from postroom.runners.workspaces.workspace import Workspace
 
 if TYPE_CHECKING:
@@ -126,6 +127,11 @@ class Shell:
             if (venv / "pyvenv.cfg").exists() and not self.wrapper:
                 found |= {"VIRTUAL_ENV": str(venv), "PATH": f"{venv}/bin:{variables.get('PATH', '')}"}
         return found
+
+
+def git_settings(sandbox: bool, wrapper: Sequence[str]) -> Settings:
+    """Return how commands may see the repository's git configuration."""
+    return "hidden" if sandbox else "included" if wrapper else "copied"
 
 
 def describe_cutoff(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:

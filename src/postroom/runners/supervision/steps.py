@@ -17,7 +17,8 @@ from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.processes import Limits
-from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff, describe_refusal
+from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff, describe_refusal, git_settings
+from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
@@ -66,6 +67,8 @@ class Steps:
             copy=job.copy,
             fetch=job.fetch,
             fetch_variables=environment.fetch_variables,
+            reuse=job.reuse_workspace,
+            settings=git_settings(job.sandbox, job.wrapper),
         )
         self.has_unsaved_work = False
         self.rules = ""
@@ -144,7 +147,13 @@ class Steps:
         self.rules = "".join(f"{each.strip()}\n" for each in rules if each)
 
     def set_up(self) -> CommandResult:
-        return self._run_command("setup", self.job.setup, keep_edits=False)
+        if self.workspace.is_set_up(recipe := disk.recipe(self.job)):
+            self._announce("setup: skipped, since nothing that it depends on has changed")
+            return CommandResult(code=0, failure=None, tail="")
+        result = self._run_command("setup", self.job.setup, keep_edits=False)
+        if not result.failure:
+            self.workspace.note_setup(recipe)
+        return result
 
     def look_up(self, executable: str) -> CommandResult:
         """Test whether a command can be found inside the wrapper."""

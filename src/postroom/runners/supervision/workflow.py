@@ -7,6 +7,7 @@ from postroom.runners.job import TASK_FOLLOWS, Directive, Ending
 from postroom.runners.programs import Trouble, TroubleKind
 from postroom.runners.project import BrokenProject
 from postroom.runners.supervision.steps import Steps, Turn
+from postroom.runners.workspaces.remotes import RepositoryError
 from postroom.runners.workspaces.workspace import Saved
 
 FEEDBACK = """\
@@ -66,7 +67,7 @@ def _work_once(steps: Steps) -> Verdict | None:
     except BrokenProject as error:
         return obstructed(str(error))
     except OSError as error:
-        if job.merge or job.inherited:  # these revisions belong to the todo
+        if (job.merge or job.inherited) and not isinstance(error, RepositoryError):  # those belong to the todo
             raise
         return obstructed(f"the workspace cannot be prepared: {error}")
     job, prompt = steps.job, prompt.replace(f"\n{TASK_FOLLOWS}", f"\n{steps.rules}{TASK_FOLLOWS}", 1)

@@ -14,7 +14,7 @@ from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
 from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.supervision.processes import Limits
-from postroom.runners.supervision.shell import MAX_COMMAND_OUTPUT, CommandResult, Shell
+from postroom.runners.supervision.shell import MAX_COMMAND_OUTPUT, CommandResult, Shell, git_settings
 from postroom.runners.trial.model import Commands, Outcome, Request
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.workspace import Workspace
@@ -133,6 +133,7 @@ class Bench:
             copy=self.request.copy,
             fetch=fetch,
             fetch_variables=self._environment.fetch_variables,
+            settings=git_settings(self.request.sandbox, self.request.wrapper),
         )
         prepared = workspace.prepare()
         for warning in prepared.warnings:

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
+from typing import Self
 
 TIMEOUT_S = 600.0
 FETCH_TIMEOUT_S = 120.0
@@ -55,6 +56,9 @@ class Git:
     def using(self, **variables: str) -> "Git":
         return Git(self.folder, self._settings, **self._variables | variables)
 
+    def configured(self, settings: dict[str, str]) -> Self:
+        return type(self)(self.folder, self._settings | settings, **self._variables)
+
     def by(self, author: str) -> "Git":
         """Commit under an agent's name."""
         email = f"{author}@postroom.localhost"
@@ -73,6 +77,11 @@ class Git:
     def records(self, command: str, *arguments: str) -> list[str]:
         """Run a query with `-z`, which allows any character in a path."""
         return self.query(command, "-z", *arguments).split("\0")[:-1]
+
+    def changes(self, command: str, *arguments: str) -> dict[str, str]:
+        """Map the paths of a diff to their status letters."""
+        records = self.records(command, "--name-status", *arguments)
+        return dict(zip(records[1::2], records[::2], strict=True))
 
     def read(
         self, *arguments: str, stdin: str = "", timeout_s: float = TIMEOUT_S, limit: int = -1, ok: Iterable[int] = (0,)
@@ -134,6 +143,11 @@ class Git:
 
 class Repository(Git):
     """A repository that a sandboxed agent cannot write to, so its configuration is trusted."""
+
+    @property
+    def has_credentials(self) -> bool:
+        """Whether its commands carry a forge's token."""
+        return "GIT_CONFIG_COUNT" in self._variables
 
     @cached_property
     def git_dir(self) -> Path:

@@ -1,19 +1,25 @@
 """Identify a repository by its remotes, and fetch what a run starts from."""
 
-import fcntl
 import re
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.runners.workspaces.files import locked
 from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repository
 
 BRANCH_REMOTE = "postroom.remote"
 """The git setting that names the remote with the runs' branches. It comes with a run's variables for fetching."""
 _URL = re.compile(r"[\w+]+://(?:[^/]*@)?(\[.+\]|[^/:]+)(?::\d*)?/(.+)")
 _SCP = re.compile(r"(?:[^/:]*@)?([^/:]+):(?!//)(.+)")
+_PROBE_TIMEOUT_S = 20
+STALE_LOCK_S = 600
+"""Git holds the lock of a ref for a moment, so an older one was left by a process that died."""
+
+
+class RepositoryError(GitError):
+    """Trouble with the repository or its remote that would hit any run."""
 
 
 class Remote(NamedTuple):
@@ -45,20 +51,60 @@ def branch_remote(git: Repository) -> str | None:
     return git.config.get(BRANCH_REMOTE) or default_remote(git)
 
 
-def fetch(git: Repository, remote: str, *arguments: str) -> list[str]:
+def fetch(
+    git: Repository, remote: str, *arguments: str, stdin: str = "", timeout_s: float = FETCH_TIMEOUT_S
+) -> list[str]:
     """Fetch from a remote or URL; return a warning if that fails."""
+    command, lock = ("fetch", "-q", "--no-tags", "--no-write-fetch-head"), git.git_dir / "postroom-fetch"
+    lock.touch()
     try:
-        with _fetch_lock(git):
-            git("fetch", "-q", "--no-tags", "--no-write-fetch-head", remote, *arguments, timeout_s=FETCH_TIMEOUT_S)
+        with locked(lock, timeout_s=timeout_s):  # when two update the same ref at once, git fails one of them
+            while True:
+                try:
+                    git.using(LC_ALL="C")(*command, remote, *arguments, stdin=stdin, timeout_s=timeout_s)
+                    return []
+                except GitError as error:
+                    if not _remove_stale_lock(git, str(error)):
+                        raise
     except GitError as error:
-        return [re.sub(r"://[^/\s]*@", "://", f"Could not fetch from {remote}, so the run may be out of date: {error}")]
+        return [re.sub(r"://[^/\s]*@", "://", f"Could not fetch from {remote}: {error}")]
+
+
+def refresh(git: Repository, remote: str, *arguments: str) -> list[str]:
+    """Fetch what a run starts from. A failure is a warning only if the remote is out of reach."""
+    if not (failure := fetch(git, remote, *arguments)):
+        return []
+    if "couldn't find remote ref" in failure[0]:
+        raise GitError(f"{failure[0]}. Was that branch renamed or deleted?")
+    if git.has_credentials or _list_branches(git, remote, "HEAD") is not None:
+        if failure := fetch(git, remote, *arguments):
+            raise RepositoryError(failure[0])
+        return []
+    return [f"The run may be out of date. {failure[0]}"]
+
+
+def check_name(git: Repository, branch: str, *, remote: str | None) -> list[str]:
+    """Refuse a branch like `a/b` if there is a branch `a`, here or on the forge: git cannot have both."""
+    for name in map(str, Path(branch).parents[:-1]):
+        ref, trouble = f"refs/heads/{name}", f"Git cannot create {branch} beside the branch {name}"
+        if git.resolve(ref):
+            raise RepositoryError(f"{trouble} in {git.folder}. Rename that: git branch -m {name} {name}-old")
+        if not remote or git.resolve(f"refs/remotes/{remote}/{branch}"):
+            continue
+        found = _list_branches(git, remote, ref)
+        if found and ref in found:
+            if git.has_credentials:
+                raise RepositoryError(f"{trouble} on {remote}. Rename or delete that branch there.")
+            return [f"{trouble} on {remote}, so it cannot be pushed."]
+        if found is not None and git.resolve(tracking := f"refs/remotes/{remote}/{name}"):
+            git("update-ref", "-d", tracking)
     return []
 
 
 def fetch_branch(git: Repository, branch: str) -> list[str]:
     """Fetch the remote counterpart of a run's branch. A pattern is used because it may match nothing."""
     remote = branch_remote(git)
-    return fetch(git, remote, "--prune", f"+refs/heads/{branch}*:refs/remotes/{remote}/{branch}*") if remote else []
+    return refresh(git, remote, "--prune", f"+refs/heads/{branch}*:refs/remotes/{remote}/{branch}*") if remote else []
 
 
 def current_commit(git: Repository, revision: str, *, online: bool, warnings: list[str]) -> str:
@@ -67,7 +113,7 @@ def current_commit(git: Repository, revision: str, *, online: bool, warnings: li
     if online and (upstream := find_upstream(git, revision)):
         remote, branch = upstream
         tracking = f"refs/remotes/{remote}/{branch}"
-        warnings += fetch(git, remote, f"+refs/heads/{branch}:{tracking}")
+        warnings += refresh(git, remote, f"+refs/heads/{branch}:{tracking}")
         latest = git.resolve(tracking)
     if not (local := git.resolve(revision)):
         raise GitError(" ".join([f"{revision!r} is not a commit in {git.folder}.", *warnings]))
@@ -96,17 +142,19 @@ def _names(git: Repository) -> list[str]:
     return sorted(names, key=lambda name: name != "origin")
 
 
-@contextmanager
-def _fetch_lock(git: Repository) -> Iterator[None]:
-    """Serialise fetches: when two update the same ref at once, git fails one of them."""
-    deadline = time.monotonic() + FETCH_TIMEOUT_S
-    with (git.git_dir / "postroom-fetch").open("w") as file:
-        while True:
-            try:
-                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                break
-            except BlockingIOError:
-                if time.monotonic() > deadline:
-                    raise GitError("another run is still fetching") from None
-                time.sleep(0.02)
-        yield
+def _list_branches(git: Repository, remote: str, pattern: str) -> list[str] | None:
+    """Return None if the remote does not answer."""
+    with suppress(GitError):
+        return git("ls-remote", "--heads", remote, pattern, timeout_s=_PROBE_TIMEOUT_S).split()[1::2]
+    return None
+
+
+def _remove_stale_lock(git: Repository, message: str) -> bool:
+    """Remove the lock that a failed fetch names, if it is old and guards only a remote-tracking branch."""
+    if found := re.search(r"Unable to create '(.+\.lock)': File exists", message):
+        lock = (git.folder / found[1]).resolve()
+        with suppress(OSError):
+            if lock.is_relative_to(git.git_dir / "refs/remotes") and lock.stat().st_mtime < time.time() - STALE_LOCK_S:
+                lock.unlink()
+                return True
+    return False

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from postroom.runners.workspaces.clone import Clone
 from postroom.runners.workspaces.generated import untouched
 from postroom.runners.workspaces.git import GitError
+from postroom.runners.workspaces.setups import Setup
 from postroom.runners.workspaces.snapshot import Snapshot
 from postroom.runners.workspaces.submodules import source_of
 
@@ -60,6 +61,16 @@ class State:
     warnings: list[str] = field(default_factory=list)
     snapshots: dict[str, str] = field(default_factory=dict)
     """Commits by tree and parents, so that saving the same files twice makes one commit."""
+    environments: list[str] = field(default_factory=list)
+    """The folders of installed packages that setup and check made."""
+    setup: Setup | None = None
+    has_ended: bool = False
+    """Whether its run is over, so that no later save may move the branch."""
+
+    @property
+    def omitted(self) -> list[str]:
+        """The paths that never reach the branch."""
+        return [*self.copied, *self.environments]
 
     @classmethod
     def read(cls, file: Path) -> "State":
@@ -84,13 +95,15 @@ class Saver:
     scratch: Path
     complete: bool = True
     """False if the folder holds something that could not be saved."""
+    snapshots: dict[Path, Snapshot] = field(default_factory=dict)
+    """Of the clone and its submodules, by folder."""
     _recorded: set[Path] = field(default_factory=set)
     _conflicts: list[str] = field(default_factory=list)
 
     def save(self, *, advance: bool) -> Saved:
         """Save all work; without `advance`, only to other branches."""
         clone, state = self.clone, self.state
-        work, snapshot = self._record(clone, omit=state.copied, since=[state.tip, state.base])
+        work, snapshot = self._record(clone, omit=state.omitted, since=[state.tip, state.base])
         if (clone.folder / ".git").is_dir():  # the agent ran `git init` again
             self._save_inner(clone, ".", is_submodule=False)
         own = clone.untrusted.resolve(f"refs/heads/{self.branch}")
@@ -134,6 +147,7 @@ class Saver:
         }
         skip = untouched(clone.folder, stamps)
         snapshot = Snapshot(clone.git, git_dir=clone.git_dir, scratch=scratch, omit=omit, skip=skip)
+        self.snapshots[clone.folder] = snapshot
         for path in snapshot.submodules:
             if commit := self._save_inner(clone, path, is_submodule=True):
                 snapshot.set_submodule(path, commit)
@@ -165,7 +179,7 @@ class Saver:
         try:
             clone = Clone(source=source_of(parent.source, path), folder=folder, git_dir=self._git_dir_of(folder))
             if is_submodule:
-                omit = [name.removeprefix(prefix) for name in self.state.copied if name.startswith(prefix)]
+                omit = [name.removeprefix(prefix) for name in self.state.omitted if name.startswith(prefix)]
                 commit, snapshot = self._record(clone, omit=omit, since=[])
                 if not self._conflicts:
                     self._move_head(clone, commit, snapshot)
@@ -205,10 +219,12 @@ class Saver:
 
     def _forward(self, work: str) -> str:
         """Return a descendant of the last save that has the files of `work`."""
-        git, tip, copied = self.clone.git.by(self.author), self.state.tip, self.state.copied
-        if copied and git("rev-list", "-1", "--full-history", work, f"^{tip}", f"^{self.state.base}", "--", *copied):
-            self.state.warnings.append("The agent committed a copied file, so its commits are kept off the branch.")
-            return tip if git("ls-tree", work, "--", *copied) else git.commit(work, [tip], self.message)
+        git, tip, omitted = self.clone.git.by(self.author), self.state.tip, self.state.omitted
+        if omitted and git("rev-list", "-1", "--full-history", work, f"^{tip}", f"^{self.state.base}", "--", *omitted):
+            self.state.warnings.append(
+                "The agent committed a copied file or installed packages, so its commits are kept off the branch."
+            )
+            return tip if git("ls-tree", work, "--", *omitted) else git.commit(work, [tip], self.message)
         if git.contains(work, tip):
             return work
         if not git.contains(tip, work):

@@ -5,11 +5,16 @@ records a nested repository as a pointer to a commit that is about to be deleted
 """
 
 import shutil
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from pathlib import Path
 
-from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces import conversions
+from postroom.runners.workspaces.clone import exclude_options
+from postroom.runners.workspaces.git import Git, GitError
 from postroom.runners.workspaces.submodules import GITLINK, declared_urls
+
+_ORDINARY = ("H 10", "H 12")
+"""How `ls-files --stage -v` begins for a file or link without a conflict or a flag."""
 
 
 class Snapshot:
@@ -28,11 +33,25 @@ class Snapshot:
         """Repositories that are not submodules. Their files are recorded as ordinary files."""
         self.worktrees: list[str] = []
         """Linked worktrees that the agent added. Their files are not recorded."""
+        self._hides_files = False
+        self._tree = ""
         self._add_tracked()
-        self._add_untracked(git_dir / "info/exclude")
+        self._add_untracked(exclude_options(git_dir))
 
     def tree(self) -> str:
-        return self._git("write-tree")
+        self._tree = self._tree or self._git("write-tree")
+        return self._tree
+
+    def switch(self, commit: str, *, keep: Container[Path]) -> None:
+        """Turn the folder's files into those of a commit. Of the skipped files, only those in `keep` stay."""
+        if self._hides_files:
+            raise GitError("the index hides changes to some files")
+        inner = tuple(f"{path}/" for path in self.submodules)
+        dropped = [path for path in self._skip if self._git.folder / path not in keep and not path.startswith(inner)]
+        self._update(["--add", "--remove", "--replace", "--stdin"], dropped)
+        if self.tree() != self._git("rev-parse", f"{commit}^{{tree}}"):
+            self._git("read-tree", "-m", "-u", self.tree(), commit)
+            conversions.settle(self._git, self.index)
 
     def set_submodule(self, path: str, commit: str) -> None:
         self._update(["--index-info"], [f"{GITLINK} {commit}\t{path}"])
@@ -67,33 +86,36 @@ class Snapshot:
         return {name.removeprefix(f"{tree}:") for name in found}
 
     def _add_tracked(self) -> None:
-        dropped, links, collapsed = [], set(), []
-        for record in self._git.records("ls-files", "--stage"):
+        links, collapsed = set(), []
+        listed = self._git.records("ls-files", "--stage", "-v")
+        for record in [record for record in listed if not record.startswith(_ORDINARY)]:
             entry, path = record.split("\t", 1)
-            mode, blob, stage = entry.split()
+            tag, mode, blob, stage = entry.split()
+            self._hides_files |= tag not in "HM"  # assume-unchanged or skip-worktree
             if stage != "0":
                 self._unmerged.setdefault(path, {})[stage] = blob
                 collapsed.append(f"{mode} {blob}\t{path}")
-            if f"{path}/".startswith(self._omit):
-                dropped.append(path)
-            elif mode == GITLINK and (self._git.folder / path / ".git").exists():
+            is_omitted = f"{path}/".startswith(self._omit)
+            if mode == GITLINK and not is_omitted and (self._git.folder / path / ".git").exists():
                 links.add(path)
         self._update(["--index-info"], collapsed)
-        self._update(["--force-remove", "--stdin"], dropped)
-        changed = ("diff-files", "--name-only", "--ignore-submodules=dirty")
+        if self._omit:
+            omitted = self._git.records("ls-files", "--", *(path[:-1] for path in self._omit))
+            self._update(["--force-remove", "--stdin"], omitted)
         self._skip -= self._unmerged.keys()  # setup may have resolved a lock file's conflict
-        deleted = set(self._git.records(*changed, "--diff-filter=D")) - self._skip
+        changes = self._git.changes("diff-files", "--ignore-submodules=dirty")
+        deleted = {path for path, kind in changes.items() if kind == "D"} - self._skip
         self._update(["--force-remove", "--stdin"], deleted)
-        self._update(["--remove", "--replace", "--stdin"], set(self._git.records(*changed)) - self._skip)
+        edited = changes.keys() - deleted - self._skip
+        self._update(["--remove", "--replace", "--stdin"], edited - conversions.unedited(self._git, edited))
         if links := links - deleted:
             self.submodules = sorted(links & declared_urls(self._git, self.tree()).keys())
             self._update(["--force-remove", "--stdin"], links - set(self.submodules))
 
-    def _add_untracked(self, exclude: Path) -> None:
-        options = [f"--exclude-from={exclude}"] if exclude.is_file() and not exclude.is_symlink() else []
+    def _add_untracked(self, options: list[str]) -> None:
         placeholders: list[str] = []
         while True:
-            listed = self._git.records("ls-files", "--others", "--exclude-standard", *options)
+            listed = self._git.records("ls-files", "--others", *options)
             paths = [path for path in listed if path not in self._skip and not f"{path}/".startswith(self._omit)]
             repositories = {path[:-1] for path in paths if path.endswith("/")} - {*self.nested, *self.worktrees}
             if not repositories:
@@ -113,3 +135,4 @@ class Snapshot:
     def _update(self, options: list[str], records: Iterable[str]) -> None:
         if stdin := "".join(f"{record}\0" for record in records):
             self._git("update-index", "-z", *options, stdin=stdin)
+            self._tree = ""

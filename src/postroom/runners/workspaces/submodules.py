@@ -1,6 +1,7 @@
 """Check submodules out as private clones, without the network where the user already has their commits."""
 
 import re
+from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from urllib.parse import quote
@@ -30,8 +31,18 @@ def source_of(parent: Repository, path: str) -> Repository:
     return Repository(bare, GIT_DIR=str(bare))
 
 
-def populate(parent: Clone, *, base: str, warnings: list[str], parent_url: str = "") -> list[Clone]:
-    """Check out the submodules of a new clone, recursively. URLs come from `base`, which no agent has edited."""
+def populate(
+    parent: Clone,
+    *,
+    base: str,
+    warnings: list[str],
+    parent_url: str = "",
+    reuse: Callable[[Clone, str], Path | None] | None = None,
+) -> list[Clone]:
+    """Check out the submodules of a new clone, recursively. URLs come from `base`, which no agent has edited.
+
+    `reuse` may bring an earlier run's files to a commit, and then returns their index.
+    """
     if not (parent.folder / ".gitmodules").exists():
         return []
     urls = declared_urls(parent.source, base) if base else {}
@@ -55,10 +66,12 @@ def populate(parent: Clone, *, base: str, warnings: list[str], parent_url: str =
             warnings.append(f"The submodule {path} is empty, because its commit {commit[:10]} is not available.")
             continue
         clone = Clone(source=source, folder=folder, git_dir=folder / ".git")
+        index = reuse(clone, commit) if reuse else None
         clone.create(head=commit, refs=source.refs("refs/heads", "refs/remotes", "refs/tags"))
-        clone.check_out(commit)
+        clone.check_out(commit, index=index)
+        clone.ignore_byproducts()
         pinned = parent.source.query("rev-parse", "--quiet", "--verify", f"{base}:{path}") if path in urls else ""
-        clones += [clone, *populate(clone, base=pinned, warnings=warnings, parent_url=url)]
+        clones += [clone, *populate(clone, base=pinned, warnings=warnings, parent_url=url, reuse=reuse)]
     return clones
 
 

@@ -3,30 +3,36 @@
 All calls block, and raise OSError (usually GitError) with a reason for the user. See docs/workspaces.md.
 """
 
-import os
 import re
-import shutil
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from functools import cached_property
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.job import Inherited
-from postroom.runners.workspaces import generated, inheritance, remotes, rewrites, submodules
-from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces import generated, inheritance, linked, partial, remotes, rewrites, setups, submodules
+from postroom.runners.workspaces.clone import SHARED_REFS, Clone, Settings, ignore
+from postroom.runners.workspaces.copies import check_copy_paths, copy_files
+from postroom.runners.workspaces.files import delete, locked
 from postroom.runners.workspaces.git import Git, GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.workspaces.snapshot import Snapshot
+from postroom.runners.workspaces.warm import Leftover
 
 __all__ = ["Diff", "GitError", "Mounts", "Prepared", "Saved", "Workspace", "check_copy_paths", "diff"]
 
 MAX_DIFF_BYTES = 1024 * 1024
 DIFF_TIMEOUT_S = 20.0
+METADATA = ".postroom"
+"""Suffix of the folder beside a workspace that has its state and git directory."""
+IDLE = "idle.json"
+"""A file there, while no run uses the workspace. See `disk.py`."""
+TRASH = ".trash"
+"""Suffix of a folder with a saved workspace that is yet to be deleted."""
 _AUTHOR = "postroom"
-_SHARED_REFS = ("refs/heads", "refs/remotes", "refs/tags")
 
 
 class Prepared(NamedTuple):
@@ -67,6 +73,8 @@ class Workspace:
         copy: Sequence[str] = (),
         fetch: bool = True,
         fetch_variables: dict[str, str] | None = None,
+        reuse: bool = False,
+        settings: Settings = "included",
     ) -> None:
         self.folder = Path(folder).parent.resolve() / Path(folder).name
         self.branch = branch
@@ -76,7 +84,11 @@ class Workspace:
         self._copy = copy
         self._fetch = fetch
         self._required: dict[str, str] = {}
-        self._metadata = self.folder.with_name(f"{self.folder.name}.postroom")
+        self._metadata = self.folder.with_name(f"{self.folder.name}{METADATA}")
+        self._reuse = reuse
+        self._settings: Settings = settings
+        self._scratch = self._metadata / "scratch"
+        self.idle_file = self._metadata / IDLE
         self._state_file = self._metadata / "state.json"
 
     @cached_property
@@ -85,7 +97,7 @@ class Workspace:
 
     def exists(self) -> bool:
         """Whether there is a prepared workspace to save."""
-        return self._state_file.exists() or self._linked_worktree() is not None
+        return self._state_file.exists() or linked.find(self._clone) is not None
 
     def prepare(
         self,
@@ -95,7 +107,7 @@ class Workspace:
         published: Sequence[str] = (),
         is_merged: bool = False,
     ) -> Prepared:
-        """Check the branch out afresh, after saving what an earlier run left behind.
+        """Check the branch out, after saving what an earlier run left behind. With `reuse`, its ignored files stay.
 
         Commits on the branch's remote counterpart are merged in, then the revisions in `merge`, which are resolved
         like the base, then the work of predecessors. Merging stops at the first conflict.
@@ -105,18 +117,23 @@ class Workspace:
         """
         source, clone = self._source, self._clone
         copy = check_copy_paths(source.folder, self._copy)
-        warnings = self._clear()
+        self.folder.parent.mkdir(parents=True, exist_ok=True)
+        with locked(self.folder.parent):
+            self.idle_file.unlink(missing_ok=True)
+        warnings, leftover = self._clear(reuse=self._reuse)
         commits = {
             name: remotes.current_commit(self._fetcher, name, online=self._fetch, warnings=warnings)
             for name in dict.fromkeys([self._base, *merge])
         }
+        remote = remotes.branch_remote(self._fetcher)
+        warnings += remotes.check_name(self._fetcher, self.branch, remote=remote if self._fetch else None)
         failures = remotes.fetch_branch(self._fetcher, self.branch) if self._fetch else []
         warnings += failures
         self._required = inheritance.find_commits(
             self._fetcher, inherited, base=self._base, online=self._fetch, warnings=warnings
         )
-        base, refs, ref = commits[self._base], source.refs(*_SHARED_REFS), f"refs/heads/{self.branch}"
-        counterpart = f"refs/remotes/{remotes.branch_remote(self._fetcher)}/{self.branch}"
+        base, refs, ref = commits[self._base], source.refs(*SHARED_REFS), f"refs/heads/{self.branch}"
+        counterpart = f"refs/remotes/{remote}/{self.branch}"
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
         lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
         stale, heads = [], Heads(source, self.branch)
@@ -129,20 +146,24 @@ class Workspace:
                     stale.append(rewrites.Stale(branch=name, tip=lines.pop(name), discarded=lost))
             lines |= {counterpart.split("/", 2)[2]: theirs}
         start = lines.pop(next(iter(lines))) if lines else base
-        clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, ignore=copy)
-        clone.check_out(start)
+        lines |= {name: commits[name] for name in merge} | self._required
+        partial.complete(self._fetcher, base=base, tips=[start, *lines.values(), *(each.tip for each in stale)])
+        if leftover:
+            self._state_file.unlink()  # from here on, the folder holds no work
+            leftover.make_way([start, *lines.values()], copy=copy, is_rewritten=bool(stale))
+        index = leftover.switch(clone, start) if leftover else None
+        clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, settings=self._settings)
+        clone.check_out(start, index=index)
         notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
         if stale:
-            start, refs = clone.untrusted.resolve("HEAD"), source.refs(*_SHARED_REFS)
+            clone.settle()
+            start, refs = clone.untrusted.resolve("HEAD"), source.refs(*SHARED_REFS)
         conflict = None
-        if lines := lines | {name: commits[name] for name in merge} | self._required:
+        if lines:
             conflict = self._merge(lines, warnings)
             start = clone.untrusted.resolve("HEAD")
         state = State(base=base, start=start, tip=start, refs=refs)
-        for inner in submodules.populate(clone, base=base, warnings=warnings):
-            state.known += [inner.read("HEAD"), *inner.untrusted.refs().values()]
-            state.objects.append(str(inner.source.git_dir / "objects"))
-        state.copied = self._copy_files(copy, warnings)
+        self._furnish(state, leftover, copy=copy, warnings=warnings)
         state.write(self._state_file)
         fork = base if start == base else clone.git.query("merge-base", base, start) or base
         notice = "" if is_merged else " ".join(dict.fromkeys(notices))
@@ -151,6 +172,27 @@ class Workspace:
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""
         return [name for name, required in self._required.items() if not self._clone.git.contains(commit, required)]
+
+    def is_set_up(self, recipe: setups.Recipe) -> bool:
+        """Whether an earlier run's setup still holds. If not, it is forgotten: call `note_setup` after a success."""
+        state = self._load()
+        if state.setup and not setups.is_current(self._clone, state.setup, recipe):
+            state.setup = None
+            state.write(self._state_file)
+        return state.setup is not None
+
+    def note_setup(self, recipe: setups.Recipe) -> None:
+        if self._reuse:
+            state, clone = self._load(), self._clone
+            state.setup = setups.describe(
+                clone,
+                recipe,
+                commit=state.start,
+                files=state.generated,
+                environments=state.environments,
+                copied=state.copied,
+            )
+            state.write(self._state_file)
 
     def begin_command(self) -> None:
         """Note that what changes from now on is not the agent's work. All its work must be saved."""
@@ -164,10 +206,11 @@ class Workspace:
         With `keep_edits`, its changes to tracked files count as work.
         """
         state, git_dir = self._load(), self._clone.git_dir
-        found = generated.find_unstaged(self._source, folder=self.folder, git_dir=git_dir, tracked=not keep_edits)
-        copied = tuple(f"{path}/" for path in state.copied)
-        paths = {str(file.relative_to(self.folder)) for file in found} - state.generated.keys()
-        new = sorted(path for path in paths if not f"{path}/".startswith(copied))
+        found = generated.Unstaged().search(self._source, folder=self.folder, git_dir=git_dir, tracked=not keep_edits)
+        state.environments = sorted({*state.environments, *self._relative(found.environments)})
+        omitted = tuple(f"{path}/" for path in state.omitted)
+        paths = self._relative(found.files) - state.generated.keys()
+        new = sorted(path for path in paths if not f"{path}/".startswith(omitted))
         state.generated = {path: generated.stamp(self.folder / path) for path in (*state.generated, *new)}
         state.in_command = False
         state.write(self._state_file)
@@ -175,24 +218,36 @@ class Workspace:
 
     def save(self, message: str, author: str) -> Saved:
         """Commit what is uncommitted and advance the branch. Idempotent; end the agent's processes first."""
-        return self._save(message, author, advance=True)[0]
+        return self._save(message, author, advance=not self._load().has_ended)[0]
 
-    def remove(self) -> list[str]:
+    def keep(self) -> bool:
+        """End the run, and leave the workspace for the next one. Return False if there is nothing to reuse."""
+        if not (self._reuse and self._state_file.exists()):
+            return False
+        state = self._load()
+        state.has_ended = True
+        state.write(self._state_file)
+        return True
+
+    def remove(self, *, if_idle: bool = False, later: bool = False) -> list[str]:
         """Delete the workspace and return warnings; never raises, and never moves the branch.
 
         Changes since the last save go to another branch. A folder that cannot be saved is kept.
+        With `if_idle`, so is a workspace that a run has taken up again. With `later`, the files only go to `TRASH`.
         """
         try:
-            if not self.exists():
-                return self._clear()
-            before = self._load()
-            saved, complete = self._save("Keep changes made after the last save", _AUTHOR, advance=False)
-            warnings = saved.warnings[len(before.warnings) :]
-            warnings += [
-                f"Unsaved changes are on {name}." for name in saved.other_branches[len(before.other_branches) :]
-            ]
-            return warnings + self._discard(keep=not complete)
-        except OSError as error:
+            with locked(self.folder.parent) if if_idle else nullcontext():
+                if if_idle and not self.idle_file.exists():
+                    return []
+                if not self.exists():
+                    return self._clear(reuse=False)[0]
+                warnings, saver = self._save_rest()
+                aside = self._move_aside()
+            if later and saver.complete:
+                aside.rename(f"{aside}{TRASH}")
+                return warnings
+            return warnings + _dispose(aside, keep=not saver.complete)
+        except (OSError, ValueError) as error:
             return [f"{self.folder} was not removed: {error}"]
 
     def mounts(self) -> Mounts:
@@ -214,10 +269,10 @@ class Workspace:
             Path(scratch, "info/alternates").write_text(f"{clone.git_dir / 'objects'}\n")
             git = clone.git.using(GIT_OBJECT_DIRECTORY=scratch)
             skip = generated.untouched(self.folder, state.generated)
-            tree = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.copied, skip=skip).tree()
+            tree = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.omitted, skip=skip).tree()
             return _diff(git, git.query("merge-base", state.base, state.tip) or state.base, tree, limit)
 
-    def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, bool]:
+    def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, Saver]:
         state, clone = self._load(), self._clone
         if not self.folder.exists() or not any(self.folder.iterdir()):
             state.warnings.append(f"{self.folder} had vanished; only committed work is saved.")
@@ -230,48 +285,82 @@ class Workspace:
         elif state.in_command:  # it was interrupted
             self.end_command()
             state = self._load()
-        with TemporaryDirectory(dir=self._metadata) as scratch:
-            saver = Saver(
-                clone=clone,
-                state=state,
-                state_file=self._state_file,
-                branch=self.branch,
-                message=message,
-                author=author,
-                scratch=Path(scratch),
-            )
-            return saver.save(advance=advance), saver.complete
+        delete(self._scratch)
+        self._scratch.mkdir()
+        saver = Saver(
+            clone=clone,
+            state=state,
+            state_file=self._state_file,
+            branch=self.branch,
+            message=message,
+            author=author,
+            scratch=self._scratch,
+        )
+        return saver.save(advance=advance), saver
 
-    def _clear(self) -> list[str]:
-        """Free the folder for a new clone."""
+    def _save_rest(self) -> tuple[list[str], Saver]:
+        """Save what has changed since the last save to other branches, and return the new warnings."""
+        before = self._load()
+        saved, saver = self._save("Keep changes made after the last save", _AUTHOR, advance=False)
+        notes = [f"Unsaved changes are on {name}." for name in saved.other_branches[len(before.other_branches) :]]
+        return saved.warnings[len(before.warnings) :] + notes, saver
+
+    def _clear(self, *, reuse: bool) -> tuple[list[str], Leftover | None]:
+        """Save what is in the folder. Then free it for a new clone, or return what can be reused."""
         if self.exists():
             try:
-                saved, complete = self._save("Save the work of an interrupted run", _AUTHOR, advance=True)
-            except OSError as error:
-                return [f"An earlier run could not be saved: {error}", *self._discard(keep=True)]
-            notes = [f"Work of an earlier run is on {name}." for name in saved.other_branches]
-            return saved.warnings + notes + self._discard(keep=not complete)
+                if self._load().has_ended:
+                    warnings, saver = self._save_rest()
+                else:
+                    saved, saver = self._save("Save the work of an interrupted run", _AUTHOR, advance=True)
+                    warnings = saved.warnings + [
+                        f"Work of an earlier run is on {name}." for name in saved.other_branches
+                    ]
+            except (OSError, ValueError) as error:
+                return [f"An earlier run could not be saved: {error}", *self._discard(keep=True)], None
+            if not (reuse and saver.complete):
+                return warnings + self._discard(keep=not saver.complete), None
+            return warnings, Leftover(
+                clone=self._clone,
+                snapshots=saver.snapshots,
+                copied=saver.state.copied,
+                environments=saver.state.environments,
+                setup=saver.state.setup,
+                scratch=self._scratch,
+            )
         if self._metadata.exists():  # `prepare` was interrupted, so no agent has worked here
-            return self._discard(keep=False)
-        return self._discard(keep=any(self.folder.iterdir())) if self.folder.exists() else []
+            return self._discard(keep=False), None
+        return self._discard(keep=any(self.folder.iterdir())) if self.folder.exists() else [], None
 
     def _discard(self, *, keep: bool) -> list[str]:
+        return _dispose(self._move_aside(), keep=keep)
+
+    def _move_aside(self) -> Path:
         """Move the workspace aside before deleting it: a half-deleted folder must not be mistaken for work."""
         aside = Path(mkdtemp(dir=self.folder.parent, prefix=f"{self.folder.name}.kept-"))
         for path in (self._metadata, self.folder):
             with suppress(FileNotFoundError):
                 path.rename(aside / path.name)
-        if keep:
-            return [f"Files that could not be saved are kept in {aside}."]
-        try:
-            for parent, folders, _ in os.walk(aside):  # Go's module cache, for one, is read-only
-                for path in (Path(parent, name) for name in folders):
-                    if not path.is_symlink() and not os.access(path, os.R_OK | os.W_OK | os.X_OK):
-                        path.chmod(0o700)
-            shutil.rmtree(aside)
-        except OSError as error:
-            return [f"The work is saved, but {aside} could not be deleted: {error}"]
-        return []
+        return aside
+
+    def _furnish(self, state: State, leftover: Leftover | None, *, copy: list[str], warnings: list[str]) -> None:
+        """Add submodules and copies to the checked-out files, and take over what an earlier setup made."""
+        clone, reuse = self._clone, leftover.switch if leftover else None
+        clone.ignore_byproducts()
+        ignore(clone.git_dir, copy)
+        for inner in submodules.populate(clone, base=state.base, warnings=warnings, reuse=reuse):
+            state.known += [inner.read("HEAD"), *inner.untrusted.refs().values()]
+            state.objects.append(str(inner.source.git_dir / "objects"))
+        if leftover:
+            state.environments = sorted(self._relative(leftover.sweep()))
+            state.copied, state.generated = leftover.copied, generated.untouched(self.folder, leftover.generated)
+            state.setup = None if leftover.has_lost_files else leftover.setup
+            delete(self._scratch)
+        missing = [path for path in copy if path not in state.copied]
+        state.copied += copy_files(self._source.folder, self.folder, missing, warnings)
+
+    def _relative(self, paths: list[Path]) -> set[str]:
+        return {str(path.relative_to(self.folder)) for path in paths}
 
     def _merge(self, commits: dict[str, str], warnings: list[str]) -> str | None:
         git = self._clone.git.using(GIT_DIR=str(self._clone.git_dir)).by(_AUTHOR)  # no agent has been here yet
@@ -287,72 +376,26 @@ class Workspace:
                 if not (paths := git.records("diff-files", "--name-only", "--diff-filter=U")):
                     raise
                 conflict = f"Merging {name} left conflicts in {', '.join(paths)}."
+            self._clone.settle()
         return conflict
-
-    def _copy_files(self, paths: list[str], warnings: list[str]) -> list[str]:
-        copied = []
-        for path in paths:
-            source, target = self._source.folder / path, self.folder / path
-            if not source.exists():
-                warnings.append(f"copy: {path} does not exist in {self._source.folder}.")
-            elif target.exists() or os.path.realpath(target) != str(target):
-                warnings.append(f"copy: {path} is skipped, because the branch tracks it or a link on its path.")
-            else:
-                target.parent.mkdir(parents=True, exist_ok=True)
-                if source.is_dir():
-                    shutil.copytree(source, target, symlinks=True)
-                else:
-                    shutil.copy2(source, target)
-                copied.append(path)
-        return copied
 
     def _load(self) -> State:
         if not self._state_file.exists():
-            if not (linked := self._linked_worktree()):
+            if not (git_dir := linked.find(self._clone)):
                 raise GitError(f"There is no workspace in {self.folder}.")
-            self._adopt(linked)
+            base = remotes.current_commit(self._source, self._base, online=False, warnings=[])
+            linked.adopt(self._clone, git_dir, branch=self.branch, base=base, state_file=self._state_file)
         return State.read(self._state_file)
 
-    def _linked_worktree(self) -> Path | None:
-        """Find the git directory of a worktree that release 0.2 made in this folder."""
-        with suppress(OSError):
-            linked = self._source.git_dir / "worktrees" / self.folder.name
-            if (linked / (linked / "gitdir").read_text().strip()).parent.resolve() == self.folder:
-                return linked
-        return None
 
-    def _adopt(self, linked: Path) -> None:
-        """Convert a linked worktree into a private clone with the same HEAD, index, reflog and submodules."""
-        source, clone = self._source, self._clone
-        refs, had_vanished = source.refs(*_SHARED_REFS), not self.folder.exists()
-        base = remotes.current_commit(source, self._base, online=False, warnings=[])
-        shutil.copytree(linked, clone.git_dir, ignore=shutil.ignore_patterns("commondir", "gitdir"), dirs_exist_ok=True)
-        clone.create(head=clone.read("HEAD"), refs=refs)
-        for config in linked.glob("modules/**/config"):
-            if config.is_file() and (worktree := source.query("config", f"--file={config}", "core.worktree")):
-                folder, moved = (config.parent / worktree).resolve(), clone.git_dir / config.relative_to(linked)
-                if self.folder in folder.parents and folder.exists():
-                    source("config", f"--file={moved}", "core.worktree", str(folder))
-                    (folder / ".git").write_text(f"gitdir: {moved.parent}\n")
-        if had_vanished:
-            shutil.rmtree(self.folder)
-        tip = refs.get(f"refs/heads/{self.branch}", base)
-        start = source.query("merge-base", base, tip)
-        State(base=base, start=start, tip=tip, refs=refs).write(self._state_file)
-        shutil.rmtree(linked)
-
-
-def check_copy_paths(repository: str | Path, paths: Sequence[str]) -> list[str]:
-    """Return the `copy` paths relative to the repository; refuse any that is not among its files."""
-    root = Path(repository).resolve()
-    checked = []
-    for path in paths:
-        named = Path(os.path.normpath(root / os.path.expanduser(path)))
-        for place in (named, Path(os.path.realpath(named))):
-            if root not in place.parents or ".git" in place.relative_to(root).parts:
-                raise GitError(f"copy: {path!r} must be inside the repository {root}, and outside .git.")
-        checked.append(str(named.relative_to(root)))
-    return sorted(set(checked))
+def _dispose(aside: Path, *, keep: bool) -> list[str]:
+    if keep:
+        return [f"Files that could not be saved are kept in {aside}."]
+    try:
+        delete(aside)
+    except OSError as error:
+        return [f"The work is saved, but {aside} could not be deleted: {error}"]
+    return []
 
 
 def diff(repository: str | Path, base: str, commit: str, *, limit: int = MAX_DIFF_BYTES) -> Diff:

@@ -1,0 +1,168 @@
+"""Count and bound what a runner keeps between runs: idle workspaces, and its sandbox's package caches.
+
+Supervisors measure and evict after their run, and write the sizes down, so that nobody else walks a tree.
+"""
+
+import json
+import os
+import shutil
+import time
+from contextlib import AbstractContextManager, suppress
+from dataclasses import asdict, dataclass, replace
+from pathlib import Path
+from typing import NamedTuple
+
+from postroom.runners.job import MIN_FREE_BYTES, Job
+from postroom.runners.workspaces.files import Busy, delete, locked, size
+from postroom.runners.workspaces.setups import Recipe
+from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspace
+
+MAX_IDLE_S = 30 * 86_400
+"""Also ends the workspaces of runners that were renamed or removed."""
+
+
+class Usage(NamedTuple):
+    workspaces: int = 0
+    bytes: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class Idle:
+    """A workspace that no run uses."""
+
+    runner: str
+    repository: str
+    folder: str
+    branch: str
+    since: float
+    bytes: int = 0
+
+    @property
+    def workspace(self) -> Workspace:
+        return Workspace(repository=self.repository, folder=self.folder, branch=self.branch)
+
+    def write(self) -> None:
+        _write(self.workspace.idle_file, json.dumps(asdict(self)))
+
+
+class Caches:
+    """The home folder of a runner's sandbox, which is disposable between runs."""
+
+    def __init__(self, data: Path, runner: str) -> None:
+        self._folder = data.resolve() / "sandboxes" / runner
+        self._home = self._folder / "home"
+
+    def in_use(self) -> AbstractContextManager[None]:
+        """Keep the caches from being cleared."""
+        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        return locked(self._folder, shared=True)
+
+    @property
+    def generation(self) -> str:
+        """A text that changes when the caches are cleared."""
+        return f"{self._home} {self._read('home.cleared')}"
+
+    @property
+    def bytes(self) -> int:
+        """The size after the last run."""
+        return int(self._read("home.size") or 0)
+
+    def measure(self) -> None:
+        if self._folder.exists():
+            _write(self._folder / "home.size", str(size(self._home)))
+
+    def clear(self) -> None:
+        """Delete the caches, unless they are in use."""
+        aside = self._folder / "home.deleted"
+        delete(aside)
+        with suppress(Busy, FileNotFoundError), locked(self._folder, timeout_s=0):
+            _write(self._folder / "home.cleared", str(time.time_ns()))
+            self._home.rename(aside)
+        delete(aside)
+        self.measure()
+
+    def _read(self, name: str) -> str:
+        with suppress(FileNotFoundError):
+            return (self._folder / name).read_text()
+        return ""
+
+
+def recipe(job: Job) -> Recipe:
+    """Return all that a job's setup depends on, besides the repository's files."""
+    caches = job.sandbox and Caches(Path(job.data), job.runner).generation
+    return Recipe(job.setup, json.dumps([job.directory, job.wrapper, caches]))
+
+
+def release(job: Job, workspace: Workspace) -> list[str]:
+    """Keep a finished run's workspace for the subject's next run, or else remove it. Return warnings."""
+    with suppress(OSError, ValueError):  # a full disk, or a damaged state
+        if workspace.keep():
+            folder = str(workspace.folder)
+            Idle(
+                runner=job.runner, repository=job.repository, folder=folder, branch=job.branch, since=time.time()
+            ).write()
+            return []
+    return workspace.remove(later=shutil.disk_usage(job.data).free > MIN_FREE_BYTES)  # the report needs room
+
+
+def trim(job: Job) -> list[str]:
+    """Bring the job's runner under its limit: the longest idle workspaces go first, the caches last."""
+    data, warnings = Path(job.data), []
+    caches = Caches(data, job.runner)
+    caches.measure()
+    for trash in _find(data, f"*{TRASH}"):
+        try:
+            delete(trash)
+        except OSError as error:
+            warnings.append(f"The work is saved, but {trash} could not be deleted: {error}")
+    for idle in _list_idle(data):
+        if idle.since < time.time() - MAX_IDLE_S or (idle.runner == job.runner and not job.reuse_workspace):
+            warnings += idle.workspace.remove(if_idle=True)
+        elif not idle.bytes:
+            _measure(idle)
+    for idle in _list_idle(data):
+        if idle.runner == job.runner and usage(data, job.runner).bytes > job.disk_limit_bytes:
+            warnings += idle.workspace.remove(if_idle=True)
+    if caches.bytes and usage(data, job.runner).bytes > job.disk_limit_bytes:
+        caches.clear()
+    return warnings
+
+
+def remove_idle(data: Path, branch: str) -> list[str]:
+    """Remove the idle workspaces of a branch, and return warnings."""
+    found = [idle.workspace for idle in _list_idle(data) if idle.branch == branch]
+    return [warning for workspace in found for warning in workspace.remove(if_idle=True)]
+
+
+def usage(data: Path, runner: str) -> Usage:
+    sizes = [idle.bytes for idle in _list_idle(data) if idle.runner == runner]
+    return Usage(workspaces=len(sizes), bytes=sum(sizes) + Caches(data, runner).bytes)
+
+
+def _list_idle(data: Path) -> list[Idle]:
+    """Return the idle workspaces of all runners, the longest idle first."""
+    found = []
+    for file in _find(data, f"*{METADATA}/{IDLE}"):
+        with suppress(OSError, ValueError):  # it is being removed
+            found.append(Idle(**json.loads(file.read_text())))
+    return sorted(found, key=lambda idle: idle.since)
+
+
+def _find(data: Path, pattern: str) -> list[Path]:
+    """Search beside the workspaces, never inside one. Release 0.2 had no folder for each repository."""
+    root = data / "worktrees"
+    return [path for parent in (root, *root.glob("[0-9a-f]" * 8)) for path in parent.resolve().glob(pattern)]
+
+
+def _measure(idle: Idle) -> None:
+    folder, file = Path(idle.folder), idle.workspace.idle_file
+    measured = replace(idle, bytes=size(folder, file.parent))
+    with suppress(FileNotFoundError), locked(folder.parent):
+        if json.loads(file.read_text()) == asdict(idle):  # no run has taken it up meanwhile
+            measured.write()
+
+
+def _write(file: Path, text: str) -> None:
+    draft = file.with_name(f"{file.name}.{os.getpid()}")
+    draft.write_text(text)
+    draft.replace(file)

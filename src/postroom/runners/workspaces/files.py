@@ -1,0 +1,59 @@
+"""Lock and delete folders that other processes use, or that an agent has written to."""
+
+import fcntl
+import os
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from postroom.runners.workspaces.git import TIMEOUT_S, GitError
+
+
+class Busy(GitError):
+    """Another process holds a lock."""
+
+
+@contextmanager
+def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) -> Iterator[None]:
+    """Hold a lock on an existing file or folder."""
+    deadline, descriptor = time.monotonic() + timeout_s, os.open(path, os.O_RDONLY)
+    try:
+        while True:
+            try:
+                fcntl.flock(descriptor, (fcntl.LOCK_SH if shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
+                break
+            except BlockingIOError:
+                if time.monotonic() > deadline:
+                    raise Busy(f"another run still holds the lock on {path}") from None
+                time.sleep(0.02)
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def delete(path: Path) -> None:
+    """Delete a file or folder if it exists. No link is followed, so the path of its parent must be a real one."""
+    if not os.path.lexists(path) or os.path.realpath(path.parent) != str(path.parent):
+        return
+    if path.is_symlink() or not path.is_dir():
+        path.unlink()
+    elif _run("rm", "-rf", path).returncode:
+        _run("chmod", "-R", "u+rwX", path)  # Go's module cache, for one, is read-only
+        if (retry := _run("rm", "-rf", path)).returncode:
+            raise OSError(retry.stderr.partition("\n")[0])
+
+
+def size(*paths: Path) -> int:
+    """Return the bytes that these folders take on the disk. What is missing or unreadable counts as nothing."""
+    return 1024 * sum(int(line.split()[0]) for line in _run("du", "-sk", *paths).stdout.splitlines())
+
+
+def _run(*command: str | Path) -> subprocess.CompletedProcess[str]:
+    try:
+        return subprocess.run(
+            command, stdin=subprocess.DEVNULL, capture_output=True, errors="replace", timeout=TIMEOUT_S, check=False
+        )
+    except subprocess.TimeoutExpired as error:
+        raise OSError(str(error)) from None

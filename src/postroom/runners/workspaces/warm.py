@@ -1,0 +1,97 @@
+"""Bring the files of an earlier run, all saved by now, to the next run's commit.
+
+Ignored files and those of setup stay. No git directory does, since an agent could write to it.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from postroom.runners.workspaces import setups
+from postroom.runners.workspaces.clone import Clone, ignore
+from postroom.runners.workspaces.files import delete
+from postroom.runners.workspaces.generated import Unstaged, is_environment
+from postroom.runners.workspaces.git import GitError
+from postroom.runners.workspaces.setups import Setup
+from postroom.runners.workspaces.snapshot import Snapshot
+
+
+@dataclass(kw_only=True)
+class Leftover:
+    clone: Clone
+    snapshots: dict[Path, Snapshot]
+    """Of the clone and its submodules, by folder."""
+    copied: list[str]
+    environments: list[str]
+    setup: Setup | None
+    scratch: Path
+    generated: dict[str, str] = field(default_factory=dict)
+    """The stamps of setup's files that stay."""
+    has_lost_files: bool = False
+    _aside: dict[Path, Path] = field(default_factory=dict)
+
+    def make_way(self, commits: Iterable[str], *, copy: list[str], is_rewritten: bool) -> None:
+        """Give up setup's files if these commits are in their way, and delete the copies that are made again."""
+        if self.setup and (made := [*self.setup["files"], *self.setup["copies"]]):
+            tree, roots = self.snapshots[self.clone.folder].tree(), tuple(f"{path}/" for path in made)
+            changed = (path for commit in commits for path in self.clone.git.changes("diff-tree", "-r", tree, commit))
+            if (
+                is_rewritten
+                or self.setup["copies"].keys() - set(copy)
+                or not setups.is_intact(self.clone, self.setup)
+                or any(f"{path}/".startswith(roots) for path in changed)
+            ):
+                self.setup = None
+        kept = self.setup["copies"] if self.setup else {}
+        for path in self.copied - kept.keys():
+            delete(self.clone.folder / path)
+        self.copied, self.generated = list(kept), dict(self.setup["files"]) if self.setup else {}
+
+    @property
+    def _kept(self) -> set[Path]:
+        return {self.clone.folder / path for path in self.generated}
+
+    def switch(self, clone: Clone, commit: str) -> Path | None:
+        """Remove a clone's git directory, and return an index if its files are now those of `commit`.
+
+        If they cannot be reused, they are deleted. Submodules are moved aside until they are switched themselves.
+        """
+        if not (snapshot := self.snapshots.get(clone.folder)):
+            return None
+        index: Path | None = snapshot.index
+        try:
+            if aside := self._aside.get(clone.folder):
+                aside.rename(clone.folder)
+            self._clear_inner(clone.folder, snapshot)
+            snapshot.switch(commit, keep=self._kept)
+        except OSError:
+            delete(clone.folder)
+            index, self.has_lost_files = None, True
+            self.copied = [path for path in self.copied if (self.clone.folder / path).exists()]
+            self.snapshots = {key: each for key, each in self.snapshots.items() if not key.is_relative_to(clone.folder)}
+        delete(clone.folder / ".git")
+        delete(clone.git_dir)
+        return index
+
+    def sweep(self) -> list[Path]:
+        """Delete what is no longer ignored, since it would pass for the agent's work. Return the environments."""
+        clone = self.clone
+        known = [path for path in self.environments if is_environment(clone.folder / path)]
+        tracked = clone.indexed.records("ls-files", "--", *known) if known else []
+        known = [path for path in known if not any(file.startswith(f"{path}/") for file in tracked)]
+        ignore(clone.git_dir, known)
+        found = Unstaged().search(clone.source, folder=clone.folder, git_dir=clone.git_dir, tracked=False)
+        for file in set(found.files) - self._kept:
+            delete(file)
+            self.has_lost_files = True
+        return [*found.environments, *(clone.folder / path for path in known)]
+
+    def _clear_inner(self, folder: Path, snapshot: Snapshot) -> None:
+        for path in (folder / name for name in snapshot.nested):
+            if not any(file.is_relative_to(path) for file in self._kept):
+                delete(path / ".git")
+        for path in (folder / name for name in snapshot.submodules):
+            if path.resolve() != path:
+                raise GitError(f"{path} is a link")
+            self._aside[path] = path.rename(self.scratch / f"submodule-{len(self._aside)}")
+            path.mkdir()
