@@ -4,7 +4,6 @@ import tomllib
 
 import pytest
 
-from cli.onboarding.test_init import init as init
 from postroom.cli.onboarding.credentials import VARIABLES
 from processes import serve, until
 from standins.forges.driver import git
