@@ -1,5 +1,6 @@
 """Guess a project's setup and check commands from its files. Nothing is executed."""
 
+from collections.abc import Callable
 from pathlib import Path
 
 from postroom.runners.trial import candidates
@@ -8,6 +9,6 @@ from postroom.runners.trial.model import Commands
 __all__ = ["Commands", "guess"]
 
 
-def guess(root: Path, directory: str = "") -> Commands:
-    """Return the first candidate of a trial."""
-    return next(iter(candidates.find(root / directory, root=root)), Commands())
+def guess(root: Path, directory: str = "", *, is_installed: Callable[[str], object] = lambda _: True) -> Commands:
+    """Return the first candidate of a trial; by default, for a machine that has every tool."""
+    return next(iter(candidates.find(root / directory, root=root, is_installed=is_installed)), Commands())

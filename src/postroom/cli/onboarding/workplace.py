@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
+from shutil import which
 
 from postroom.cli.onboarding import boundary, commands, proof
 from postroom.cli.onboarding.dialog import confirm, say
@@ -35,7 +36,7 @@ class Workplace:
         project = Project()
         with suppress(OSError):  # the trial names the mistake
             project = Project.read(Git(runner.repository), runner.base)
-        guessed = commands.guess(runner.repository, runner.directory or project.directory or "")
+        guessed = commands.guess(runner.repository, runner.directory or project.directory or "", is_installed=which)
         chosen = {}
         for name, guess in guessed._asdict().items():
             if (flag := getattr(self, name)) is not None:

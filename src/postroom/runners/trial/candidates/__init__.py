@@ -1,71 +1,35 @@
 """Guess a project's setup and check commands from its files. Nothing is executed."""
 
-import json
-import re
-from contextlib import suppress
+import shutil
+from collections.abc import Callable
 from pathlib import Path
 
-from postroom.core.files import read_text
+from postroom.runners.trial.candidates import compiled, node, python, ruby, tasks
+from postroom.runners.trial.candidates.compiled import CHECKS
+from postroom.runners.trial.candidates.folder import Folder
+from postroom.runners.trial.candidates.node import NODE_INSTALLS
 from postroom.runners.trial.model import Commands
 
-NODE_INSTALLS = {
-    "pnpm-lock.yaml": "pnpm install --frozen-lockfile",
-    "yarn.lock": "yarn install --frozen-lockfile",
-    "bun.lock": "bun install --frozen-lockfile",
-    "package-lock.json": "npm ci",
-}
-CHECKS = {
-    "Cargo.toml": "cargo test",
-    "go.mod": "go test ./...",
-    "gradlew": "./gradlew test",
-    "mvnw": "./mvnw test",
-    "pom.xml": "mvn test",
-}
+__all__ = ["CHECKS", "NODE_INSTALLS", "find", "is_project"]
+
+_ECOSYSTEMS = (node, python, ruby, compiled)
+_MANIFESTS = [*tasks.FILES, *(name for each in _ECOSYSTEMS for name in each.MANIFESTS)]
 
 
-def find(folder: Path, *, root: Path) -> list[Commands]:
+def find(folder: Path, *, root: Path, is_installed: Callable[[str], object] = shutil.which) -> list[Commands]:
     """Return what to try in a project's folder, best first. `root` is that of its repository."""
-    return [found] if (found := _guess(folder)).check else []
+    project = Folder(folder, root, is_installed)
+    ecosystems = [(each.SUFFIXES, found) for each in _ECOSYSTEMS if (found := each.find(project))]
+    if len(ecosystems) > 1:  # the main language first
+        ecosystems.sort(key=lambda each: -sum(path.suffix in each[0] for path in project.files))
+    native = [commands for _, found in ecosystems for commands in found]
+    setup = native[0].setup if native else ""
+    preferred, others = ([Commands(setup, check) for check in checks] for checks in tasks.find(project))
+    beside = [each for each in native if each.setup == setup]  # these share a workspace
+    return list(dict.fromkeys([*preferred, *beside, *others, *native]))
 
 
 def is_project(folder: Path) -> bool:
     """Return whether a folder has a project's own manifest or test target."""
-    return bool(_guess(folder).check)
-
-
-def _guess(root: Path) -> Commands:
-    """Prefer a Makefile's target, since it is the project's own idea of a check."""
-    found = _node(root) or _python(root) or Commands(check=_by_file(root, CHECKS))
-    makefile = "\n".join(_read(root / name) for name in ("GNUmakefile", "makefile", "Makefile"))
-    for target in ("check", "test"):
-        if re.search(rf"^(?:[\w.-]+ +)*{target}(?: +[\w.-]+)* *:(?!:?=)", makefile, re.MULTILINE):
-            return found._replace(check=f"make {target}")
-    return found
-
-
-def _node(root: Path) -> Commands | None:
-    with suppress(ValueError):
-        match json.loads(_read(root / "package.json")):
-            case {"scripts": {"test": str(script)}} if "no test specified" not in script:
-                setup = _by_file(root, NODE_INSTALLS) or "npm install --no-package-lock"
-                manager = setup.split()[0]
-                return Commands(setup=setup, check="bun run test" if manager == "bun" else f"{manager} test")
-    return None
-
-
-def _python(root: Path) -> Commands | None:
-    if not any("pytest" in _read(root / name) for name in ("pyproject.toml", "pytest.ini", "setup.cfg", "tox.ini")):
-        return None
-    setup = _by_file(root, {"uv.lock": "uv sync --locked", "poetry.lock": "poetry install"})
-    return Commands(setup=setup, check=f"{setup.split()[0]} run pytest" if setup else "python3 -m pytest")
-
-
-def _by_file(root: Path, commands: dict[str, str]) -> str:
-    return next((command for name, command in commands.items() if (root / name).exists()), "")
-
-
-def _read(file: Path) -> str:
-    try:
-        return read_text(file)
-    except (OSError, ValueError):
-        return ""
+    has_manifest = Folder(folder, folder, shutil.which).first(*_MANIFESTS)
+    return bool(has_manifest and folder.name not in python.TEST_FOLDERS and find(folder, root=folder))

@@ -1,0 +1,42 @@
+"""Tell from its text what a script of make, just or npm does."""
+
+import re
+from collections.abc import Mapping
+
+_TESTS = re.compile(
+    r"\b(py\.?test|unittest|nose2|tox|nox|jest|vitest|_?mocha|ava|tape?|uvu|jasmine|karma|bnt|rspec|ctest|bats|phpunit"
+    r"|nextest|gotestsum)\b(?![.-]\w)|\s--test\b|\b(go|cargo|bun|deno|mix|dotnet|swift|hatch|rake|ng|\w+\.py|mvnw?"
+    r"|gradlew?|npm|pnpm|yarn|\w+-scripts)\)? +(run +)?test\b",
+    re.IGNORECASE,
+)
+_LINTS = re.compile(
+    r"lint|\b(ruff|flake8|pyflakes|pycodestyle|black|isort|mypy|pyright|pre-commit|twine|prettier|biome|xo|standard"
+    r"|tsc|clippy|vet|(go|rust)?fmt|rubocop|shellcheck)\b|\b(cargo|poetry|\w+\.py) check\b",
+    re.IGNORECASE,
+)
+_UNFIT = re.compile(r"\b(docker|podman|sudo|tox|nox|audit|playwright|cypress|ptw|nodemon|(xdg-)?open)\b(?![.-])")
+
+
+def expand(name: str, scripts: Mapping[str, str], reference: str) -> str:
+    """Return a script with all that it refers to. The pattern `reference` finds the names, which may end in `*`."""
+    names = [name]
+    for each in names:
+        for word in re.findall(reference, scripts.get(each, "")):
+            start, star, _ = word.partition("*")
+            found = [other for other in scripts if other.startswith(start)] if star and start else [word]
+            names += [other for other in found if other in scripts and other not in names]
+    return "\n".join(scripts.get(each, "") for each in names)
+
+
+def runs_tests(script: str) -> bool:
+    return bool(_TESTS.search(re.sub(r"\b(install|echo)\b[^\n;&|]*", "", script)))
+
+
+def only_lints(script: str) -> bool:
+    """A linter may object to the trial's broken code, and so pass for a test."""
+    return bool(_LINTS.search(script)) and not runs_tests(script)
+
+
+def is_unfit(script: str) -> bool:
+    """Whether it needs more than a workspace, such as containers or every Python, or can fail without a change."""
+    return bool(_UNFIT.search(script))
