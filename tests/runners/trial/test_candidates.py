@@ -63,7 +63,7 @@ def candidates(tmp_path):
         ),
         (
             SCRIPT
-            | {"tox.ini": "[testenv]\ndeps =\n  mock # why\n  py27: six\n  -r{toxinidir}/requirements/ci.txt"}
+            | {"tox.ini": "[testenv]\ndeps =\n  mock # why\n  py27: six\n  poetry\n  -r{toxinidir}/requirements/ci.txt"}
             | {"requirements/ci.txt": "pytest"},
             "",
             f"{PIP} -e . -r requirements/ci.txt mock",

@@ -29,7 +29,7 @@ _SECRET = re.compile(
 _OUTSIDE = re.compile(
     r"(HTTPS?|ALL|NO|FTP|NPM_CONFIG(_HTTPS)?)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY|DBUS_.*"
     r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX)_HOME|CLAUDE_CONFIG_DIR"
-    r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR",
+    r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR|UV_PROJECT_ENVIRONMENT|CONDA_PREFIX",
     re.IGNORECASE,
 )
 """Variables that name a place or a proxy that the sandbox lacks."""
@@ -147,7 +147,10 @@ class Sandbox:
 
 
 def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:
-    """Java reads neither HOME nor the proxy variables, and Yarn and Node have their own."""
+    """Java reads neither HOME nor the proxy variables, and Yarn has its own.
+
+    NODE_USE_ENV_PROXY is not set: with it, Node 22 warns at every start, which fails tests that read stderr.
+    """
     url, direct = f"http://127.0.0.1:{PROXY_PORT}", "localhost,127.0.0.1,::1"
     java = [f"-D{kind}.proxyHost=127.0.0.1 -D{kind}.proxyPort={PROXY_PORT}" for kind in ("http", "https")]
     java += [f'-Duser.home="{home}"', "-Daether.connector.http.useSystemProperties=true"]
@@ -155,7 +158,6 @@ def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:
         **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), url),
         **dict.fromkeys(("NO_PROXY", "no_proxy"), direct),
         **dict.fromkeys(("YARN_HTTP_PROXY", "YARN_HTTPS_PROXY"), url),
-        "NODE_USE_ENV_PROXY": "1",
         "JAVA_TOOL_OPTIONS": " ".join([given.get("JAVA_TOOL_OPTIONS", ""), *java]).strip(),
         "HOME": str(home),
     }

@@ -10,7 +10,8 @@ Kind = Literal["extra", "group", "poetry", "pdm", "file", "packages"]
 _TEST = re.compile(r"(unit)?test(s|ing)?")
 _DEVELOPMENT = re.compile(r"dev|develop(ment)?|lint(ers?|ing)?|style|typing")
 _REQUIREMENTS = re.compile(r"((tests?|requirements)/)?[^/]*requirements[^/]*\.(txt|pip)|requirements/[^/]*\.txt")
-_PACKAGE = re.compile(r"\w[\w.-]*(\[[\w, -]*\])? *([<>=!~;].*)?")
+_PACKAGE = re.compile(r"(?!poetry|pdm|pipenv)\w[\w.-]*(\[[\w, -]*\])? *([<>=!~;][^{]*)?")
+"""A plain requirement: no installer, and none of tox's conditions or substitutions."""
 
 
 class Need(NamedTuple):
@@ -37,10 +38,10 @@ def find(folder: Folder) -> Needs:
     used = list(_in_environments(folder, declared))
     tests = [each for each in declared if _is_for(each, _TEST)]
     development = [each for each in declared if _is_for(each, _DEVELOPMENT)]
-    tests += [each for each in used if not (tests and each.kind == "packages")]
-    if not any(each.has_pytest for each in tests):
-        tests += [each for each in (*development, *declared, *used) if each.has_pytest][:1]
     base = [each for each in declared if each.name == "requirements.txt"]
+    tests += [each for each in used if not (tests and each.kind == "packages")]
+    if not any(each.has_pytest for each in (*base, *tests)):
+        tests += [each for each in (*development, *declared, *used) if each.has_pytest][:1]
     return Needs(_unique([*base, *tests]), _unique([*base, *tests, *development]))
 
 
@@ -107,5 +108,5 @@ def _in_environments(folder: Folder, declared: list[Need]) -> Iterator[Need]:
         "file": [re.sub(r"^-r *(\{tox\w+\}/)?", "", each) for each in lines],
     }
     yield from (each for each in declared if each.name in named.get(each.kind, ()))
-    if packages := [each for each in lines if _PACKAGE.fullmatch(each) and "{" not in each]:
+    if packages := [each for each in lines if _PACKAGE.fullmatch(each)]:
         yield Need("packages", "test", packages)
