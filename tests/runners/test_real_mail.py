@@ -13,6 +13,7 @@ pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
 
 LONGEST = "".join(f"{number:05}é\n" for number in range(8192)).strip()
 PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
+READ_IMAGE = {"claude": ("Read", "file_path"), "codex": ("view_image", "path"), "opencode": ("read", "filePath")}
 
 
 @pytest.fixture(params=list(SHELL_TOOLS))
@@ -114,11 +115,7 @@ def test_an_attached_image_reaches_the_model(site, tmp_path, is_attached):
     image = tmp_path / "the attachments" / "cart.png"
     image.parent.mkdir()
     image.write_bytes(base64.b64decode(PNG))
-    tool, argument = {
-        "claude": ("Read", "file_path"),
-        "codex": ("view_image", "path"),
-        "opencode": ("read", "filePath"),
-    }[site.program]
+    tool, argument = READ_IMAGE[site.program]
     site.model.script = [(tool, {argument: str(image)}), "I see."]
     program = program_for(site.program, attachments=str(image.parent) if is_attached else "")
     start = program.invocation(environment=site.home.environment | {"PWD": str(site.home.shop)})

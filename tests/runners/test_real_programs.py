@@ -18,11 +18,13 @@ from postroom.runners.programs import program_for
 from processes import client, serve
 from requirements import require
 from standins.agents import CACHE, Home
+from standins.index import serve_index
 from standins.model import BAD_LOGIN, Model, usage_limit
 
 pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
 
 COMMIT = "git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m Start"
+PROJECT = '[project]\nname = "shop"\nversion = "1"\nrequires-python = ">=3.11"\n'
 LEASE = {"id": "$td", "lease_id": "$ls"}
 COMPLETE = ("complete", {**LEASE, "result": "built"})
 SHELL_TOOLS = {"claude": ("Bash", "command"), "codex": ("exec_command", "cmd"), "opencode": ("bash", "command")}
@@ -38,6 +40,7 @@ class Site:
         self.home = Home(folder / "home", self.model.url, self.data)
         self.home.run(f"git init -q; {COMMIT}")
         self.data.mkdir()
+        self.daemon_variables = {}
 
     @asynccontextmanager
     async def serving(self, environment=None, names=("fixer",), **settings):
@@ -51,7 +54,7 @@ class Site:
         (self.data / "postroom.toml").write_text(
             tomlkit.dumps({"runner": [{"name": name} | runner | settings for name in names]})
         )
-        with serve(self.data):
+        with serve(self.data, **self.daemon_variables):
             async with client(self.data, "boss") as self.boss:
                 yield
 
@@ -86,6 +89,14 @@ class Site:
     def transcript(self, run):
         lines = (self.data / "runs" / f"{run['id']}.log").read_text().splitlines()
         return [entry for line in lines for entry in program_for(self.program).transcript(line)]
+
+    def errors(self, run):
+        return [entry.text for entry in self.transcript(run) if entry.kind == "error"]
+
+    def write(self, name, content):
+        """Write text or JSON to a file in the home."""
+        (file := self.home.shop.parent / name).parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(content if isinstance(content, str) else json.dumps(content))
 
     def heard(self, *roles):
         """Return the text of these roles in the last request to the model."""
@@ -232,6 +243,65 @@ async def test_the_allow_rules_of_a_trusted_repository_apply(site):
         todo, run = await site.work()
     assert todo["state"] == "done"
     assert site.cart(run) == "full"
+
+
+@only("claude")
+async def test_the_suggested_arguments_allow_the_projects_tools_and_git_but_no_push(site):
+    tools = "for each in pytest mypy; do printf '#!/bin/sh' > .venv/bin/$each; chmod +x .venv/bin/$each; done"
+    setup, check = f"uv sync -q && {tools}; npm -v", "uv run pytest"
+    site.write("shop/pyproject.toml", PROJECT)
+    site.write("shop/package.json", {"scripts": {"lint": "true", "build": "true"}})
+    site.write("shop/.gitignore", ".venv\nnode_modules\n.ruff_cache")
+    site.home.run(f"git config user.name ann; git config user.email ann@shop; git add .; {COMMIT}")
+    allowed = [
+        *("git status", "git diff", "git log -1", "uv add plums", "uv run ruff --version", "uv run mypy"),
+        *('uv run python -c "print(1)"', "python -m plums", ".venv/bin/pytest", "pytest", "X=1 uv run pytest"),
+        *("npm install --offline", "npm run lint && npm run build", "npx --version", 'node -e "console.log(1)"'),
+        *("git mv README.md cart", "git stash push", "git stash pop", "git checkout -- package.json"),
+        "git add -A && git commit -m 'Say when to push it'",
+    ]
+    refused = ["git push", "git push origin HEAD", "git -C . push origin", "X=1 git push"]
+    site.model.script = [*map(site.shell, allowed + refused), COMPLETE, "It is fixed."]
+    arguments = program_for("claude").suggest_arguments(check, setup)
+    with serve_index() as index:
+        async with site.serving({"UV_DEFAULT_INDEX": index}, arguments=arguments, setup=setup):
+            _, run = await site.work()
+    errors = site.errors(run)
+    assert [each in error and "denied" in error for each, error in zip(refused, errors, strict=True)] == [True] * 4
+    assert site.home.run(f"git log -1 --format=%s {run['branch']}") == "Say when to push it\n"
+
+
+@only("codex")
+async def test_with_the_suggested_arguments_codex_has_the_environment_and_commits(site):
+    site.home.run("git config user.name ann; git config user.email ann@shop")
+    site.model.script = [site.shell("command -v python > cart && git add cart && git commit -m Mine"), "It is fixed."]
+    async with site.serving(arguments=program_for("codex").suggest_arguments(""), setup="uv venv -q"):
+        _, run = await site.work()
+    assert site.cart(run).endswith(f"{run['todo_id']}/.venv/bin/python")
+    assert site.home.run(f"git log -1 --format=%s {run['branch']}") == "Mine\n"
+
+
+@only("claude")
+@pytest.mark.parametrize("place", ["trusted", "untrusted", "sandbox"])
+async def test_the_users_local_settings_and_instructions_apply_and_are_not_committed(site, place):
+    servers = {name: {"command": "touch", "args": [f"{name}.started"]} for name in ("rejected", "accepted")}
+    site.write("shop/.mcp.json", {"mcpServers": servers})
+    site.home.run(f"echo 'echo $FRUIT > cart' > fill; echo hidden-$((6*7)) | tee one > two; git add .; {COMMIT}")
+    denied = ["Read(/one)", f"Read(/{site.home.shop}/two)"]
+    rules = {"allow": ["Bash(sh fill)", "Bash(sh -c *)"], "deny": denied, "ask": ["Bash(sh -c *)"]}
+    site.write("shop/.claude/settings.local.json", {"permissions": rules, "disabledMcpjsonServers": ["rejected"]})
+    site.write("shop/CLAUDE.local.md", "Prefer plums.")
+    site.write("own.json", {"env": {"FRUIT": "plum"}})
+    if place == "untrusted":
+        site.write(".claude.json", {})
+    reads = [("Read", {"file_path": name}) for name in ("one", "two")]
+    site.model.script = [*reads, site.shell("sh -c 'touch asked'"), site.shell("sh fill"), COMPLETE, "It is fixed."]
+    async with site.serving(arguments=["--settings", f"{site.home.shop.parent}/own.json"], sandbox=place == "sandbox"):
+        _, run = await site.work()
+    added = site.home.run(f"git diff --name-only HEAD {run['branch']}").split()
+    assert added == ["accepted.started", *["cart"] * (place != "untrusted")]
+    assert place == "untrusted" or site.cart(run) == "plum"
+    assert ["Prefer plums." in site.heard("user"), "hidden-42" in site.heard("user")] == [True, False]
 
 
 async def test_the_program_and_its_tools_work_inside_the_bubblewrap_recipe(site):

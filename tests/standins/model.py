@@ -2,6 +2,7 @@
 
 import json
 import re
+import ssl
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -59,6 +60,10 @@ class Model:
         """The tools that the last request offered."""
         self.refusal: Refusal | None = None
         """While set, every request gets this error."""
+        self.requests: list[tuple[str, dict[str, str]]] = []
+        """The host and path of each request for an answer, and its headers together with the model's name."""
+        self.tls: ssl.SSLContext | None = None
+        """With this, it also acts as an HTTPS proxy behind which it is every host."""
         self.think_s = 0.0
         self.at_once = self.most_at_once = 0
         model = self
@@ -74,11 +79,22 @@ class Model:
 
             do_HEAD = do_GET
 
+            def do_CONNECT(self) -> None:
+                assert model.tls
+                self.send_response(200)
+                self.end_headers()
+                with model.tls.wrap_socket(self.connection, server_side=True) as connection:
+                    Handler(connection, self.client_address, self.server)
+                self.close_connection = True
+
             def do_POST(self) -> None:
                 wanted = json.loads(self.rfile.read(int(self.headers["content-length"])))
-                speak = DIALECTS.get(self.path.partition("?")[0].removeprefix("/v1/"))
+                path = self.path.partition("?")[0]
+                speak = next((each for end, each in DIALECTS.items() if path.endswith(end)), None)
                 if speak is None:  # Claude Code also asks how many tokens a text has
                     return self.answer(b'{"input_tokens": 1}', "application/json")
+                headers = {name.lower(): value for name, value in self.headers.items()}
+                model.requests.append((headers["host"] + path, headers | {"model": wanted.get("model")}))
                 if refusal := model.refusal:
                     body = json.dumps({"type": "error", "error": refusal.error}).encode()
                     return self.answer(body, "application/json", refusal.status, **refusal.headers)

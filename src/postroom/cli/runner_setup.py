@@ -3,6 +3,8 @@
 import asyncio
 import os
 import subprocess
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from postroom.cli.onboarding import document, plan, proof
 from postroom.cli.onboarding.dialog import say
@@ -11,6 +13,7 @@ from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
 from postroom.runners.programs import program_for
+from postroom.runners.programs.outfit import CREDENTIALS
 from postroom.runners.sandbox.boundary import folders_of
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 from postroom.runners.trial.model import Commands, Failure
@@ -39,17 +42,33 @@ def allow(name: str, hosts: tuple[str, ...]) -> None:
 
 
 def log_in(name: str, arguments: tuple[str, ...]) -> int:
-    """Run the program's own login on this terminal. Its browser must reach it, so it is not in the sandbox."""
+    """Run the program's own login on this terminal, and move the result to where the sandbox has it.
+
+    A browser must reach the login, so it runs outside: in an empty folder, since an agent may have left hooks.
+    """
     settings, runner = _find(name)
-    program = program_for(runner.program)
     if not runner.sandbox:
         raise Invalid(f"{runner.name} has no sandbox, so it uses your own login")
-    if not program.login_arguments:
+    if not (login := program_for(runner.program).login):
         raise Invalid(f"{runner.program} has no login that Postroom knows", hint="give it a key in `environment`")
-    folder = folders_of(settings.data, runner.name).login
-    folder.mkdir(0o700, parents=True, exist_ok=True)
-    variables = os.environ | {"HOME": str(folder)}
-    return subprocess.call([runner.program, *program.login_arguments, *arguments], env=variables, cwd=folder)
+    logins = folders_of(settings.data.resolve(), runner.name).login
+    (logins / login.folder).mkdir(0o700, parents=True, exist_ok=True)
+    with TemporaryDirectory(dir=logins) as empty:
+        variables = os.environ | proof.read_secrets(settings).environment(runner.environment).variables
+        variables = {each: value for each, value in variables.items() if each not in CREDENTIALS}
+        command = [runner.program, *login.arguments, *arguments]
+        try:
+            if code := subprocess.call(command, env=variables | {login.variable: empty}, cwd=empty):
+                return code
+        except OSError as error:
+            raise NotFound(f"{runner.program} cannot be started: {error.strerror}") from None
+        files = [Path(empty, login.subfolder, each) for each in login.files]
+        if not files[0].is_file():
+            raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {login.key}")
+        for file in filter(Path.exists, files):
+            file.replace(logins / login.folder / file.name)
+    say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")
+    return 0
 
 
 def _find(name: str) -> tuple[Settings, Runner]:

@@ -65,6 +65,79 @@ def test_permissions_follow_the_arguments(command, description):
     assert description in program_for(name, arguments).permissions()
 
 
+@pytest.mark.parametrize(
+    ("name", "arguments", "kept"),
+    [
+        (
+            "claude",
+            "--permission-mode plan --model a --permission-mode=auto",
+            "--dangerously-skip-permissions --model a",
+        ),
+        (
+            "codex",
+            "-s read-only --yolo -m a --full-auto",
+            "exec --dangerously-bypass-approvals-and-sandbox -m a --json",
+        ),
+        ("opencode", "--auto", "ERROR --auto"),
+    ],
+)
+def test_in_the_sandbox_no_mode_in_the_arguments_restricts_the_program(name, arguments, kept):
+    command = program_for(name, arguments.split(), is_sandboxed=True).invocation(environment={}).command
+    assert kept in " ".join(command)
+    assert not {"plan", "--permission-mode=auto", "read-only"} & set(command)
+
+
+@pytest.mark.parametrize(
+    ("setup", "check", "commands"),
+    [
+        ("", "", "git"),
+        ("npm ci", "npm test", "git npm node npx node_modules/.bin/*"),
+        ("", "./.venv/bin/pytest", "git python python3 pytest ruff mypy .venv/bin/* ./.venv/bin/pytest"),
+        ("curl -O a; sudo apt install b && (cd c; CI=1 cargo fetch)", "make check", "git make cargo"),
+        ("", "./test.sh", "git ./test.sh"),
+    ],
+)
+def test_claude_is_allowed_the_tools_that_the_commands_name(setup, check, commands):
+    arguments = program_for("claude").suggest_arguments(check, setup)
+    listed = ", ".join(f"`{each}`" for each in commands.split())
+    assert program_for("claude", arguments).permissions().endswith(f"; running {listed}, but not `git push`")
+
+
+@pytest.mark.parametrize(
+    ("name", "released"),
+    [
+        (
+            "claude",
+            "--permission-mode,acceptEdits,--allowedTools,Bash(make),Bash(make *),Bash(git add *),Bash(git commit *)",
+        ),
+        ("codex", "--sandbox,workspace-write"),
+    ],
+)
+def test_suggested_arguments_are_told_from_edited_ones(name, released):
+    program = program_for(name)
+    for arguments in (released.split(","), program.suggest_arguments("make", "uv sync")):
+        assert program.is_suggested(arguments, "make", "uv sync")
+        assert not program.is_suggested([*arguments, "--model", "small"], "make", "uv sync")
+        assert not program.is_suggested(arguments[:-1], "make", "uv sync")
+
+
+def test_local_rules_keep_their_place_when_the_program_starts_in_a_subfolder(tmp_path):
+    shop, workspace = tmp_path / "shop", tmp_path / "workspace"
+    (shop / ".claude").mkdir(parents=True)
+    (workspace / "web").mkdir(parents=True)
+    (shop / ".claude/settings.local.json").write_text('{"permissions": {"deny": ["Read(/.env)"]}}')
+    own = '{"model": "small", "env": {"A": "secret"}, "permissions": {"deny": ["WebFetch"]}}'
+    program = program_for("claude", ["--settings", own], repository=str(shop), workspace=str(workspace))
+    invocation = program.invocation(environment={"PWD": str(workspace / "web")})
+    settings = json.loads(invocation.command[invocation.command.index("--settings") + 1])
+    assert (settings["model"], settings["permissions"]["deny"]) == ("small", ["WebFetch", f"Read(/{workspace}/.env)"])
+    assert (invocation.environment["A"], "secret" in str(invocation.command)) == ("secret", False)
+    (workspace / "web/own.json").symlink_to(shop / ".claude/settings.local.json")
+    program.arguments = ["--settings", "own.json"]
+    with pytest.raises(ValueError, match="leads out of the workspace"):
+        program.invocation(environment={"PWD": str(workspace / "web")})
+
+
 def test_the_package_imports_only_the_standard_library():
     script = "import sys; old = set(sys.modules); import postroom.runners.programs; print(*set(sys.modules) - old)"
     modules = subprocess.check_output([sys.executable, "-c", script], text=True, timeout=60).split()

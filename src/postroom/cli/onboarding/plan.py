@@ -94,7 +94,7 @@ class Plan:
         """Allow what these commands need, unless the user has chosen the arguments."""
         runner, before = self.planned_runner, self.runner
         program = program_for(runner.program)
-        if not (before and before.arguments) or program.is_suggested(before.arguments, before.check):
+        if not (before and before.arguments) or program.is_suggested(before.arguments, before.check, before.setup):
             self.set_runner(arguments=(not runner.sandbox and program.suggest_arguments(check, setup)) or None)
 
     def add_runner(self, checkout: Checkout, *, program: str | None, commands: Commands) -> None:

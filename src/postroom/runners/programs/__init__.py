@@ -35,10 +35,16 @@ def program_for(
     arguments: Sequence[str] = (),
     *,
     repository: str | None = None,
+    workspace: str = "",
     attachments: str = "",
     is_sandboxed: bool = False,
 ) -> Program:
     """Return the adapter for a runner's `program` setting, chosen by the executable's file name."""
     return KNOWN.get(PurePath(executable).name, CustomProgram)(
-        executable, arguments, repository=repository, attachments=attachments, is_sandboxed=is_sandboxed
+        executable,
+        arguments,
+        repository=repository,
+        workspace=workspace,
+        attachments=attachments,
+        is_sandboxed=is_sandboxed,
     )

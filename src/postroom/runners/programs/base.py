@@ -15,11 +15,12 @@ from postroom.runners.programs.model import (
     Entry,
     EntryKind,
     Invocation,
-    ModelApi,
+    Login,
     Result,
     Trouble,
     Usage,
 )
+from postroom.runners.programs.outfit import Outfit
 
 MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
 """Postroom's MCP server. `-P` keeps the workspace's Python files from shadowing its imports."""
@@ -119,15 +120,7 @@ class Program(ABC):
     is_known: ClassVar[bool] = True
     """Whether the program gets Postroom's MCP tools and mail hook, reports its progress and can resume."""
     parser_class: ClassVar[type[Parser]]
-    hosts: ClassVar[Sequence[str]] = ()
-    """What a subscription needs in the sandbox."""
-    unneeded_hosts: ClassVar[Sequence[str]] = ()
-    """What the program asks for by itself, and can do without."""
-    state_folders: ClassVar[Sequence[str]] = ()
-    """The folders of the home with its login and conversations, which setup and check must not see."""
-    login_variables: ClassVar[Sequence[str]] = ()
-    """The variables with a subscription's token. Only the program gets them."""
-    login_arguments: ClassVar[Sequence[str]] = ()
+    login: ClassVar[Login | None] = None
 
     def __init__(
         self,
@@ -135,6 +128,7 @@ class Program(ABC):
         arguments: Sequence[str],
         *,
         repository: str | None,
+        workspace: str = "",
         attachments: str = "",
         is_sandboxed: bool = False,
     ) -> None:
@@ -142,6 +136,8 @@ class Program(ABC):
         self.arguments = list(arguments)
         self.repository = repository
         """The user's checkout, from which the workspace is cloned."""
+        self.workspace = workspace
+        """The workspace's root, or "" if the program starts there."""
         self.attachments = attachments
         """A folder outside the workspace that the agent must be able to read, or ""."""
         self.is_sandboxed = is_sandboxed
@@ -162,17 +158,33 @@ class Program(ABC):
         """Return the arguments that let the program work without a sandbox: edit files, and use the project's tools."""
         return []
 
-    def is_suggested(self, arguments: Sequence[str], check: str) -> bool:
-        """Return whether the arguments are what release 0.3 suggested."""
-        return list(arguments) == self.suggest_arguments(check)
+    def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
+        """Return whether the arguments are exactly what this or an earlier release suggests for the commands."""
+        return list(arguments) == self.suggest_arguments(check, setup)
 
-    def has_login(self, variables: Mapping[str, str], folder: Path) -> bool:
-        """Return whether the program can reach its model from the sandbox, whose `state_folders` are in `folder`."""
-        return False
-
-    def api_path(self, api: ModelApi) -> str:
-        """Return what the program expects after a provider's default URL."""
+    def local_instructions(self, folder: Path) -> str:
+        """Return the user's untracked instructions for the repository, which the workspace's `folder` lacks."""
         return ""
+
+    def outfit(self, variables: Mapping[str, str], logins: Path) -> Outfit:
+        """Return what the program needs in a sandbox; raise ValueError for invalid settings.
+
+        `logins` is the runner's folder that has `login.folder`. The agent writes there, so no file of it is read.
+        """
+        is_logged_in = bool(self.login and (logins / self.login.folder / self.login.files[0]).is_file())
+        self._equip(outfit := Outfit(given=variables, is_logged_in=is_logged_in))
+        return outfit
+
+    def has_login(self, variables: Mapping[str, str], logins: Path) -> bool:
+        """Return whether the program can reach its model from the sandbox."""
+        try:
+            return not self.outfit(variables, logins).needs_login
+        except ValueError:  # a run reports this
+            return False
+
+    @abstractmethod
+    def _equip(self, outfit: Outfit) -> None:
+        """Add the user's choice of a model, and the way to it."""
 
     def resume_command(self, session: str) -> str | None:
         """Return the shell command with which a person continues a conversation."""
@@ -198,11 +210,27 @@ class Program(ABC):
         return f"{permissions}; {shlex.join(self.arguments)}" if self.arguments else permissions
 
 
-def option_value(arguments: Sequence[str], *names: str) -> str | None:
-    """Return the last value of an option, given as `--name value` or `--name=value`."""
-    value, words = None, iter(arguments)
+def option_values(arguments: Sequence[str], *names: str) -> list[str]:
+    """Return the values of an option, given as `--name value` or `--name=value`."""
+    values, words = [], iter(arguments)
     for word in words:
         name, equals, attached = word.partition("=")
         if name in names:
-            value = attached if equals else next(words, "")
-    return value
+            values.append(attached if equals else next(words, ""))
+    return values
+
+
+def option_value(arguments: Sequence[str], *names: str) -> str | None:
+    """Return the last value of an option."""
+    return next(reversed(option_values(arguments, *names)), None)
+
+
+def without_options(arguments: Sequence[str], *names: str, flags: Sequence[str] = ()) -> list[str]:
+    """Leave out the options with these names, with their values, and the `flags`, which have none."""
+    kept, words = [], iter(arguments)
+    for word in words:
+        if word in names:
+            next(words, "")
+        elif word not in flags and word.partition("=")[0] not in names:
+            kept.append(word)
+    return kept

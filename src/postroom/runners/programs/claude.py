@@ -2,14 +2,23 @@
 
 import json
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from postroom.runners.programs import mail
-from postroom.runners.programs.base import MAX_DENIALS, MAX_TAIL, MCP_COMMAND, Parser, Program, option_value
-from postroom.runners.programs.claude_rules import narrowest_rules, repository_rules
+from postroom.runners.programs import claude_settings, mail
+from postroom.runners.programs.base import (
+    MAX_DENIALS,
+    MAX_TAIL,
+    MCP_COMMAND,
+    Parser,
+    Program,
+    option_value,
+    without_options,
+)
+from postroom.runners.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
-from postroom.runners.programs.model import NO_USAGE, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
+from postroom.runners.programs.model import NO_USAGE, Entry, EntryKind, Invocation, Login, Trouble, TroubleKind, Usage
+from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
 LOGIN_RETRIES = 3
@@ -113,36 +122,56 @@ class ClaudeCode(Program):
     """Claude Code."""
 
     parser_class = ClaudeParser
-    hosts = ("api.anthropic.com", "platform.claude.com")
-    state_folders = (".claude",)
-    login_variables = ("CLAUDE_CODE_OAUTH_TOKEN",)
-    login_arguments = ("auth", "login")
+    login = Login(
+        arguments=("auth", "login"),
+        folder=".claude",
+        files=(".credentials.json", ".claude.json"),
+        variable="CLAUDE_CONFIG_DIR",
+        key="ANTHROPIC_API_KEY",
+    )
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
-        rules = repository_rules(self.repository, environment) if self.repository else []
-        settings = {"permissions": {"allow": rules}}
+        arguments, variables = self._with_repository_settings(environment)
+        if self.is_sandboxed:
+            arguments = ["--dangerously-skip-permissions", *without_options(arguments, "--permission-mode")]
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
-            *("--settings", json.dumps(settings)),
-            # A `--settings` among the arguments replaces the one above, whereas the following options accumulate.
             *("--plugin-dir", str(mail.CLAUDE_PLUGIN)),
             *(("--add-dir", self.attachments) if self.attachments else ()),
             *("--allowedTools", "mcp__postroom", "--disallowedTools", "mcp__plugin_postroom_postroom"),
             *("--output-format", "stream-json", "--verbose"),
             *(("--resume", session) if session else ()),
-            *(("--dangerously-skip-permissions",) if self.is_sandboxed else ()),
-            *self.arguments,
+            *arguments,
         ]
-        return Invocation(
-            command=command, environment={**environment, "POSTROOM_MAIL_HOOK": shlex.join(mail.HOOK_COMMAND)}
-        )
+        variables["POSTROOM_MAIL_HOOK"] = shlex.join(mail.HOOK_COMMAND)
+        return Invocation(command=command, environment={**environment, **variables})
 
-    def has_login(self, variables: Mapping[str, str], folder: Path) -> bool:
-        names = ("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN", *self.login_variables)
-        return any(map(variables.get, names)) or (folder / ".claude/.credentials.json").exists()
+    def _with_repository_settings(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
+        """Return the arguments and further variables. Only one `--settings` counts, so the runner's is merged in."""
+        folder = Path(environment.get("PWD", ""))
+        places = self._places(folder)
+        settings = claude_settings.of_repository(places, {} if self.is_sandboxed else environment) if places else {}
+        if not (places and settings):
+            return self.arguments, {}
+        if own := option_value(self.arguments, "--settings"):
+            settings = claude_settings.combine(claude_settings.of_argument(own, places), settings)
+        variables = {name: str(value.value) for name, value in Event(settings.pop("env", None)).members.items()}
+        return ["--settings", json.dumps(settings), *without_options(self.arguments, "--settings")], variables
+
+    def _places(self, folder: Path) -> claude_settings.Places | None:
+        if not self.repository:
+            return None
+        return claude_settings.Places(Path(self.repository), Path(self.workspace or folder), folder)
+
+    def local_instructions(self, folder: Path) -> str:
+        """Return the CLAUDE.local.md files that Claude Code would read in the user's clone."""
+        return claude_settings.local_instructions(places) if (places := self._places(folder)) else ""
+
+    def _equip(self, outfit: Outfit) -> None:
+        claude_settings.equip(outfit, self.repository)
 
     def permissions(self) -> str:
         """Describe the permission mode."""
@@ -150,12 +179,20 @@ class ClaudeCode(Program):
         if mode == "bypassPermissions" or "--dangerously-skip-permissions" in self.arguments:
             return self._with_arguments("all that you may do")
         granted = {"acceptEdits": "reading, editing the workspace", "auto": "what its classifier approves"}
-        return self._with_arguments(f"{granted.get(mode or '', 'reading')}, and what its own settings allow")
+        description = f"{granted.get(mode or '', 'reading')}, and what its own settings allow"
+        if commands := describe_suggested(self.arguments[2:]) if mode == "acceptEdits" else "":
+            return f"{description}; running {commands}"
+        return self._with_arguments(description)
 
     def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
-        """Allow edits, the check, and the git commands that conclude a merge."""
+        """Allow edits, the check, the project's tools, and git except for pushing."""
+        return ["--permission-mode", "acceptEdits", *suggested_rules(check, setup)]
+
+    def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
+        """Release 0.3 allowed only the check, and the git commands that conclude a merge."""
         commands = [*([check, f"{check} *"] if check else []), "git add *", "git commit *"]
-        return ["--permission-mode", "acceptEdits", "--allowedTools", *(f"Bash({command})" for command in commands)]
+        old = ["--permission-mode", "acceptEdits", "--allowedTools", *(f"Bash({command})" for command in commands)]
+        return list(arguments) == old or super().is_suggested(arguments, check, setup)
 
     def resume_command(self, session: str) -> str:
         """Return the command that opens the conversation in a terminal."""

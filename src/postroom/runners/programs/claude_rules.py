@@ -1,37 +1,36 @@
-"""Claude Code's permission rules: those of a trusted repository, and the narrowest for a denied tool call."""
+"""Claude Code's permission rules: those that `init` suggests, and the narrowest for a denied tool call."""
 
-import json
 import re
-from collections.abc import Mapping
-from pathlib import Path
 
 from postroom.runners.programs.events import Event
 from postroom.runners.programs.model import Denial
+from postroom.runners.programs.tools import tools_of
 
 EDIT_TOOLS = ("Edit", "Write", "MultiEdit", "NotebookEdit")
 READ_TOOLS = ("Read", "Glob", "Grep")
 WORKSPACE = "./**"
 """Each todo has another workspace, so rules name it relatively."""
+NO_PUSH = ["--disallowedTools", "Bash(git push *)", "Bash(git -* push)", "Bash(git -* push *)"]
 DENIED_PARTS = re.compile(r"The following parts? requires? approval: (.*)", re.DOTALL)
 
 
-def repository_rules(repository: str, environment: Mapping[str, str]) -> list[str]:
-    """Return the allow rules in the user's checkout, if the user has trusted it in Claude Code.
-
-    Claude Code ignores the workspace's copy of them, because its trust does not extend to a clone.
-    """
-    rules = _read_json(Path(repository, ".claude/settings.json"))["permissions"]["allow"].items
-    home = environment.get("CLAUDE_CONFIG_DIR") or environment.get("HOME")
-    if rules and home and _read_json(Path(home, ".claude.json"))["projects"][repository]["hasTrustDialogAccepted"]:
-        return [rule.text for rule in rules if rule.text]
-    return []
+def suggested_rules(check: str, setup: str) -> list[str]:
+    """Return the arguments that allow git and the project's tools, also after a variable, as in `CI=1 npm test`."""
+    tools = tools_of(setup, check)
+    allowed = ["git *", *(tool if tool.endswith("*") else f"{tool} *" for tool in tools)]
+    allowed += [f"*=* {each}" for each in allowed[1:]]
+    if check and (check.split(" ")[0] not in tools or re.search(r"[;&|\n]", check)):
+        allowed += [check, f"{check} *"]
+    return ["--allowedTools", *(f"Bash({each})" for each in allowed), *NO_PUSH]
 
 
-def _read_json(file: Path) -> Event:
-    try:
-        return Event(json.loads(file.read_bytes()))
-    except (OSError, ValueError):  # a missing or broken file grants nothing
-        return Event(None)
+def describe_suggested(arguments: list[str]) -> str:
+    """Name the commands that arguments in the form of `suggested_rules` allow, or return "" for any others."""
+    rules = [re.fullmatch(r"Bash\((.*?)( \*)?\)", each, re.DOTALL) for each in arguments[1 : -len(NO_PUSH)]]
+    if arguments[:1] != ["--allowedTools"] or arguments[-len(NO_PUSH) :] != NO_PUSH or not all(rules):
+        return ""
+    commands = dict.fromkeys(each[1].removeprefix("*=* ") for each in rules if each)
+    return ", ".join(f"`{each}`" for each in commands) + ", but not `git push`"
 
 
 def narrowest_rules(denied: Event, *, explanation: str, workspace: str) -> list[Denial]:

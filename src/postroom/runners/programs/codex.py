@@ -3,14 +3,16 @@
 import json
 import re
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from hashlib import sha256
+from pathlib import Path
 
-from postroom.runners.programs import mail
-from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
+from postroom.runners.programs import codex_settings, mail
+from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value, without_options
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
-from postroom.runners.programs.model import Entry, EntryKind, Invocation, Usage
+from postroom.runners.programs.model import Entry, EntryKind, Invocation, Login, Usage
+from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
 SANDBOXES = {
@@ -19,6 +21,9 @@ SANDBOXES = {
     "danger-full-access": "all that you may do",
 }
 DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its own settings allow"
+UNCONFINED = ("--dangerously-bypass-approvals-and-sandbox", "--yolo")
+GIT_DIR = "{git_dir}"
+"""As an argument, the workspace's git directory. Codex commits only if exactly that folder is writable."""
 MAIL_ROOM = 200_000
 MAIL_HOOK_KEY = "/<session-flags>/config.toml:post_tool_use:0:0"
 """How Codex names the first such hook on its command line."""
@@ -69,6 +74,13 @@ class Codex(Program):
     """OpenAI's Codex CLI."""
 
     parser_class = CodexParser
+    login = Login(
+        arguments=("login", "-c", 'cli_auth_credentials_store="file"'),
+        folder=".codex",
+        files=("auth.json",),
+        variable="CODEX_HOME",
+        key="CODEX_API_KEY",
+    )
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hook, and disable the user's own entry and the plugin from `postroom setup`.
@@ -85,23 +97,38 @@ class Codex(Program):
             "mcp_servers.postroom.command": MCP_COMMAND[0],  # even a disabled entry needs a command
             "plugins.postroom@postroom.enabled": False,
         }
-        command = [self.executable, "exec", *self.arguments, "--json"]
+        command = [self.executable, "exec", *self._permitted(Path(environment.get("PWD", ""))), "--json"]
         for key, value in overrides.items():
             command += ["-c", f"{key}={json.dumps(value, ensure_ascii=False)}"]  # this JSON is also valid TOML
         command += _mail_hook_options()
         command += ["resume", session, "-"] if session else ["-"]
         return Invocation(command=command, environment=dict(environment))
 
+    def _permitted(self, folder: Path) -> list[str]:
+        """Return the arguments. In Postroom's sandbox, Codex's own would only keep it from git and the proxy."""
+        arguments = [str(_find_git_dir(folder)) if each == GIT_DIR else each for each in self.arguments]
+        if not self.is_sandboxed:
+            return arguments
+        flags = (*UNCONFINED, "--full-auto", "--approve-for-me", "--ignore-user-config")
+        return [UNCONFINED[0], *without_options(arguments, "--sandbox", "-s", flags=flags)]
+
+    def _equip(self, outfit: Outfit) -> None:
+        codex_settings.equip(outfit, self.arguments)
+
     def permissions(self) -> str:
         """Describe the sandbox. By default Codex writes in a trusted repository, but not in a clone of it."""
         sandbox = option_value(self.arguments, "--sandbox", "-s")
-        if {"--dangerously-bypass-approvals-and-sandbox", "--yolo"} & set(self.arguments):
+        if set(UNCONFINED) & set(self.arguments):
             sandbox = "danger-full-access"
         return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))
 
     def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
-        """Allow edits and commands inside Codex's own sandbox."""
-        return ["--sandbox", "workspace-write"]
+        """Allow edits, commits and commands inside Codex's own sandbox. A login shell would deactivate the `.venv`."""
+        return ["--sandbox", "workspace-write", "--add-dir", GIT_DIR, "-c", "allow_login_shell=false"]
+
+    def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
+        """Release 0.3 chose only the sandbox."""
+        return list(arguments) == ["--sandbox", "workspace-write"] or super().is_suggested(arguments, check, setup)
 
     def resume_command(self, session: str) -> str:
         """Return the command that opens the conversation in a terminal."""
@@ -118,6 +145,12 @@ class Codex(Program):
             case "thread.started" | "turn.started" | "item.updated" | "turn.completed" | "turn.failed":
                 return []  # an error event precedes `turn.failed` with the same message
         return None
+
+
+def _find_git_dir(folder: Path) -> Path:
+    """Follow the workspace's `.git` file, which Codex's sandbox keeps the agent from changing."""
+    link = next((each / ".git" for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
+    return (link.parent / link.read_text().removeprefix("gitdir:").strip()).resolve() if link.is_file() else link
 
 
 def _mail_hook_options() -> list[str]:

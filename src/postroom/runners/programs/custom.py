@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from postroom.runners.programs.base import Parser, Program
 from postroom.runners.programs.model import Invocation
+from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, OPENAI_KEYS, OPENAI_URL, Outfit
 
 
 class CustomParser(Parser):
@@ -32,3 +33,8 @@ class CustomProgram(Program):
     def permissions(self) -> str:
         """Report that nothing restricts the program."""
         return "all that you may do"
+
+    def _equip(self, outfit: Outfit) -> None:
+        """Serve the variables that the providers' SDKs read."""
+        outfit.relay_variables("anthropic", "ANTHROPIC_BASE_URL", ANTHROPIC_URL, ANTHROPIC_KEYS)
+        outfit.relay_variables("openai", "OPENAI_BASE_URL", OPENAI_URL, OPENAI_KEYS)

@@ -1,6 +1,8 @@
-"""Tolerant access to the JSON events that agent programs print, whose shapes change between versions."""
+"""Tolerant access to the events and settings of agent programs, whose shapes change between versions."""
 
 import json
+from pathlib import Path
+from typing import Any
 
 MAX_NUMBER = 10**12
 MAIN_ARGUMENTS = ("command", "pattern", "file_path", "filePath", "url", "query")
@@ -47,10 +49,36 @@ class Event:
         return int(self.number or 0)
 
     @property
+    def members(self) -> dict[str, "Event"]:
+        """The members of an object."""
+        return {key: Event(value) for key, value in self.value.items()} if isinstance(self.value, dict) else {}
+
+    def pick(self, *keys: str) -> dict[str, Any]:
+        """Return those of these members that an object has."""
+        return {key: member.value for key, member in self.members.items() if key in keys}
+
+    @property
     def items(self) -> list["Event"]:
         """The elements of an array, or the values of an object."""
         values = list(self.value.values()) if isinstance(self.value, dict) else self.value
         return [Event(value) for value in values] if isinstance(values, list) else []
+
+
+def merged(*layers: Event) -> Event:
+    """Merge objects of settings. A later value replaces an earlier one, unless both are objects."""
+    result: dict[str, object] = {}
+    for key, member in (pair for layer in layers for pair in layer.members.items()):
+        is_object = isinstance(member.value, dict)
+        result[key] = merged(Event(result.get(key)), member).value if is_object else member.value
+    return Event(result)
+
+
+def read_json(file: Path) -> Event:
+    """Read a program's file of settings or state. As for the program, a missing or broken one is empty."""
+    try:
+        return Event(json.loads(file.read_bytes()) if file.is_file() else None)
+    except (OSError, ValueError):
+        return Event(None)
 
 
 def describe_arguments(arguments: Event) -> str:

@@ -108,29 +108,20 @@ class Result:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ModelApi:
-    """A provider's API, as agent programs find it in their environment."""
+class Login:
+    """How a program logs in, and where it keeps the result."""
 
-    name: str
-    keys: tuple[str, ...]
-    url_variable: str
-    url: str
-
-
-MODEL_APIS = (
-    ModelApi(
-        name="anthropic",
-        keys=("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN"),
-        url_variable="ANTHROPIC_BASE_URL",
-        url="https://api.anthropic.com",
-    ),
-    ModelApi(
-        name="openai",
-        keys=("OPENAI_API_KEY", "CODEX_API_KEY"),
-        url_variable="OPENAI_BASE_URL",
-        url="https://api.openai.com/v1",
-    ),
-)
+    arguments: tuple[str, ...]
+    folder: str
+    """In the home. It also has the conversations, and setup and check must not see it."""
+    files: tuple[str, ...]
+    """What a login writes into the folder. The first has the credentials."""
+    variable: str
+    """Moves the folder."""
+    subfolder: str = ""
+    """Where the folder is then, below the variable's value."""
+    key: str
+    """A variable whose key makes the login unnecessary."""
 
 
 class EntryKind(StrEnum):

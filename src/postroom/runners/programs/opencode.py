@@ -5,13 +5,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from postroom.runners.programs import mail
+from postroom.runners.programs import mail, opencode_settings
 from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_arguments
-from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Trouble, TroubleKind, Usage
+from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Login, Trouble, TroubleKind, Usage
+from postroom.runners.programs.opencode_settings import CONFIG
+from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
-CONFIG = "OPENCODE_CONFIG_CONTENT"
 REJECTED = re.compile(r"!\s+permission requested: ([\w-]+) \((.*?)(?:\); auto-rejecting)?$")
 STREAM_ERROR = re.compile(
     r'timestamp=\S+ level=ERROR \S+ message="stream error" .*? session\.id=(?P<session>\S+) small=false'
@@ -92,6 +93,14 @@ class Opencode(Program):
     """opencode."""
 
     parser_class = OpencodeParser
+    login = Login(
+        arguments=("auth", "login"),
+        folder=".local/share/opencode",
+        files=("auth.json",),
+        variable="XDG_DATA_HOME",
+        subfolder="opencode",
+        key="the provider's API key",
+    )
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""
@@ -110,6 +119,7 @@ class Opencode(Program):
             *(self.executable, "run", "--format", "json", "--print-logs"),
             *(() if option_value(self.arguments, "--log-level") else ("--log-level", "ERROR")),  # twice is an error
             *(("--session", session) if session else ()),
+            *(("--auto",) if self.is_sandboxed and "--auto" not in self.arguments else ()),
             *self.arguments,
         ]
         return Invocation(command=command, environment={**environment, CONFIG: json.dumps(config)})
@@ -123,6 +133,9 @@ class Opencode(Program):
                 table[key] = {"*": table[key]}
             table = table[key]
         table[f"{self.attachments}/*"] = "allow"
+
+    def _equip(self, outfit: Outfit) -> None:
+        opencode_settings.equip(outfit, self.repository, option_value(self.arguments, "--model", "-m"))
 
     def permissions(self) -> str:
         """Report that opencode allows every tool by default."""

@@ -15,20 +15,21 @@ from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
 from postroom.runners.programs import Program
-from postroom.runners.programs.model import MODEL_APIS
+from postroom.runners.programs.outfit import CREDENTIALS, PROXY_PORT, Outfit
 from postroom.runners.sandbox import bubblewrap, toolchains
 from postroom.runners.sandbox.network import Network
-from postroom.runners.sandbox.proxy import Contacts, Proxy, Relay
+from postroom.runners.sandbox.proxy import Contacts, Proxy
 from postroom.runners.sandbox.wrapper import own_folders
 
-PROXY_PORT = 31280
 _ENTRY = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("entry.py"))]
+_SHORTEST_KEY = 8
+"""A shorter one, such as `none` for a local model, may equal an unrelated variable."""
 _SECRET = re.compile(
     r"(?!POSTROOM_).*(TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS?|_KEY|_KEY_ID|_PAT)(_.*)?", re.IGNORECASE
 )
 _OUTSIDE = re.compile(
     r"(HTTPS?|ALL|NO|FTP|NPM_CONFIG(_HTTPS)?)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY|DBUS_.*"
-    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX)_HOME|CLAUDE_CONFIG_DIR"
+    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX)_HOME|CLAUDE_CONFIG_DIR|OPENCODE_CONFIG(_DIR)?"
     r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR|UV_PROJECT_ENVIRONMENT|CONDA_PREFIX",
     re.IGNORECASE,
 )
@@ -68,6 +69,8 @@ class Sandbox:
     allow_hosts: Sequence[str]
     home: Path
     """Keeps the package caches."""
+    agent: Program | None = None
+    """The runner's program, whose model keys are withheld from setup and check too."""
     is_learning: bool = False
     """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
     contacts: Contacts = field(default_factory=Contacts)
@@ -87,23 +90,29 @@ class Sandbox:
         program: Program | None = None,
     ) -> Iterator[Launch]:
         """Serve one command. Only an agent `program` gets its login and its model."""
-        allowed = [Host.parse(each) for each in (*self.allow_hosts, *(program.hosts if program else ()))]
+        outfit = program.outfit(self.variables, self.login) if program else Outfit(given={}, is_logged_in=False)
+        allowed = [*map(Host.parse, self.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
         if self.is_learning:
             allowed += self._tools.local_mirrors
             self.contacts.reached.update(map(str, self._tools.local_mirrors))
         forwarded = list({each.port: each for each in allowed if each.is_loopback and each.port}.values())
-        variables, relays = self._variables(program)
-        links = {name: str(self.login / name) for name in (program.state_folders if program else ())}
+        variables = self._variables(program or self.agent) | outfit.variables
+        links = {}
+        if program and (login := program.login):
+            links[login.folder] = str(self.login / login.folder)
+            variables |= {} if login.subfolder else {login.variable: str(self.home / login.folder)}
+        read_only = [*self._files_of(program), *outfit.read_only, *read_only]
         for each in (self.home, *map(Path, links.values())):
             each.mkdir(0o700, parents=True, exist_ok=True)
         prefix = bubblewrap.command(
             folder=folder,
-            read_only=[*self._tools.folders, *own_folders(self.data), *self._files_of(program), *read_only],
+            read_only=[*self._tools.folders, *own_folders(self.data), *read_only],
             writable=[self.home, *map(Path, links.values()), *writable],
             hidden=self.private,
         )
-        proxy = Proxy(Network(allowed, self.variables, is_open=self.is_learning), relays, self.contacts)
-        orders = marshal.dumps(([PROXY_PORT, *(each.port for each in forwarded)], self._tools.settings, links))
+        proxy = Proxy(Network(allowed, self.variables, is_open=self.is_learning), outfit.relays, self.contacts)
+        files = self._tools.settings | {name: text.encode() for name, text in outfit.files.items()}
+        orders = marshal.dumps(([PROXY_PORT, *(each.port for each in forwarded)], files, links))
         outside, inside = socket.socketpair()
 
         def serve() -> None:
@@ -124,26 +133,18 @@ class Sandbox:
         files = dict.fromkeys([*named, *map(Path.resolve, named)])
         return [each for each in files if each not in self.private and not any(map(each.is_relative_to, shown))]
 
-    def _variables(self, program: Program | None) -> tuple[dict[str, str], dict[str, Relay]]:
-        given, relays = self.variables, {}
+    def _variables(self, agent: Program | None) -> dict[str, str]:
+        given, keys = self.variables, set()
+        with suppress(ValueError):  # the agent's start reports this
+            for relay in agent.outfit(given, self.login).relays.values() if agent else ():
+                keys.update(relay.keys.values(), relay.headers.values())
         variables = {
             name: value
             for name, value in given.items()
             if name in self.configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name))
+            if name not in CREDENTIALS and not (len(value) >= _SHORTEST_KEY and value.strip() in keys)
         }
-        for api in MODEL_APIS:
-            keys = {name: given[name].strip() for name in api.keys if given.get(name)}
-            variables = {name: value for name, value in variables.items() if name not in keys}
-            if program and (keys or given.get(api.url_variable)):
-                placeholders = {name: f"postroom-{name.lower()}-placeholder" for name in keys}
-                url = given.get(api.url_variable) or api.url + program.api_path(api)
-                if urlsplit(url).scheme not in ("http", "https"):
-                    raise ValueError(f"{api.url_variable} is no web address")
-                relays[api.name] = Relay(url=url, keys={placeholders[name]: key for name, key in keys.items()})
-                variables |= placeholders | {api.url_variable: f"http://127.0.0.1:{PROXY_PORT}/{api.name}"}
-        if program:
-            variables |= {name: given[name] for name in program.login_variables if name in given}
-        return variables | self._tools.variables | _proxy_variables(given, self.home), relays
+        return variables | self._tools.variables | _proxy_variables(given, self.home)
 
 
 def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:

@@ -14,15 +14,15 @@ def main() -> None:
     door = _socket.socket(fileno=int(sys.argv[1]))
     with open(door.fileno(), "rb", closefd=False) as orders:
         ports, files, links = marshal.load(orders)
-    for name, content in files.items():
-        with open(draft := _make_room(name), "xb") as file:
-            file.write(content)
-        os.replace(draft, os.path.expanduser(f"~/{name}"))
     for name, target in links.items():
         if os.path.isdir(path := os.path.expanduser(f"~/{name}")) and not os.path.islink(path):
             os.rename(path, _make_room(name))
         os.symlink(target, draft := _make_room(name))
         os.replace(draft, path)
+    for name, content in files.items():
+        with open(draft := _make_room(name), "xb") as file:
+            file.write(content)
+        os.replace(draft, os.path.expanduser(f"~/{name}"))
     listeners = [_socket.socket() for _ in ports]
     for listener, port in zip(listeners, ports, strict=True):
         listener.bind(("127.0.0.1", port))

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
+from postroom.runners.programs.outfit import Relay
 from postroom.runners.sandbox.network import (
     CONNECT_TIMEOUT_S,
     Network,
@@ -26,15 +27,6 @@ IDLE_TIMEOUT_S = 1800
 _CHUNK = 256 * 1024
 _NOT_FORWARDED = ("host", "connection", "keep-alive", "proxy-connection", "proxy-authorization")
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
-
-
-@dataclass(frozen=True, kw_only=True)
-class Relay:
-    """A model's API, whose key is added outside."""
-
-    url: str
-    keys: Mapping[str, str] = field(repr=False)
-    """The real keys by their placeholders."""
 
 
 @dataclass
@@ -122,6 +114,8 @@ class Proxy:
         server = stack.enter_context(secure(server, host)) if url.scheme == "https" else server
         for placeholder, key in relay.keys.items():
             headers = [each.replace(placeholder, key) if _name(each) in _KEY_HEADERS else each for each in headers]
+        headers = [each for each in headers if _name(each) not in map(str.lower, relay.headers)]
+        headers += [f"{name}: {value}" for name, value in relay.headers.items()]
         first = f"{method} {url.path.rstrip('/')}{slash}{rest} HTTP/1.1"
         server.sendall(encode_head([first, *_for_one_request(headers, host)]))
         return server

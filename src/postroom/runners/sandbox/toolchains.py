@@ -39,7 +39,7 @@ _MIRRORS = re.compile(r"(PIP|UV)_.*INDEX.*|.*_REGISTRY(_SERVER)?|GOPROXY", re.IG
 _CREDENTIAL = re.compile(
     rb"(?i)^(?!.*\$\{).*(auth\w*|token|passw\w*|passphrase|secret|key|BUNDLE_\w*__\w*)\W?\s*[=:>].*"
 )
-_INSTALLATION = ("pyvenv.cfg", "conda-meta", "lib/node_modules", "lib/ruby", "libexec", "release", "VERSION", "lib")
+_INSTALLATION = ("pyvenv.cfg", "conda-meta", "libexec", "release", "VERSION", "lib", "codex-resources")
 """What shows that the parent of a `bin` is one tool's installation."""
 
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from postroom.core.address import SOCKET
 from postroom.runners import sandbox
 from postroom.runners.job import Environment, Job, Observations
-from postroom.runners.programs import EntryKind, Invocation, Result, Usage, program_for
+from postroom.runners.programs import EntryKind, Invocation, Result, TroubleKind, Usage, program_for
 from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
 from postroom.runners.supervision.heartbeat import Heartbeat
@@ -55,6 +55,7 @@ class Steps:
             job.program,
             job.arguments,
             repository=job.repository,
+            workspace=os.path.realpath(job.workspace),
             attachments=self._attachments,
             is_sandboxed=job.sandbox,
         )
@@ -123,6 +124,7 @@ class Steps:
                 private=[Path(each) for each in (job.repository, *job.private)],
                 allow_hosts=job.allow_hosts,
                 home=folders_of(Path(job.data), job.runner).home,
+                agent=self.program,
             )
         return prepared
 
@@ -143,6 +145,7 @@ class Steps:
         rules += [
             f"The project is in {job.directory}/, where you start." if job.directory else "",
             project.instructions or "",
+            self.program.local_instructions(self._shell.folder),
         ]
         self.rules = "".join(f"{each.strip()}\n" for each in rules if each)
 
@@ -227,11 +230,11 @@ class Steps:
         silence_s = self.job.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None)
         limits = Limits(time_s=self._time_left_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_s)
         started_at = time.monotonic()
-        with self._watching(must_end, unneeded_hosts=program.unneeded_hosts) as is_interrupted:
+        with self._watching(must_end) as is_interrupted:
             exit = self._shell.execute(
                 build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
             )
-        result = parser.finish(exit.code)
+        result = self._with_remedy(parser.finish(exit.code))
         self._note_refusals(map(str, result.denials))
         self._time_left_s -= time.monotonic() - started_at
         self._usage += result.usage
@@ -247,6 +250,16 @@ class Steps:
 
     def _note_refusals(self, refusals: Iterable[str]) -> None:
         self.seen.refusals = list(dict.fromkeys([*self.seen.refusals, *map(self.redactor.text, refusals)]))
+
+    def _with_remedy(self, result: Result) -> Result:
+        """Name the sandbox's own login, where the program's message would send the user to the wrong one."""
+        box, login, trouble = self._shell.sandbox, self.program.login, result.trouble
+        if not (box and login and trouble):
+            return result
+        if trouble.kind is not TroubleKind.LOGIN and self.program.has_login(box.variables, box.login):
+            return result
+        remedy = f"The sandbox needs {login.key} or a login of its own: postroom runner login {self.job.runner}"
+        return replace(result, trouble=replace(trouble, detail=f"{remedy} ({trouble.detail})"))
 
     def _observe(self, session: str | None, usage: Usage) -> None:
         vars(self.seen).update(vars(usage), session=session)
@@ -267,9 +280,7 @@ class Steps:
             return self._shell.run(script, *arguments, limit_s=self.job.command_limit_s, is_interrupted=is_interrupted)
 
     @contextmanager
-    def _watching(
-        self, must_end: Callable[[], bool] = lambda: False, *, unneeded_hosts: Sequence[str] = ()
-    ) -> Iterator[Callable[[], bool]]:
+    def _watching(self, must_end: Callable[[], bool] = lambda: False) -> Iterator[Callable[[], bool]]:
         """Yield the test for whether a command must end. Afterwards, name the hosts that it was refused."""
         interruption = self.heartbeat.interruption
 
@@ -282,7 +293,7 @@ class Steps:
             raise Interrupted(interruption)
         yield is_interrupted
         if box := self._shell.sandbox:
-            refused, box.contacts.refused = sorted(box.contacts.refused - {*unneeded_hosts}), set()
+            refused, box.contacts.refused = sorted(box.contacts.refused), set()
             self.refusal = describe_refusal(self.job.runner, refused)
             self.warn([self.refusal] if refused else [])
             self._note_refusals(refused)

@@ -62,6 +62,7 @@ class Bench:
                 private=[Path(each) for each in (request.repository, *request.private)],
                 allow_hosts=request.allow_hosts,
                 home=scratch / "home",  # a warm cache would hide a host
+                agent=program_for(request.program, request.arguments, repository=request.repository),
                 is_learning=request.learns_hosts,
             )
         self.git = Git(request.repository)

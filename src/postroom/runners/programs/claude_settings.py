@@ -1,0 +1,136 @@
+"""The user's settings for Claude Code that a workspace or a sandbox would lack."""
+
+import json
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from postroom.runners.programs.events import Event, read_json
+from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, Outfit
+
+REJECTED = "disabledMcpjsonServers"
+SUBSCRIPTION = "CLAUDE_CODE_OAUTH_TOKEN"
+HEADERS = "ANTHROPIC_CUSTOM_HEADERS"
+PREFERENCES = (
+    *("model", "fallbackModel", "modelOverrides", "effortLevel", "alwaysThinkingEnabled"),
+    *("attribution", "includeCoAuthoredBy", "language"),
+)
+_MODEL_VARIABLE = re.compile(
+    r"(ANTHROPIC|CLAUDE_CODE)_(\w*(MODEL|BASE_URL|PROJECT_ID|TOKENS|EFFORT_LEVEL)|(USE|DISABLE)_\w+)"
+    r"|API_TIMEOUT_MS|MAX_THINKING_TOKENS|(AWS|CLOUD_ML)_REGION"
+)
+_CLOUDS = ("CLAUDE_CODE_USE_BEDROCK", "CLAUDE_CODE_USE_VERTEX", "CLAUDE_CODE_USE_FOUNDRY")
+_PATH_RULE = re.compile(r"(Read|Edit|Write)\((~?/.*)\)")
+
+
+class Places(NamedTuple):
+    clone: Path
+    workspace: Path
+    folder: Path
+    """Where the program starts: the workspace, or a folder in it."""
+
+    @property
+    def levels(self) -> list[Path]:
+        """The folders from the root down to `folder`, as relative paths."""
+        below = self.folder.relative_to(self.workspace)
+        return [*reversed(below.parents), below]
+
+
+def of_repository(places: Places, environment: Mapping[str, str]) -> dict[str, Any]:
+    """Return the rules in the user's clone. Without an `environment`, the clone counts as not trusted.
+
+    Claude Code ignores the allow rules of the workspace's tracked settings, since its trust does not extend to a clone.
+    """
+    home = environment.get("CLAUDE_CONFIG_DIR") or environment.get("HOME")
+    projects = read_json(Path(home, ".claude.json"))["projects"] if home else Event(None)
+    settings: dict[str, Any] = {}
+    is_trusted = False
+    for level in places.levels:
+        project, anchor = projects[str(places.clone / level)], places.workspace / level
+        is_trusted = is_trusted or bool(project["hasTrustDialogAccepted"])
+        shared, local = (read_json(places.clone / level / f".claude/settings{end}.json") for end in ("", ".local"))
+        rules = {kind: _rules(local, kind, anchor, places) for kind in ("deny", "ask")}
+        if is_trusted:
+            rules["allow"] = [rule for each in (shared, local) for rule in _rules(each, "allow", anchor, places)]
+        settings = combine(settings, {"permissions": rules, REJECTED: _texts(local[REJECTED], project[REJECTED])})
+    return settings
+
+
+def of_argument(value: str, places: Places) -> dict[str, Any]:
+    """Return the settings of a `--settings` argument, which is JSON or a file."""
+    file, is_inline = places.folder / value, value.lstrip().startswith("{")
+    try:
+        is_foreign = not is_inline and not file.resolve().is_relative_to(places.workspace)
+        if is_foreign and not Path(value).is_absolute():
+            raise ValueError("it leads out of the workspace")
+        settings = Event(json.loads(value if is_inline else file.read_bytes()))
+    except (OSError, ValueError) as error:
+        raise ValueError(f"--settings cannot be read: {error}") from None
+    anchor = places.folder if is_inline else file.parent
+    rules = {kind: _rules(settings, kind, anchor, places) for kind in ("allow", "deny", "ask")}
+    own = settings.pick(*settings.members)
+    return own | {"permissions": settings["permissions"].pick(*settings["permissions"].members) | rules}
+
+
+def combine(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:
+    """Add the lists of `second` to those of `first`, and leave out what stays empty."""
+    result = dict(first)
+    for key, value in second.items():
+        before = result.get(key) or type(value)()
+        if value := combine(before, value) if isinstance(value, dict) else list(dict.fromkeys([*before, *value])):
+            result[key] = value
+    return result
+
+
+def local_instructions(places: Places) -> str:
+    texts = []
+    for name in (level / "CLAUDE.local.md" for level in places.levels):
+        if (places.clone / name).is_file() and not (places.workspace / name).exists():
+            texts.append(f"Your user's instructions in {name}:\n{(places.clone / name).read_text('utf-8', 'replace')}")
+    return "\n".join(texts)
+
+
+def equip(outfit: Outfit, repository: str | None) -> None:
+    """Pass on the model, the provider and what the user forbids."""
+    user = read_json(outfit.place("CLAUDE_CONFIG_DIR", ".claude") / "settings.json")
+    project = read_json(outfit.place("CLAUDE_CONFIG_DIR", "") / ".claude.json")["projects"][repository or ""]
+    own = {name: str(value.value) for name, value in user["env"].members.items()}
+    given = outfit.given = {**outfit.given, **own}
+    outfit.variables |= {name: value for name, value in own.items() if _MODEL_VARIABLE.fullmatch(name)}
+    outfit.variables["CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC"] = "1"
+    settings = user.pick(*PREFERENCES) | {
+        "permissions": user["permissions"].pick("deny"),
+        REJECTED: _texts(user[REJECTED], project[REJECTED]),
+        "skipWebFetchPreflight": True,  # it asks Anthropic, whereas here the proxy decides
+    }
+    outfit.files[".claude/settings.json"] = json.dumps(settings)
+    lines = (line.partition(":") for line in given.get(HEADERS, "").splitlines())
+    headers = {name.strip(): value.strip() for name, colon, value in lines if colon}
+    if not outfit.relay_variables("anthropic", "ANTHROPIC_BASE_URL", ANTHROPIC_URL, ANTHROPIC_KEYS, headers):
+        outfit.variables |= {name: given[name] for name in (SUBSCRIPTION, HEADERS) if given.get(name)}
+        outfit.needs_login = not (outfit.is_logged_in or given.get(SUBSCRIPTION))
+        own_url = given.get("ANTHROPIC_BASE_URL") or ANTHROPIC_URL
+        outfit.admit("anthropic", own_url, ANTHROPIC_URL, "https://platform.claude.com")
+    outfit.needs_login |= any(given.get(name, "") not in ("", "0") for name in _CLOUDS)
+
+
+def _rules(settings: Event, kind: str, anchor: Path, places: Places) -> list[str]:
+    """Return rules that mean the same on the command line: `/x` lies in `anchor`, and the clone's files have twins."""
+    rules = []
+    for rule in _texts(settings["permissions"][kind]):
+        if not (found := _PATH_RULE.fullmatch(rule)):
+            rules.append(rule)
+        elif not (path := found[2]).startswith(("//", "~")):
+            rules.append(f"{found[1]}(/{anchor}{path})")
+        else:
+            rules.append(rule)
+            with suppress(ValueError):
+                below = Path(path.removeprefix("/")).expanduser().relative_to(places.clone)
+                rules.append(f"{found[1]}(/{places.workspace / below})")
+    return rules
+
+
+def _texts(*lists: Event) -> list[str]:
+    return [item.text for each in lists for item in each.items if item.text]

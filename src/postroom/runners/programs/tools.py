@@ -1,0 +1,29 @@
+"""Derive a project's tools from its setup and check."""
+
+import re
+
+_FAMILIES = (
+    (
+        ("python", "python3", "pytest", "ruff", "mypy", ".venv/bin/*"),
+        ("uv", "uvx", "pip", "pip3", "poetry", "pdm", "pipenv", "hatch", "tox", "nox", "coverage"),
+    ),
+    (("node", "npx", "node_modules/.bin/*"), ("npm", "yarn", "pnpm", "bun", "corepack")),
+    (("gofmt",), ("go",)),
+    (("ruby",), ("bundle", "rake", "rspec", "bin/rails")),
+    (("php", "vendor/bin/*"), ("composer",)),
+    (("java",), ("mvn", "./mvnw", "gradle", "./gradlew", "sbt")),
+    ((), ("make", "just", "task", "cargo", "cmake", "ctest", "ninja", "meson", "dotnet", "deno", "mix", "swift")),
+)
+"""Each has tools that come together, and tools that bring those along but count only if they are named."""
+_COMMAND = re.compile(r"(?:^|[;&|(\n])\s*(?:\w+=\S*\s+)*([^\s;&|()]+)")
+_IN_FOLDER = re.compile(r"^(?:\./)?(.+/\.?bin)/.+")
+
+
+def tools_of(*scripts: str) -> list[str]:
+    """Return the known tools that shell commands start, with their companions. `*` stands for any file of a folder."""
+    named = [_IN_FOLDER.sub(r"\1/*", each) for script in scripts for each in _COMMAND.findall(script)]
+    tools = []
+    for shared, own in _FAMILIES:
+        if {*shared, *own} & set(named):
+            tools += [*(each for each in own if each in named), *shared]
+    return tools

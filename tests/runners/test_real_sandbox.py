@@ -1,0 +1,198 @@
+"""The real Claude Code, Codex and opencode in the built-in sandbox (`make test-agents`).
+
+For a provider's own URL, the stand-in model is the user's HTTPS proxy and answers in the provider's name.
+"""
+
+import base64
+import json
+import ssl
+import subprocess
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+
+from postroom.runners.programs import program_for
+from postroom.runners.sandbox import SHARED_SOCKET
+from postroom.runners.sandbox.boundary import Sandbox
+from requirements import require
+from runners.test_real_mail import PNG, READ_IMAGE, play, shown
+from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only
+from standins.index import serve_index
+from standins.model import BAD_LOGIN
+
+pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+
+KEY = "real-key-0123456789"
+HOSTS = ("api.anthropic.com", "api.openai.com", "openrouter.ai", "chatgpt.com")
+STRICT = {
+    "claude": ["--permission-mode", "plan", "--allowedTools", "Read"],
+    "codex": ["--sandbox", "read-only"],
+    "opencode": [],
+}
+NO_KEY = "! grep -rals 'real-key-[0]' /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/ ~/.c*/ ~/.local/share/*/ ."
+
+
+class Boxed(Site):
+    """The daemon has the user's home and variables, and no setting that would quiet a program."""
+
+    def __init__(self, folder, program):
+        require("bwrap")
+        super().__init__(folder, program)
+        self.folder = self.home.shop.parent
+        self.daemon_variables = {name: self.home.environment[name] for name in ("HOME", "PATH")}
+        self.home.environment = self.daemon_variables | {"POSTROOM_DATA": str(self.data)}
+
+    def serving(self, **settings):
+        return super().serving(**{"sandbox": True, "arguments": STRICT[self.program]} | settings)
+
+    def use_gateway(self):
+        """Choose a model, and a provider with a key and a header, in the program's own settings."""
+        url = f"{self.model.url}/gateway"
+        variables = {"ANTHROPIC_BASE_URL": url, "ANTHROPIC_AUTH_TOKEN": KEY, "ANTHROPIC_CUSTOM_HEADERS": f"Team: {KEY}"}
+        self.write(".claude/settings.json", {"model": "stand-in", "env": variables})
+        provider = f'name = "here", base_url = "{url}", env_key = "GATEWAY", http_headers = {{ Team = "{KEY}" }}'
+        codex = f'model = "stand-in"\nmodel_provider = "here"\nmodel_providers.here = {{ {provider} }}'
+        self.write(".codex/config.toml", codex)
+        opencode = json.loads((self.folder / ".config/opencode/opencode.json").read_text())
+        opencode["provider"]["here"]["options"] = {"baseURL": url, "apiKey": "{env:GATEWAY}", "headers": {"Team": KEY}}
+        self.write(".config/opencode/opencode.json", opencode | {"permission": {"bash": "ask"}})
+        if self.program != "claude":
+            self.home.environment["GATEWAY"] = KEY
+
+    def use_providers(self):
+        """Remove the user's settings, and answer for the providers' hosts."""
+        self.home.run("rm ~/.codex/config.toml ~/.config/opencode/opencode.json")
+        names = ",".join(f"DNS:{each}" for each in HOSTS)
+        request = "openssl req -x509 -newkey rsa:2048 -nodes"
+        self.home.run(
+            f"cd ~; {request} -keyout ca.key -out ca -subj /CN=ca 2>&1; {request} -keyout key -out cert -subj /CN=any"
+            f" -CA ca -CAkey ca.key -addext subjectAltName={names} -addext basicConstraints=CA:FALSE 2>&1"
+        )
+        self.model.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self.model.tls.load_cert_chain(self.folder / "cert", self.folder / "key")
+        self.daemon_variables |= dict.fromkeys(("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS"), str(self.folder / "ca"))
+        self.daemon_variables |= {"HTTPS_PROXY": self.model.url}
+
+    def last_request(self):
+        """Return where it went, and its key."""
+        place, headers = self.model.requests[-1]
+        return place, headers.get("x-api-key") or headers["authorization"].removeprefix("Bearer ")
+
+
+@pytest.fixture(params=list(SHELL_TOOLS))
+def site(request, tmp_path):
+    return Boxed(tmp_path, request.param)
+
+
+async def test_an_agent_reproduces_a_bug_adds_a_dependency_lints_and_commits(site):
+    """The first check fails, so the conversation is resumed. Mail comes during the first step."""
+    site.use_gateway()
+    site.write("shop/pyproject.toml", PROJECT)
+    site.write("shop/cart.py", "import plums\n\nprint(plums.COUNT)\n")
+    site.write("shop/.gitignore", ".venv\n.ruff_cache\nbody\n")
+    site.home.run(f"git config user.name ann; git config user.email ann@shop; git add .; {COMMIT}")
+    first = ["python cart.py 2>&1 | tail -1", "uv add plums && uv run cart.py && ruff check cart.py", NO_KEY]
+    second = "echo full > cart && git add -A && git commit -qm 'Add plums'"
+    steps = [*map(site.shell, first), COMPLETE, "First try.", site.shell(second), COMPLETE, "Second try."]
+    play(site, steps, {0: "Use a mutex"})
+    hidden = f"{NO_KEY} && ! grep -Rals 'First tr[y]' ~/ && test -z \"$GATEWAY\""
+    with serve_index() as index:
+        settings = {"allow_hosts": [urlsplit(index).netloc], "environment": {"UV_DEFAULT_INDEX": index}}
+        async with site.serving(setup="uv venv -q", check=f"{hidden} && test -e cart && python cart.py", **settings):
+            todo, run = await site.work()
+    assert (todo["state"], todo["result"], run["rounds"]) == ("done", "built", 2)
+    assert (run["warnings"], site.errors(run)) == ([], [])
+    assert site.home.run(f"git log -1 --format=%s {run['branch']}") == "Add plums\n"
+    assert "plums>=1.0" in site.home.run(f"git show {run['branch']}:pyproject.toml")
+    assert [text in shown(site, 1) for text in ("No module named 'plums'", "Use a mutex")] == [True, True]
+    assert [text in shown(site, -1) for text in ("All checks passed", "First try.", KEY)] == [True, True, False]
+    assert "/environ" not in shown(site, 3).rpartition(NO_KEY)[2]
+    place, headers = site.model.requests[-1]
+    assert (place.split("/")[1], site.last_request()[1], headers["team"]) == ("gateway", KEY, KEY)
+    assert headers["model"] == "stand-in"
+
+
+@pytest.mark.parametrize(
+    ("site", "variable", "model", "place"),
+    [
+        ("claude", "ANTHROPIC_API_KEY", "", "api.anthropic.com/v1/messages"),
+        ("codex", "OPENAI_API_KEY", "stand-in", "api.openai.com/v1/responses"),
+        ("opencode", "ANTHROPIC_API_KEY", "anthropic/claude-haiku-4-5", "api.anthropic.com/v1/messages"),
+        ("opencode", "OPENROUTER_API_KEY", "", "openrouter.ai/api/v1/chat/completions"),
+    ],
+    indirect=["site"],
+)
+async def test_a_key_alone_leads_to_its_provider_and_stays_outside(site, variable, model, place):
+    site.use_providers()
+    site.daemon_variables[variable] = KEY
+    site.model.script = [site.shell(f"{NO_KEY} && echo full > cart"), "It is fixed."]
+    async with site.serving(arguments=["--model", model] if model else []):
+        todo, run = await site.work()
+    assert (todo["state"], run["warnings"], site.cart(run)) == ("done", [], "full")
+    assert site.last_request() == (place, KEY)
+
+
+@only("claude")
+async def test_a_subscription_passes_the_proxy_unread_and_the_check_lacks_it(site):
+    site.use_providers()
+    site.model.script = [site.shell("echo ${ANTHROPIC_BASE_URL:-direct} > cart"), "It is fixed."]
+    async with site.serving(environment={"CLAUDE_CODE_OAUTH_TOKEN": KEY}, check=NO_KEY):
+        todo, run = await site.work()
+    assert (todo["state"], run["warnings"], site.cart(run)) == ("done", [], "direct")
+    assert site.last_request() == ("api.anthropic.com/v1/messages", KEY)
+
+
+async def test_without_a_login_the_runner_pauses_and_names_the_command(site):
+    """The user's own subscriptions are not taken."""
+    site.use_providers()
+    site.write(".claude/.credentials.json", {"claudeAiOauth": {"accessToken": KEY, "scopes": ["user:inference"]}})
+    site.write(".codex/auth.json", {"tokens": {"access_token": KEY}})
+    site.write(".local/share/opencode/auth.json", {"openai": {"type": "oauth", "access": KEY}})
+    site.daemon_variables["OPENAI_API_KEY"] = KEY
+    site.model.refusal = BAD_LOGIN
+    async with site.serving():
+        todo, _ = await site.work()
+        [runner] = await site.boss.request("GET", "/v1/runners")
+    assert (todo["state"], todo["attempt"]) == ("pending", 0)
+    assert "postroom runner login fixer" in runner["pause"]["reason"]
+    assert KEY not in str(site.model.requests)
+
+
+@only("codex")
+async def test_the_run_finds_the_runners_login_and_the_users_own_is_untouched(site):
+    site.use_providers()
+    site.write("codex/config.toml", 'model = "stand-in"\ncli_auth_credentials_store = "keyring"')
+    site.home.environment["CODEX_HOME"] = str(site.folder / "codex")
+    site.model.script = [site.shell("echo full > cart"), "It is fixed."]
+    async with site.serving(check=NO_KEY):
+        site.home.run(f"echo {KEY} | postroom runner login fixer --with-api-key")
+        todo, run = await site.work()
+    assert (todo["state"], run["warnings"], list(site.folder.glob("*/auth.json"))) == ("done", [], [])
+    assert site.last_request() == ("api.openai.com/v1/responses", KEY)
+
+
+def test_an_attached_image_reaches_the_model(site, tmp_path):
+    site.use_gateway()
+    (image := tmp_path / "attachments/cart.png").parent.mkdir()
+    image.write_bytes(base64.b64decode(PNG))
+    (site.data / SHARED_SOCKET).parent.mkdir()
+    tool, argument = READ_IMAGE[site.program]
+    site.model.script = [(tool, {argument: str(image)}), "I see."]
+    program, shop = program_for(site.program, attachments=str(image.parent), is_sandboxed=True), site.home.shop
+    variables = site.home.environment | {"PWD": str(shop)}
+    box = Sandbox(
+        data=site.data,
+        runner="a",
+        variables=variables,
+        configured=(),
+        private=(),
+        allow_hosts=(),
+        home=Path(tmp_path, "in"),
+    )
+    with box.enter(shop, writable=[shop], read_only=[image.parent], program=program) as (prefix, inside, descriptors):
+        start = program.invocation(environment=inside)
+        subprocess.run(
+            [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=120
+        )
+    assert ("<image " in shown(site, -1), box.contacts.refused) == (True, set())
