@@ -14,7 +14,7 @@ import pytest
 
 from postroom.runners.programs import program_for
 from postroom.runners.sandbox import SHARED_SOCKET
-from postroom.runners.sandbox.boundary import Sandbox
+from postroom.runners.sandbox.boundary import Sandbox, folders_of
 from requirements import require
 from runners.test_real_mail import PNG, READ_IMAGE, play, shown
 from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only
@@ -157,6 +157,38 @@ async def test_without_a_login_the_runner_pauses_and_names_the_command(site):
     assert (todo["state"], todo["attempt"]) == ("pending", 0)
     assert "postroom runner login fixer" in runner["pause"]["reason"]
     assert KEY not in str(site.model.requests)
+
+
+@pytest.mark.parametrize(
+    ("site", "place"),
+    [
+        ("claude", "api.anthropic.com/v1/messages"),
+        ("codex", "chatgpt.com/backend-api/codex/responses"),
+        ("opencode", "chatgpt.com/backend-api/codex/responses"),
+    ],
+    indirect=["site"],
+)
+async def test_a_stored_subscription_reaches_its_host_and_the_check_lacks_it(site, place):
+    site.use_providers()
+    claims = base64.urlsafe_b64encode(b'{"email": "ann@shop", "exp": 4000000000}').decode().rstrip("=")
+    tokens = {"id_token": f"e30.{claims}.a", "access_token": KEY, "refresh_token": "r", "account_id": "a"}
+    content, arguments = {
+        "claude": ({"claudeAiOauth": {"accessToken": KEY, "expiresAt": 4e12, "scopes": ["user:inference"]}}, []),
+        "codex": (
+            {"tokens": tokens, "last_refresh": "2096-01-01T00:00:00Z"},
+            ["--disable", "enable_request_compression"],
+        ),
+        "opencode": ({"openai": {"type": "oauth", "access": KEY, "refresh": "r", "expires": 4 * 10**12}}, []),
+    }[site.program]
+    login = program_for(site.program).login
+    site.write(folders_of(site.data, "fixer").login / login.folder / login.files[0], content)
+    site.daemon_variables["OPENAI_API_KEY"] = "stray-key"
+    site.write(".config/opencode/opencode.json", {"model": "openai/gpt-5.4"})
+    site.write(".codex/config.toml", 'model = "stand-in"')
+    site.model.script = [site.shell("echo full > cart"), "It is fixed."]
+    async with site.serving(arguments=arguments, check=NO_KEY):
+        todo, run = await site.work()
+    assert (todo["state"], run["warnings"], site.last_request()) == ("done", [], (place, KEY))
 
 
 @only("codex")

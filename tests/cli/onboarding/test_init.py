@@ -53,7 +53,7 @@ def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, 
     assert [source["token"] for source in settings["source"]] == ["gh:bot", f"file:{tmp_path}/token"]
     assert [[source["queue"]] for source in settings["source"]] == [runner["queues"] for runner in settings["runner"]]
     assert len({source["queue"] for source in settings["source"]}) == 2
-    assert "Bash(make test)" in settings["runner"][0]["arguments"]
+    assert "Bash(make *)" in settings["runner"][0]["arguments"]
 
 
 def test_a_refusal_names_its_cause_and_changes_nothing(github, init, tmp_path):

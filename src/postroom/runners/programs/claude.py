@@ -135,7 +135,8 @@ class ClaudeCode(Program):
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
         arguments, variables = self._with_repository_settings(environment)
         if self.is_sandboxed:
-            arguments = ["--dangerously-skip-permissions", *without_options(arguments, "--permission-mode")]
+            others = without_options(arguments, "--permission-mode", flags=["--restricted"])
+            arguments = ["--dangerously-skip-permissions", *others]
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
@@ -154,10 +155,12 @@ class ClaudeCode(Program):
         folder = Path(environment.get("PWD", ""))
         places = self._places(folder)
         settings = claude_settings.of_repository(places, {} if self.is_sandboxed else environment) if places else {}
-        if not (places and settings):
+        if not (places and (settings or self.is_sandboxed)):
             return self.arguments, {}
         if own := option_value(self.arguments, "--settings"):
             settings = claude_settings.combine(claude_settings.of_argument(own, places), settings)
+        if self.is_sandboxed:  # a repository may turn on a sandbox of Claude Code's, with other hosts
+            settings["sandbox"] = {"enabled": False}
         variables = {name: str(value.value) for name, value in Event(settings.pop("env", None)).members.items()}
         return ["--settings", json.dumps(settings), *without_options(self.arguments, "--settings")], variables
 

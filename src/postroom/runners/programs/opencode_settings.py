@@ -43,7 +43,9 @@ def equip(outfit: Outfit, repository: str | None, model: str | None) -> None:
     inline = _parse(given.get(CONFIG) or "{}", CONFIG)
     user = merged(*map(_read, files), inline)
     settings = user.pick(*PREFERENCES)
-    settings["agent"] = {name: each.pick(*AGENT_PREFERENCES) for name, each in user["agent"].members.items()}
+    for name, agent in user["agent"].members.items():
+        prompt = {"prompt": _expand(agent["prompt"].text, outfit, folder)} if agent["prompt"] else {}
+        settings.setdefault("agent", {})[name] = agent.pick(*AGENT_PREFERENCES) | prompt
     if recent := read_json(outfit.place("XDG_STATE_HOME", ".local/state") / "opencode/model.json")["recent"].items:
         settings.setdefault("model", f"{recent[0]['providerID'].text}/{recent[0]['modelID'].text}")
     projects = [_read(Path(repository, name)) for name in ("opencode.json", "opencode.jsonc") if repository]
@@ -76,13 +78,15 @@ def _connect(outfit: Outfit, configured: Event, chosen: set[str], folder: Path) 
         if not (key or outfit.is_logged_in or stored[name]["type"].text == "oauth"):
             keys = (given.get(each, "") for each in variables if each.endswith("_KEY") or (chosen and "TOKEN" in each))
             key = stored[name]["key"].text or next(filter(None, keys), "")
+        table = _without_secrets(own.pick(*own.members))
+        tables |= {name: table} if own else {}
         if not url or "${" in url or not (chosen or key or own):
             continue
-        tables[name] = table = _without_secrets(own.value or {})
         headers = {each: _expand(text.text, outfit, folder) for each, text in own["options"]["headers"].members.items()}
         if key or (own["options"]["baseURL"] and not variables and not outfit.is_logged_in):
             inside = outfit.relay(re.sub(r"[^\w-]", "-", name), url, [key] if key else [], headers)
-            table.setdefault("options", {}).update({"baseURL": inside} | ({"apiKey": placeholder()} if key else {}))
+            options = {"baseURL": inside} | ({"apiKey": placeholder()} if key else {})
+            tables[name] = merged(Event(table), Event({"options": options})).value
         else:
             outfit.admit(name, url, *(CHATGPT_URLS if name == "openai" else ()))
     outfit.needs_login &= not outfit.is_logged_in

@@ -20,6 +20,7 @@ PATTERNS = {
     TroubleKind.CONFIGURATION: (
         r"^error: (unknown option|option '|unexpected argument|invalid value '|the argument '|a value is required)"
         r"|error loading config|failed to load \w+ configuration|configuration is invalid|model.?not.?found"
+        r"|is not in the sandbox's allow_hosts"
     ),
 }
 

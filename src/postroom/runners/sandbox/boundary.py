@@ -134,7 +134,7 @@ class Sandbox:
         return [each for each in files if each not in self.private and not any(map(each.is_relative_to, shown))]
 
     def _variables(self, agent: Program | None) -> dict[str, str]:
-        given, keys = self.variables, set()
+        given, keys = self.variables, set[str]()
         with suppress(ValueError):  # the agent's start reports this
             for relay in agent.outfit(given, self.login).relays.values() if agent else ():
                 keys.update(relay.keys.values(), relay.headers.values())
