@@ -39,6 +39,8 @@ def usage_limit(resets_at: int) -> Refusal:
     return Refusal(429, error, headers)
 
 
+ACCOUNT = {"id": "a", "workspace_backend_origin": "https://chatgpt.com", "account_routing_override": "NO_CONSTRAINT"}
+"""Codex looks a subscription's account up before its first request."""
 RATE_LIMIT = Refusal(429, {"type": "rate_limit_error", "message": "Too many requests"}, {})
 BAD_LOGIN = Refusal(401, {"type": "authentication_error", "message": "Invalid API key"}, {})
 OUTAGE = Refusal(503, {"type": "api_error", "message": "Service unavailable"}, {})
@@ -75,7 +77,7 @@ class Model:
                 """Print nothing."""
 
             def do_GET(self) -> None:
-                self.answer(b'{"data": [], "models": []}', "application/json")
+                self.answer(json.dumps({"data": [], "models": [], "accounts": [ACCOUNT]}).encode(), "application/json")
 
             do_HEAD = do_GET
 
@@ -176,11 +178,11 @@ def _as_messages(step: Step, id: str, model: str) -> list[Event]:
 def _responses(wanted: dict[str, Any]) -> tuple[list[Turn], list[str], Any]:
     turns = [
         Turn(
-            "assistant" if item["type"].endswith("_call") else item.get("role", "tool"),
+            "assistant" if item.get("type", "").endswith("_call") else item.get("role", "tool"),
             _text(item.get("content") or item.get("output")),
         )
         for item in wanted["input"]
-        if item["type"] != "reasoning"
+        if item.get("type") != "reasoning"
     ]
     tools = wanted.get("tools", ())
     inner = [f"{tool['name']}__{one['name']}" for tool in tools for one in tool.get("tools", ())]
@@ -196,8 +198,12 @@ def _as_responses(step: Step, id: str, model: str) -> list[Event]:
         if name == "apply_patch":  # a freeform tool, which takes text instead of JSON
             item = {"type": "custom_tool_call", "call_id": id, "name": name, **step[1]}
     usage = {"input_tokens": 1, "output_tokens": 1, "total_tokens": 2}
+    item |= {"id": id, "status": "completed"}
+    texts = [step] if isinstance(step, str) else []
     return [
-        {"type": "response.created", "response": {"id": id}},
+        {"type": "response.created", "response": {"id": id, "created_at": 1, "model": model}},
+        {"type": "response.output_item.added", "output_index": 0, "item": item | ({"content": []} if texts else {})},
+        *({"type": "response.output_text.delta", "item_id": id, "delta": text} for text in texts),
         {"type": "response.output_item.done", "output_index": 0, "item": item},
         {"type": "response.completed", "response": {"id": id, "model": model, "output": [item], "usage": usage}},
     ]
