@@ -72,7 +72,7 @@ async def test_neither_agent_nor_check_sees_the_users_files_or_keys(rig, mock, t
         test $(tool) = ok && grep mirror ~/.npmrc && ! touch {home}/.nvm/v1/lib/x || exit 3
     """
     agent = f"""{probe}
-        echo login > ~/.claude/.credentials.json; test $CLAUDE_CODE_OAUTH_TOKEN || exit 4
+        echo login > ~/.claude/.credentials.json; test -z "$CLAUDE_CODE_OAUTH_TOKEN" || exit 4
         fetch $ANTHROPIC_BASE_URL/v1/messages direct $ANTHROPIC_API_KEY > status
         git status --short && git add status && git -c user.name=a -c user.email=a@localhost commit -qm Inside
     """

@@ -69,7 +69,7 @@ def _connect(outfit: Outfit, configured: Event, chosen: set[str], folder: Path) 
     common = Event({name: {"api": url, "env": variables} for name, (url, *variables) in PROVIDERS.items()})
     known = merged(read_json(file), common, configured)
     stored = read_json(outfit.place("XDG_DATA_HOME", ".local/share") / "opencode/auth.json")
-    tables = {}
+    tables: dict[str, Any] = {}
     for name in sorted(chosen or known.members):
         own, variables = configured[name], [each.text for each in known[name]["env"].items]
         url = _expand(own["options"]["baseURL"].text, outfit, folder)
