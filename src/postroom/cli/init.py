@@ -22,7 +22,7 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomErro
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Access, ForgeKind, Location
-from postroom.runners.prompt import describe_permissions
+from postroom.runners.permissions import describe_permissions
 from postroom.runners.trial.model import Commands, Failure, Outcome
 
 

@@ -10,6 +10,7 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.job import TASK_FOLLOWS
 from postroom.runners.markdown import fenced, quoted
 from postroom.runners.model import Run, StartDecision
+from postroom.runners.permissions import describe_permissions
 from postroom.runners.programs import program_for
 
 PROMPT = """\
@@ -60,15 +61,6 @@ def write_prompt(todo: Todo, runner: Runner, start: StartDecision, *, branch: st
         task=task,
         earlier="".join(earlier) + _describe_predecessors(todo),
     )
-
-
-def describe_permissions(runner: Runner) -> str:
-    """Say what the agent may do without asking."""
-    if runner.sandbox:
-        hosts = ", ".join(["its model", *runner.allow_hosts])
-        return f"everything inside the sandbox, which shows the workspace and reaches only {hosts}"
-    permissions = program_for(runner.program, runner.arguments).permissions()
-    return f"{permissions}, inside {runner.wrapper[0]}" if runner.wrapper else permissions
 
 
 def save_images(images: Sequence[Attachment], folder: Path) -> None:

@@ -14,7 +14,7 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
 from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, StartDecision, Unroutable
-from postroom.runners.prompt import describe_permissions
+from postroom.runners.permissions import describe_permissions
 from postroom.runners.reports import Reports
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.workspaces import disk

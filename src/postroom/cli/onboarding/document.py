@@ -55,4 +55,4 @@ def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any]
     if isinstance(tables, AoT):
         table.add(tomlkit.nl())
         table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
-    tables.append(table if isinstance(tables, AoT) else present)  # type: ignore[union-attr]
+    tables.append(table if isinstance(tables, AoT) else present)
