@@ -33,7 +33,8 @@ BUSY = f"""
     where state = 'claimed' or state = 'pending' and blocked is null and available_at is null
     union all select 1 from runs where ended_at is null
     union all select 1 from todos as t where blocked = 'subject' and not exists (
-      select 1 from todos where subject = t.subject and {UNFINISHED} and coalesce(blocked, '') not in ('subject', 'approval'))
+      select 1 from todos where subject = t.subject and {UNFINISHED}
+        and coalesce(blocked, '') not in ('subject', 'approval'))
 """
 POLLING = """
     select 1 from poll_leases where holder is not null
