@@ -1,0 +1,19 @@
+"""Functions of the runners in release 0.3, on top of what has replaced them."""
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from postroom.runners.programs import claude_settings
+from postroom.runners.workspaces.generated import Unstaged
+from postroom.runners.workspaces.git import Repository
+
+
+def repository_rules(repository: str, environment: Mapping[str, str]) -> list[str]:
+    """Return the allow rules in the user's checkout, if the user has trusted it in Claude Code."""
+    places = claude_settings.Places(Path(repository), Path(repository), Path(repository))
+    return list(claude_settings.of_repository(places, environment).get("permissions", {}).get("allow", []))
+
+
+def find_unstaged(source: Repository, *, folder: Path, git_dir: Path, tracked: bool = True) -> Iterator[Path]:
+    """Yield the unignored files that differ from the index."""
+    yield from Unstaged().search(source, folder=folder, git_dir=git_dir, tracked=tracked).files
