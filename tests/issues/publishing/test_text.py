@@ -36,6 +36,7 @@ def test_mentions_and_other_closing_keywords_are_broken(marked):
 def test_a_report_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
     todo = SimpleNamespace(id="td_1", result=None)
     run = SimpleNamespace(check_command=None, summary="x" * 10**6, cost_usd=0.21, input_tokens=900, output_tokens=100)
+    run.refusals = []
     body = wording.markdown(wording.report("Closes #7", todo=todo, runs=[run, run], commit="abc"))
     assert "- Check: none was run\n- Cost: $0.42, 2,000 tokens (2 runs)" in body
     assert "[990,000 characters omitted]" in body

@@ -51,9 +51,16 @@ def size(*paths: Path) -> int:
 
 
 def _run(*command: str | Path) -> subprocess.CompletedProcess[str]:
+    variables = {"PATH": f"{os.defpath}:{os.environ.get('PATH', '')}"}  # a daemon's PATH needs only git
     try:
         return subprocess.run(
-            command, stdin=subprocess.DEVNULL, capture_output=True, errors="replace", timeout=TIMEOUT_S, check=False
+            command,
+            env=variables,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            errors="replace",
+            timeout=TIMEOUT_S,
+            check=False,
         )
     except subprocess.TimeoutExpired as error:
         raise OSError(str(error)) from None
