@@ -131,6 +131,8 @@ def _try(workplace: Workplace, fetch_variables: dict[str, str], credential: Cred
 def _warn(runner: Runner, outcome: Outcome | None, *, check: str) -> None:
     if not check:
         output.warn("pull requests will be unchecked; name a command with `postroom init --update --check COMMAND`")
+    if outcome and outcome.verdict == "unproved":
+        output.warn("see for yourself that the check runs the tests; the trial could not prove that")
     if outcome and not outcome.has_passed and outcome.verdict != "no_check":
         output.warn(f"THE TRIAL FAILED: {outcome.reason}. Mend that, then run: postroom runner try {runner.name}")
     if not outcome and runner.sandbox and not runner.allow_hosts:

@@ -47,6 +47,11 @@ def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     assert not (tmp_path / "d/trials").exists()
 
 
+def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
+    said, _ = begin(SHOP, "--check", "! grep raise cart.py")
+    assert ("was not seen to run it" in said, "passes on the base, and fails" in said) == (True, False), said
+
+
 async def test_a_check_that_cannot_fail_is_a_problem_until_a_trial_passes(begin, github, init, tmp_path):
     said, runner = begin(SHOP | {"Makefile": "test:\n\ttrue\n"}, "--check", "make test")
     assert "THE TRIAL FAILED: check `make test` passes although" in said

@@ -15,6 +15,7 @@ from postroom.runners.redaction import Redactor
 from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.supervision.processes import Limits
 from postroom.runners.supervision.shell import MAX_COMMAND_OUTPUT, CommandResult, Shell, git_settings
+from postroom.runners.trial import damage
 from postroom.runners.trial.model import Commands, Outcome, Request
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.workspace import Workspace
@@ -72,6 +73,8 @@ class Bench:
         if not (self.root / self.directory).is_dir():
             raise BrokenProject(f"the base has no directory {self.directory}")
         self._is_fresh = True
+        self.has_seen_sign = False
+        """Whether the last command's output shows that it has run a broken file."""
 
     @property
     def root(self) -> Path:
@@ -84,6 +87,7 @@ class Bench:
             self._is_fresh = True
 
     def run(self, step: str, script: str) -> CommandResult:
+        self.has_seen_sign = False
         self._tell("step", f"{step}: {script}")
         self._is_fresh, started_at = False, time.monotonic()
         result = self._shell().run(script, limit_s=self.request.limit_s, is_interrupted=self._is_abandoned)
@@ -124,6 +128,10 @@ class Bench:
         self._tell("result", "done")
         return Commands(proposed.setup or "", proposed.check or "")
 
+    def _read_output(self, text: str) -> None:
+        self.has_seen_sign |= damage.SIGN in text
+        self._tell("output", text.rstrip().rpartition("\n")[2][-300:])
+
     def _check_out(self, base: str, *, fetch: bool) -> tuple[Workspace, str]:
         folder = Path(mkdtemp(dir=self._scratch), os.path.basename(self.request.repository))
         workspace = Workspace(
@@ -150,7 +158,7 @@ class Bench:
             directory=self.directory,
             variables=self._variables,
             redactor=Redactor(self._environment.secrets),
-            log=lambda text: self._tell("output", text.rstrip().rpartition("\n")[2][-300:]),
+            log=self._read_output,
             sandbox=self.sandbox,
             wrapper=request.wrapper
             and sandbox.expand(request.wrapper, workspace=self._workspace, data=self._scratch, runner=request.runner),

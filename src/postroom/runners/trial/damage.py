@@ -6,13 +6,16 @@ from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
+_PRODUCT = "9973 * 9967"
+SIGN = str(9973 * 9967)
+"""Only running a broken file prints this. A linter can quote the line, but does not multiply."""
 _FAILING = {
-    ".py": 'raise RuntimeError("broken on purpose")',
-    ".js .mjs .cjs .jsx .ts .mts .cts .tsx": 'throw new Error("broken on purpose");',
-    ".rb": 'raise "broken on purpose"',
+    ".py": f"raise RuntimeError({_PRODUCT})",
+    ".js .mjs .cjs .jsx .ts .mts .cts .tsx": f"throw new Error(String({_PRODUCT}))",
+    ".rb": f"raise String({_PRODUCT})",
     ".rs .go .java .kt .scala .swift .cs .c .cc .cpp .php .ex .hs .zig": ") broken on purpose (",
 }
-"""A last line for each language. Where that is possible it is valid code, so that a linter alone does not notice."""
+"""A last line for each language. Where that is possible it is valid code, which a linter lets pass."""
 _LINES = {suffix: line for suffixes, line in _FAILING.items() for suffix in suffixes.split()}
 _OTHER_FOLDER = re.compile(
     r"\..*|_*(tests?|testing|specs?|fixtures|mocks)_*|docs?|examples?|bench(marks?|es)?|scripts|node_modules|vendor"
@@ -34,6 +37,11 @@ def find_sources(paths: Sequence[str], *, tests: Sequence[str] = ()) -> list[str
     ]
 
 
+def can_show_sign(sources: Sequence[str]) -> bool:
+    """Return whether most of the files still run when they are broken. The others do not compile."""
+    return 2 * sum(_PRODUCT in _LINES[PurePosixPath(each).suffix] for each in sources) >= len(sources)
+
+
 @contextmanager
 def broken(folder: Path, sources: Sequence[str]) -> Iterator[None]:
     """Break all of them, since no single file is sure to be tested. Commands may have left links, which are skipped."""
@@ -43,11 +51,20 @@ def broken(folder: Path, sources: Sequence[str]) -> Iterator[None]:
 
     originals = {file: file.read_bytes() for file in (folder / each for each in sources) if is_plain(file)}
     for file, content in originals.items():
-        _replace(file, content + f"\n{_LINES[file.suffix]}\n".encode())
+        _replace(file, _with_last_line(content, _LINES[file.suffix]))
     yield
     for file, content in originals.items():
         if is_plain(file):
             _replace(file, content)
+
+
+def _with_last_line(content: bytes, line: str) -> bytes:
+    """Follow the file's style, so that a formatter in the check does not fail before the tests start."""
+    code = content.rstrip()
+    is_after_block = line.startswith("raise") and code.rpartition(b"\n")[2][:1].isspace()
+    has_semicolons = line.startswith("throw") and re.search(rb"(?m)[)'\"];\r?$", code)
+    gap = b"\n" * (3 if is_after_block else 2) if code else b""
+    return code + gap + line.encode() + (b";\n" if has_semicolons else b"\n")
 
 
 def _replace(file: Path, content: bytes) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Literal, NamedTuple
 
 Verdict = Literal["proved", "unproved", "red", "blind", "no_setup", "no_check", "impossible"]
-"""Best first. An `unproved` check passes, but there is no source file to break. A `blind` one passes on broken code."""
+"""Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that."""
 
 
 class Commands(NamedTuple):

@@ -62,6 +62,9 @@ def _try(bench: Bench, commands: Commands, *, is_set_up: bool) -> Outcome:
         return conclude("unproved", "no source file was found, so it is not known whether the check can fail")
     with damage.broken(bench.root / bench.directory, sources):
         result = bench.run("check on broken code", check)
-    if result.failure:
+    if result.failure and (bench.has_seen_sign or not damage.can_show_sign(sources)):
         return conclude("proved")
+    if result.failure:
+        reason = f"check `{check}` fails on broken code, but was not seen to run it, so it may only be a linter"
+        return conclude("unproved", reason, result.tail)
     return conclude("blind", f"check `{check}` passes although every source file is broken", result.tail)

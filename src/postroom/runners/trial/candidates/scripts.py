@@ -33,7 +33,6 @@ def runs_tests(script: str) -> bool:
 
 
 def only_lints(script: str) -> bool:
-    """A linter may object to the trial's broken code, and so pass for a test."""
     return bool(_LINTS.search(script)) and not runs_tests(script)
 
 
