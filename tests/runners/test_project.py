@@ -69,6 +69,10 @@ def test_a_file_from_windows_reads_like_a_clean_one(encoding):
     assert Project.parse('check = """\r\na\r\nb"""\r\n'.encode(encoding)) == Project(check="a\nb")
 
 
+def test_a_pasted_file_reads_like_a_clean_one():
+    assert Project.parse('\n```toml\ncheck\xa0=\xa0"make\xa0test"\n```\n'.encode()) == Project(check="make test")
+
+
 @on_sqlite
 @pytest.mark.parametrize("install", ["path", "hook"])
 async def test_an_editable_install_of_the_users_clone_cannot_pass_the_check(rig, install):

@@ -2,8 +2,12 @@
 
 import codecs
 import os
+import re
 import sys
+import tomllib
+import unicodedata
 from pathlib import Path
+from typing import Any
 
 
 def expand_path(path: str | Path) -> Path:
@@ -24,6 +28,17 @@ def read_stdin() -> str:
 def normalize_newlines(text: str) -> str:
     """Convert CRLF and CR line endings to LF."""
     return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
+def parse_toml(text: str) -> dict[str, Any]:
+    """Raise ValueError, which names a non-ASCII character at the mistake: a pasted curly quote is hard to see."""
+    try:
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError as error:
+        place = re.search(r"line (\d+), column (\d+)\)$", str(error))
+        character = text.split("\n")[int(place[1]) - 1][int(place[2]) - 1 :][:1] if place else ""
+        name = "" if character.isascii() else f": unexpected {unicodedata.name(character, ascii(character))}"
+        raise ValueError(f"{error}{name}") from None
 
 
 class EncodingError(ValueError):

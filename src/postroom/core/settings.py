@@ -2,8 +2,6 @@
 
 import os
 import re
-import tomllib
-import unicodedata
 from collections.abc import Callable, Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
@@ -12,7 +10,7 @@ from typing import Annotated, Any, Literal, NamedTuple, Self, TypeVar, get_args
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, model_validator
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.files import expand_path, read_text
+from postroom.core.files import expand_path, parse_toml, read_text
 from postroom.core.hosts import Host
 from postroom.core.repository import check_directory
 from postroom.core.text import explain
@@ -322,19 +320,9 @@ def write(file: Path, text: str) -> None:
 def read(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or nothing if there is none; raise ValueError if it cannot be read."""
     try:
-        text = read_text(file) if file.exists() else ""
-        return tomllib.loads(text)
-    except tomllib.TOMLDecodeError as error:
-        raise ValueError(f"{file}: {error}{_name_character(text, error)}") from None
+        return parse_toml(read_text(file) if file.exists() else "")
     except (OSError, ValueError) as error:
         raise ValueError(f"{file}: {error}") from None
-
-
-def _name_character(text: str, error: tomllib.TOMLDecodeError) -> str:
-    """Name a non-ASCII character at a syntax error: a pasted no-break space or curly quote is hard to see."""
-    place = re.search(r"line (\d+), column (\d+)\)$", str(error))
-    character = text.split("\n")[int(place[1]) - 1][int(place[2]) - 1 :][:1] if place else ""
-    return "" if character.isascii() else f": unexpected {unicodedata.name(character, ascii(character))}"
 
 
 def check(

@@ -1,15 +1,16 @@
 """The settings that a repository carries in `.postroom.toml`. They come from the base, which no agent can change."""
 
-import tomllib
+import re
 from dataclasses import dataclass, fields
-from typing import Any, Self
+from typing import Self
 
-from postroom.core.files import decode, normalize_newlines
+from postroom.core.files import decode, normalize_newlines, parse_toml
 from postroom.core.repository import check_directory
 from postroom.runners.workspaces.git import Git
 
 FILE = ".postroom.toml"
 MAX_BYTES = 64 * 1024
+_FENCE = re.compile(r"\A\s*?```\w*$|^```\s*\Z", re.MULTILINE)
 
 
 class BrokenProject(OSError):
@@ -43,7 +44,11 @@ class Project:
     def parse(cls, content: bytes) -> Self:
         if len(content) > MAX_BYTES:
             raise ValueError(f"it is larger than {MAX_BYTES // 1024} KiB")
-        values: dict[str, Any] = tomllib.loads(normalize_newlines(decode(content)))
+        text = normalize_newlines(decode(content))
+        try:
+            values = parse_toml(text)
+        except ValueError:  # it may be pasted from a web page or a chat
+            values = parse_toml(_FENCE.sub("", text.replace("\N{NO-BREAK SPACE}", " ")))
         names = [each.name for each in fields(cls)]
         for name, value in values.items():
             if name not in names:
