@@ -50,11 +50,15 @@ class Checkout:
         return upstream[0] if upstream else None
 
     def obtain(self, commit: str, *, online: bool, remote: str | None) -> bool:
-        """Fetch by id rather than by branch: approval of a fork's code covers only that commit."""
+        """Return whether a run has to merge this commit. If the fetch fails, so will that run, and name it.
+
+        Fetch by id rather than by branch: approval of a fork's code covers only that commit.
+        """
         if not re.fullmatch(r"[0-9a-f]{40,64}", commit):
             return False
-        if online and not self._git.resolve(commit) and remote:
+        if online and remote and not self._git.resolve(commit):
             remotes.fetch(self._git, remote, commit)
+            return True
         return bool(self._git.resolve(commit))
 
     def pull_request_template(self, base: str) -> str:

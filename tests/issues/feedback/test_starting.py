@@ -4,7 +4,8 @@ import pytest
 
 from issues.feedback.followed import on, sqlite
 from issues.publishing.project import Project
-from postroom.forges.git import authorization
+from postroom.forges.git import authorization, environment
+from requirements import require
 from standins.forges.driver import git
 
 pytestmark = sqlite
@@ -27,6 +28,36 @@ async def test_a_private_repository_is_fetched_with_the_token_which_the_agent_ne
     assert (run.base_commit, list(run.warnings)) == (latest, [])
     assert hosted.tokens["bot"] not in seen.read_text()
     assert authorization(hosted.tokens["bot"]) not in seen.read_text()
+
+
+@on("gitea")
+async def test_private_submodules_and_large_files_are_fetched_with_the_token(post, hosted, tmp_path):
+    require("git-lfs")
+    project, library = Project(post, hosted), hosted.server.create_repository()
+    await project.configure(runner={"base": "origin/main"}, publish=False, replies=False)
+    theirs, owner = hosted.clone(tmp_path / "theirs"), environment(hosted.url, hosted.tokens["owner"])
+    for folder in (project.folder, theirs):
+        git(folder, "lfs", "install", "--local")
+    git(theirs, "lfs", "track", "*.png")
+    (theirs / "logo.png").write_text("pixels")
+    git(theirs, "submodule", "add", library.clone_url, "lib")
+    git(theirs, "add", ".")
+    git(theirs, "commit", "-m", "Add a logo and a library")
+    git(theirs, "push", env=owner)
+    for each in (hosted, library):
+        each.make_private()
+    todo = await project.work("grep pixels logo.png && ls lib/README.md")
+    [run] = await project.state.runners.list_runs(todo.id)
+    assert (run.outcome, list(run.warnings)) == ("done", [])
+
+
+@on("github")
+async def test_no_agent_starts_without_the_commit_that_was_reviewed(post, hosted):
+    project = Project(post, hosted)
+    await project.configure(token="", publish=False, replies=False)
+    todo = await project.work(kind="reviewed", facts={"ref": 40 * "a"})
+    [run] = await project.state.runners.list_runs(todo.id)
+    assert (run.outcome, run.rounds, 40 * "a" in run.note) == ("failed", 0, True)
 
 
 @on("github")

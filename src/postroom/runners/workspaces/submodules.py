@@ -1,7 +1,8 @@
 """Check submodules out as private clones, without the network where the user already has their commits."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from urllib.parse import quote
@@ -36,11 +37,13 @@ def populate(
     *,
     base: str,
     warnings: list[str],
+    credentials: Mapping[str, str] | None = None,
     parent_url: str = "",
     reuse: Callable[[Clone, str], Path | None] | None = None,
 ) -> list[Clone]:
     """Check out the submodules of a new clone, recursively. URLs come from `base`, which no agent has edited.
 
+    `credentials` are git's variables for a forge's token. They turn the user's helpers off, which get a second try.
     `reuse` may bring an earlier run's files to a commit, and then returns their index.
     """
     if not (parent.folder / ".gitmodules").exists():
@@ -57,12 +60,15 @@ def populate(
         source = source_of(parent.source, path)
         url = _absolute(urls.get(path, ""), parent_url or str(parent.source.folder))
         remote = default_remote(source) or url
-        for refspec in ("+refs/heads/*:refs/remotes/origin/*", commit):
+        failures = []
+        attempts = [credentials, {}] if credentials else [{}]
+        for variables, refspec in product(attempts, ("+refs/heads/*:refs/remotes/origin/*", commit)):
             if remote and not remote.startswith("-") and not source.resolve(commit):
                 # As in `git submodule`, the protocols that a URL may use are restricted.
-                restricted = Repository(source.folder, GIT_DIR=str(source.git_dir), GIT_PROTOCOL_FROM_USER="0")
-                warnings += fetch(restricted, remote, refspec)
+                restricted = {**variables, "GIT_DIR": str(source.git_dir), "GIT_PROTOCOL_FROM_USER": "0"}
+                failures += fetch(Repository(source.folder, **restricted), remote, refspec)
         if not source.resolve(commit):
+            warnings += failures
             warnings.append(f"The submodule {path} is empty, because its commit {commit[:10]} is not available.")
             continue
         clone = Clone(source=source, folder=folder, git_dir=folder / ".git")
@@ -71,7 +77,8 @@ def populate(
         clone.check_out(commit, index=index)
         clone.ignore_byproducts()
         pinned = parent.source.query("rev-parse", "--quiet", "--verify", f"{base}:{path}") if path in urls else ""
-        clones += [clone, *populate(clone, base=pinned, warnings=warnings, parent_url=url, reuse=reuse)]
+        inner = populate(clone, base=pinned, warnings=warnings, credentials=credentials, parent_url=url, reuse=reuse)
+        clones += [clone, *inner]
     return clones
 
 

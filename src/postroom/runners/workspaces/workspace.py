@@ -12,7 +12,17 @@ from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.job import Inherited
-from postroom.runners.workspaces import generated, inheritance, linked, partial, remotes, rewrites, setups, submodules
+from postroom.runners.workspaces import (
+    generated,
+    inheritance,
+    lfs,
+    linked,
+    partial,
+    remotes,
+    rewrites,
+    setups,
+    submodules,
+)
 from postroom.runners.workspaces.clone import SHARED_REFS, Clone, Settings, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
 from postroom.runners.workspaces.files import delete, locked
@@ -80,6 +90,7 @@ class Workspace:
         self.branch = branch
         self._source = Repository(Path(repository).resolve())
         self._fetcher = Repository(self._source.folder, **fetch_variables) if fetch_variables else self._source
+        self._credentials = fetch_variables
         self._base = base
         self._copy = copy
         self._fetch = fetch
@@ -148,6 +159,9 @@ class Workspace:
         start = lines.pop(next(iter(lines))) if lines else base
         lines |= {name: commits[name] for name in merge} | self._required
         partial.complete(self._fetcher, base=base, tips=[start, *lines.values(), *(each.tip for each in stale)])
+        if self._fetcher.has_credentials and (upstream := remotes.find_upstream(source, self._base)):
+            for name in dict.fromkeys(filter(None, [upstream[0], remote])):
+                lfs.download(self._fetcher, name, [start, *lines.values()])
         if leftover:
             self._state_file.unlink()  # from here on, the folder holds no work
             leftover.make_way([start, *lines.values()], copy=copy, is_rewritten=bool(stale))
@@ -348,7 +362,10 @@ class Workspace:
         clone, reuse = self._clone, leftover.switch if leftover else None
         clone.ignore_byproducts()
         ignore(clone.git_dir, copy)
-        for inner in submodules.populate(clone, base=state.base, warnings=warnings, reuse=reuse):
+        found = submodules.populate(
+            clone, base=state.base, warnings=warnings, credentials=self._credentials, reuse=reuse
+        )
+        for inner in found:
             state.known += [inner.read("HEAD"), *inner.untrusted.refs().values()]
             state.objects.append(str(inner.source.git_dir / "objects"))
         if leftover:
