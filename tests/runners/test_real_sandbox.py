@@ -12,9 +12,10 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from postroom.runners.job import folders_of
 from postroom.runners.programs import program_for
 from postroom.runners.sandbox import SHARED_SOCKET
-from postroom.runners.sandbox.boundary import Sandbox, folders_of
+from postroom.runners.sandbox.boundary import Sandbox
 from requirements import require
 from runners.test_real_mail import PNG, READ_IMAGE, play, shown
 from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only

@@ -12,9 +12,9 @@ from postroom.cli.serve import load_settings
 from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
+from postroom.runners.job import folders_of
 from postroom.runners.programs import program_for
 from postroom.runners.programs.outfit import CREDENTIALS
-from postroom.runners.sandbox.boundary import folders_of
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 from postroom.runners.trial.model import Commands, Failure
 

@@ -9,8 +9,9 @@ from tempfile import TemporaryDirectory
 
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
+from postroom.runners.job import folders_of
 from postroom.runners.programs import program_for
-from postroom.runners.sandbox.boundary import Sandbox, folders_of
+from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
 
 PROBE = """

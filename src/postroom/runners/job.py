@@ -4,7 +4,7 @@ import json
 import os
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from typing import Any, Literal, TypedDict
+from typing import Any, Literal, NamedTuple, TypedDict
 
 Ending = Literal["done", "failed", "released", "asked"]
 ClaimState = Literal["claimed", "done", "lost"]
@@ -138,6 +138,18 @@ class Directive:
     outcome: Ending | None = None
     note: str = ""
     retry: bool = True
+
+
+class Folders(NamedTuple):
+    """What a runner's sandboxes keep between runs."""
+
+    home: Path
+    login: Path
+    """The agent program's login and conversations."""
+
+
+def folders_of(data: Path, runner: str) -> Folders:
+    return Folders(*(data / "sandboxes" / runner / name for name in Folders._fields))
 
 
 class RunFiles:

@@ -5,8 +5,8 @@ from pathlib import Path
 
 from postroom.cli.onboarding.dialog import confirm, say
 from postroom.errors import Invalid
+from postroom.runners.job import folders_of
 from postroom.runners.programs import program_for
-from postroom.runners.sandbox.boundary import folders_of
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 
 

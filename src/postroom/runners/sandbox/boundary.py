@@ -14,6 +14,7 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
+from postroom.runners.job import folders_of
 from postroom.runners.programs import Program
 from postroom.runners.programs.outfit import CREDENTIALS, PROXY_PORT, Outfit
 from postroom.runners.sandbox import bubblewrap, toolchains
@@ -34,18 +35,6 @@ _OUTSIDE = re.compile(
     re.IGNORECASE,
 )
 """Variables that name a place or a proxy that the sandbox lacks."""
-
-
-class Folders(NamedTuple):
-    """What a runner's sandboxes keep between runs."""
-
-    home: Path
-    login: Path
-    """The agent program's login and conversations."""
-
-
-def folders_of(data: Path, runner: str) -> Folders:
-    return Folders(*(data / "sandboxes" / runner / name for name in Folders._fields))
 
 
 class Launch(NamedTuple):

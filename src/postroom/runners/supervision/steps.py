@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from postroom.core.address import SOCKET
 from postroom.runners import sandbox
-from postroom.runners.job import Environment, Job, Observations
+from postroom.runners.job import Environment, Job, Observations, folders_of
 from postroom.runners.programs import EntryKind, Invocation, Result, TroubleKind, Usage, program_for
 from postroom.runners.project import FILE, BrokenProject, Project
 from postroom.runners.redaction import Redactor
@@ -114,7 +114,7 @@ class Steps:
                 attachments=self._attachments,
             )
         if job.sandbox:
-            from postroom.runners.sandbox.boundary import Sandbox, folders_of  # other runs need not load TLS
+            from postroom.runners.sandbox.boundary import Sandbox  # other runs need not load TLS
 
             self._shell.sandbox = Sandbox(
                 data=Path(job.data),

@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.runners.job import MIN_FREE_BYTES, Job
+from postroom.runners.job import MIN_FREE_BYTES, Job, folders_of
 from postroom.runners.workspaces.files import Busy, delete, locked, size
 from postroom.runners.workspaces.setups import Recipe
 from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspace
@@ -49,8 +49,8 @@ class Caches:
     """The home folder of a runner's sandbox, which is disposable between runs."""
 
     def __init__(self, data: Path, runner: str) -> None:
-        self._folder = data.resolve() / "sandboxes" / runner
-        self._home = self._folder / "home"
+        self._home = folders_of(data.resolve(), runner).home
+        self._folder = self._home.parent
 
     def in_use(self) -> AbstractContextManager[None]:
         """Keep the caches from being cleared."""
