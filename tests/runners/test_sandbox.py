@@ -86,10 +86,18 @@ async def test_neither_agent_nor_check_sees_the_users_files_or_keys(rig, mock, t
 
 
 @on_sqlite
+async def test_a_tool_behind_a_chain_of_links_is_found(rig, tmp_path_factory):
+    tools = tmp_path_factory.mktemp("tools")
+    sh(tools, "mkdir bin v1; cp /bin/true v1/tool; ln -s v1 current; ln -s ../current/tool bin/tool")
+    run, log = await run_with(rig, "touch a", check="tool", environment={"PATH": f"{tools}/bin:/usr/bin:/bin"})
+    assert run.outcome == "done", log
+
+
+@on_sqlite
 async def test_only_listed_hosts_are_reached_and_a_refusal_names_its_remedy(rig, mock):
     (listed, served), (unlisted, leaked) = mock(), mock()
     script = f"for url in {listed} {unlisted}; do fetch $url/a direct; fetch $url/b proxy; done > statuses"
-    run, log = await run_with(rig, script, allow_hosts=[urlsplit(listed).netloc])
+    run, log = await run_with(rig, script, allow_hosts=[urlsplit(listed).netloc, "127.0.0.1:9"])
     assert git(rig.shop, "show", f"{run.branch}:statuses").split() == ["200", "200", "none", "403"], log
     assert ([each.path for each in served], leaked) == (["/a", "/b"], [])
     assert f"postroom runner allow fixer {urlsplit(unlisted).netloc}" in " ".join(run.warnings)

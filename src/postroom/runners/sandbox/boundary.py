@@ -23,6 +23,7 @@ from postroom.runners.sandbox.proxy import Contacts, Proxy
 from postroom.runners.sandbox.wrapper import own_folders
 
 _ENTRY = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("entry.py"))]
+_FIRST_UNPRIVILEGED_PORT = 1024
 _SHORTEST_KEY = 8
 """A shorter one, such as `none` for a local model, may equal an unrelated variable."""
 _SECRET = re.compile(
@@ -84,7 +85,8 @@ class Sandbox:
         if self.is_learning:
             allowed += self._tools.local_mirrors
             self.contacts.reached.update(map(str, self._tools.local_mirrors))
-        forwarded = list({each.port: each for each in allowed if each.is_loopback and each.port}.values())
+        local = [each for each in allowed if each.is_loopback and (each.port or 0) >= _FIRST_UNPRIVILEGED_PORT]
+        forwarded = list({each.port: each for each in local}.values())
         variables = self._variables(program or self.agent) | outfit.variables
         links = {}
         if program and (login := program.login):

@@ -102,7 +102,9 @@ def _installations(folder: Path) -> Iterator[Path]:
     if folder.parent == Path("/usr") or folder.parent == Path("/"):  # thousands of links, all to the system
         return
     with suppress(OSError), os.scandir(folder) as entries:
-        for target in {Path(os.path.realpath(each)) for each in entries if each.is_symlink()}:
+        links = [each.path for each in entries if each.is_symlink()]
+        written = [os.path.normpath(folder / os.readlink(each)) for each in links]  # which may lead through more links
+        for target in map(Path, {*written, *map(os.path.realpath, links)}):
             yield target
             if "node_modules" in target.parts:
                 yield Path(*target.parts[: target.parts.index("node_modules") + 1])
