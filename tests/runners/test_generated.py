@@ -100,3 +100,11 @@ def test_a_file_that_predates_its_attributes_is_converted_only_when_edited(tmp_p
     ).changed
     assert sh(shop, f"git diff --name-only main {BRANCH}") == "edited.dat"
     assert ("git-lfs" in sh(shop, f"git cat-file blob {BRANCH}:edited.dat")) == ("lfs" in attributes)
+
+
+def test_a_file_with_the_same_content_is_not_changed_by_a_command(tmp_path):
+    space = workspace(make_repository(tmp_path))
+    space.prepare()
+    space.begin_command()
+    sh(space.folder, "cp cart copy; mv copy cart; touch -t 202001010000 cart")
+    assert space.end_command() == []

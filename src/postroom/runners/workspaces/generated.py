@@ -1,13 +1,15 @@
 """Tell the files that setup and check wrote from the agent's work, by their modification time and size."""
 
 import os
+import shutil
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from postroom.runners.workspaces import conversions
 from postroom.runners.workspaces.clone import exclude_options, ignore
-from postroom.runners.workspaces.git import Repository
+from postroom.runners.workspaces.git import Git, Repository
 from postroom.runners.workspaces.submodules import GITLINK
 
 
@@ -56,8 +58,7 @@ class Unstaged:
         for path in set(paths):
             self.files += _list_nested(folder / path, self.environments) if path.endswith("/") else [folder / path]
         if tracked:  # a conflict is not the command's doing, and the agent's to save
-            changed = git.changes("diff-files", "--ignore-submodules=dirty", "-0")
-            edited = {path for path, kind in changed.items() if kind != "U"}
+            edited = {path for path, kind in _list_changes(git, git_dir / "index").items() if kind != "U"}
             self.files += [folder / path for path in edited - conversions.unedited(git, edited)]
         for record in git.records("ls-files", "--stage") if (folder / ".gitmodules").exists() else []:
             if record.startswith(GITLINK):
@@ -69,6 +70,17 @@ class Unstaged:
     def _add_environments(self, environments: list[Path], folder: Path, git_dir: Path) -> None:
         self.environments += environments
         ignore(git_dir, [str(each.relative_to(folder)) for each in environments])
+
+
+def _list_changes(git: Git, index: Path) -> dict[str, str]:
+    """Compare contents. A git in the sandbox may have written the index with the owner that files have there."""
+    command = ("diff-files", "--ignore-submodules=dirty", "-0")
+    if not git.changes(*command):
+        return {}
+    with TemporaryDirectory() as scratch:
+        git = git.using(GIT_INDEX_FILE=str(shutil.copy2(index, scratch)))
+        git.query("update-index", "-q", "--unmerged", "--ignore-submodules", "--refresh")
+        return git.changes(*command)
 
 
 def _find_environments(tree: Path) -> Iterator[Path]:
