@@ -47,6 +47,7 @@ PACKAGES = [
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
     Package(name="ntfy", program="ntfy", conda_version="2.21"),
+    Package(name="openssh-client", program="ssh-keygen"),
     Package(name="pgbouncer", program="pgbouncer", directories="/usr/sbin"),
     Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
     Package(name="procps", program="ps"),

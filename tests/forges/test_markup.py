@@ -23,7 +23,7 @@ def test_active_syntax_is_broken_at_each_bar(expected):
 
 def test_control_characters_cannot_hide_active_syntax():
     assert markup.inert("a\r/close #\x1b[0m1\0") == "a\n\u200b/close #\u200b1\ufffd"
-    assert markup.inert_line(" /close\n@owner now", limit=12) == "\u200b/close @\u200bo…"
+    assert markup.inert_line(" /close\n@owner now", limit=12) == "/close @\u200bow…"
 
 
 @pytest.mark.parametrize("wrap", [markup.quote, markup.code_block])

@@ -10,6 +10,7 @@ from postroom.forges.errors import BadResponse, UnknownForge
 from postroom.forges.forge import Forge
 from postroom.forges.gitea import Gitea
 from postroom.forges.github import GitHub
+from postroom.forges.github_app import AppToken, GitHubApp
 from postroom.forges.gitlab import GitLab
 from postroom.forges.http import create_client, exchange
 from postroom.forges.model import ForgeKind, Location
@@ -28,7 +29,7 @@ _HINT = "Give the kind of forge (github, gitlab or gitea) and its web address ex
 
 def connect(location: Location, token: str) -> Forge:
     """Return a client without making a request. Close it with `aclose` or `async with`."""
-    return FORGES[location.kind](location, token)
+    return GitHubApp(location, token) if isinstance(token, AppToken) else FORGES[location.kind](location, token)
 
 
 def parse_remote(remote: str) -> tuple[str, str]:

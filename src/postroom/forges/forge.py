@@ -225,10 +225,12 @@ class Forge(ABC):
                 return min(pulls, key=lambda each: -each.number if closed else each.number)
         return None
 
-    async def create_pull_request(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
+    async def create_pull_request(
+        self, *, head: str, base: str, title: str, body: str, draft: bool = False
+    ) -> PullRequest:
         """Open a pull request, or return the one already open. On Gitea, concurrent calls can both create one."""
         try:
-            return await self._create_pull(head=head, base=base, title=title, body=shorten(body))
+            return await self._create_pull(head=head, base=base, title=title, body=shorten(body), draft=draft)
         except Rejected:
             if existing := await self.find_pull_request(head):
                 return existing
@@ -242,6 +244,18 @@ class Forge(ABC):
     @abstractmethod
     async def retarget(self, number: int, base: str) -> None:
         """Change the base branch of a pull request. Idempotent."""
+
+    @abstractmethod
+    async def describe_pull_request(self, number: int, body: str) -> None:
+        """Replace the description."""
+
+    @abstractmethod
+    async def request_review(self, number: int, account: str) -> None:
+        """Ask an account for its review. Idempotent."""
+
+    @abstractmethod
+    async def closing_pulls(self, issue: Ref) -> list[str]:
+        """Return the links to the open pull requests whose merge would close an issue."""
 
     async def check_results(self, sha: str, *, pull: int | None = None) -> CheckResults:
         """Return the latest result of each check of a commit. Name the pull request whose head it is, if any."""
@@ -449,7 +463,7 @@ class Forge(ABC):
         """List at least the open pull requests into a branch."""
 
     @abstractmethod
-    async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest: ...
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest: ...
 
 
 def login(user: Any) -> str:

@@ -7,11 +7,17 @@ from postroom.forges.errors import BadToken, Denied, ForgeError, Missing, Moved,
 from postroom.forges.markup import plain
 from postroom.forges.responses import UPDATE_LOCATION, blocked
 
+WORKFLOW_SCOPE = "workflow permission. For the token of gh, run: gh auth refresh -s workflow"
 _FAILURES: list[tuple[str, type[ForgeError], str]] = [
+    (r"Push cannot contain secrets", Rejected, "Remove the secret from the local branch's history, and retry."),
     (r"non-fast-forward|fetch first", Rejected, "The branch has new commits. Merge them, then push again."),
-    (r"refusing to allow .* workflow", Denied, "Changing workflow files needs the token's workflow permission."),
+    (r"refusing to allow .* workflow", Denied, f"Changing workflow files needs the token's {WORKFLOW_SCOPE}"),
     (r"cannot lock ref.*(but expected|File exists)|Internal Server Error", Temporary, ""),
-    (r"remote rejected|error: 413|HTTP 413", Rejected, "Check the repository's branch protection and push rules."),
+    (
+        r"remote rejected|GH013|error: 413|HTTP 413",
+        Rejected,
+        "Check the repository's branch protection and push rules.",
+    ),
     (r"Authentication failed|could not read Username|error: 401", BadToken, "Replace the token with a new one."),
     (r"error: 403", Denied, "The token and its account need write access to the repository."),
     (r"error: 30[178]", Moved, UPDATE_LOCATION),

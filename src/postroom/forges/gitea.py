@@ -104,6 +104,13 @@ class Gitea(GitHubStyle):
             self._conflicts[number] = pull.head_sha
         return pull
 
+    async def closing_pulls(self, issue: Ref) -> list[str]:
+        def read(raw: Any) -> str | None:
+            pull = raw["ref_issue"] if (raw["type"], raw["ref_action"]) == ("pull_ref", "closes") else None
+            return str(pull["html_url"]) if pull and pull["state"] == "open" else None
+
+        return sorted(set(await self._http.pages(f"issues/{issue.number}/timeline", read)))
+
     async def delete_branch(self, branch: str) -> None:
         with suppress(Missing):
             await self._http.request("DELETE", f"branches/{quote(branch)}")
@@ -221,6 +228,9 @@ class Gitea(GitHubStyle):
     async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
         """Gitea cannot filter by head."""
         return await self._http.pages("pulls", self._pull, {"state": "closed" if closed else "open", **self._page})
+
+    def _draft_options(self, title: str) -> dict[str, Any]:
+        return {"title": f"WIP: {title}"}
 
     def _head_branch(self, head: Any) -> str:
         """Unlike `ref`, the label outlives the branch. It is empty for AGit, with which any reader can push."""

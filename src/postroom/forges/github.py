@@ -1,11 +1,13 @@
 """GitHub and GitHub Enterprise: https://docs.github.com/rest"""
 
+import re
 from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import login
+from postroom.forges.git import WORKFLOW_SCOPE
 from postroom.forges.github_attachments import GitHubAttachments
 from postroom.forges.github_ci import GitHubCi
 from postroom.forges.github_style import GitHubStyle, owner_of, read_issue
@@ -27,6 +29,12 @@ _LAST_EDIT = """
 query($id: ID!) { node(id: $id) { ... on Issue { lastEditedAt } ... on PullRequest { lastEditedAt } } }
 """
 _ADD_EYES = "mutation($id: ID!) { addReaction(input: {subjectId: $id, content: EYES}) { clientMutationId } }"
+NO_WORKFLOWS = f"A change to .github/workflows cannot be pushed without the token's {WORKFLOW_SCOPE}"
+
+
+def api_url(url: str) -> str:
+    hosted = url == "https://github.com" or url.endswith(".ghe.com")
+    return url.replace("://", "://api.") if hosted else f"{url}/api/v3"
 
 
 class GitHub(GitHubStyle):
@@ -61,6 +69,23 @@ class GitHub(GitHubStyle):
         url = self._graphql_url()
         return await self._http.write("POST", url, is_later_edit, {"query": _LAST_EDIT, "variables": {"id": node}})
 
+    async def closing_pulls(self, issue: Ref) -> list[str]:
+        """The timeline has each reference, but does not say whether it closes."""
+        name = re.escape(self.location.repository)
+
+        def read(raw: Any) -> str | None:
+            pull = raw["source"].get("issue", {}) if raw.get("event") == "cross-referenced" else {}
+            if not pull.get("pull_request") or pull["state"] != "open":
+                return None
+            is_here = re.search(f"/{name}/pull/", pull["html_url"], re.IGNORECASE)
+            reference = rf"(?:(?:{name}){'?' if is_here else ''}#|\S+/{name}/issues/){issue.number}\b"
+            closes = re.search(
+                rf"\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):?\s+{reference}", pull.get("body") or "", re.I
+            )
+            return str(pull["html_url"]) if closes else None
+
+        return sorted(set(await self._http.pages(f"issues/{issue.number}/timeline", read, self._page)))
+
     async def delete_branch(self, branch: str) -> None:
         try:
             await self._http.request("DELETE", f"git/refs/heads/{quote(branch)}")
@@ -69,15 +94,14 @@ class GitHub(GitHubStyle):
                 raise
 
     def _api_url(self) -> str:
-        hosted = self.url == "https://github.com" or self.url.endswith(".ghe.com")
-        return self.url.replace("://", "://api.") if hosted else f"{self.url}/api/v3"
+        return api_url(self.url)
 
     def _graphql_url(self) -> str:
         return self._api_url().removesuffix("/v3") + "/graphql"
 
     async def _warnings(self) -> list[str]:
-        if "x-oauth-scopes" in (await self._http.request("GET", "/user")).headers:
-            return []
+        if (scopes := (await self._http.request("GET", "/user")).headers.get("x-oauth-scopes")) is not None:
+            return [] if "workflow" in map(str.strip, scopes.split(",")) else [NO_WORKFLOWS]
         return [
             f"GitHub does not reveal this token's permissions, so only pushing was verified. It needs {self.scopes}."
         ]
@@ -152,6 +176,9 @@ class GitHub(GitHubStyle):
 
     async def _pulls_into(self, base: str) -> list[PullRequest]:
         return await self._http.pages("pulls", self._pull, {"base": base, "state": "open", **self._page})
+
+    def _draft_options(self, title: str) -> dict[str, Any]:
+        return {"draft": True}
 
     def _head_branch(self, head: Any) -> str:
         return str(head["ref"])

@@ -28,11 +28,18 @@ class GitHubStyle(Forge):
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PATCH", f"pulls/{number}", dict, {"base": base})
 
+    async def describe_pull_request(self, number: int, body: str) -> None:
+        await self._http.write("PATCH", f"pulls/{number}", dict, {"body": body})
+
+    async def request_review(self, number: int, account: str) -> None:
+        await self._http.request("POST", f"pulls/{number}/requested_reviewers", body={"reviewers": [account]})
+
     async def _add_eyes(self, comment_path: str) -> None:
         await self._http.request("POST", f"{comment_path}/reactions", body={"content": "eyes"})
 
-    async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest:
         content: dict[str, Any] = {"head": head, "base": base, "title": title, "body": body}
+        content |= self._draft_options(title) if draft else {}
         if self.fork:
             fork = await self.fork.repository()
             content |= {"head": f"{owner_of(fork.name)}:{head}", **await self._fork_options(fork)}
@@ -103,6 +110,9 @@ class GitHubStyle(Forge):
             closed_at=None if raw["state"] == "open" else raw["merged_at"] or raw.get("closed_at"),
             head_repository=head["repo"]["id"] if head["repo"] else None,
         )
+
+    @abstractmethod
+    def _draft_options(self, title: str) -> dict[str, Any]: ...
 
     @abstractmethod
     def _head_branch(self, head: Any) -> str: ...

@@ -107,6 +107,21 @@ class GitLab(Forge):
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PUT", f"merge_requests/{number}", dict, {"target_branch": base})
 
+    async def describe_pull_request(self, number: int, body: str) -> None:
+        await self._http.write("PUT", f"merge_requests/{number}", dict, {"description": body})
+
+    async def request_review(self, number: int, account: str) -> None:
+        """The list replaces the reviewers, so any that there are stay as they are."""
+        path = f"merge_requests/{number}"
+        if not await self._http.get(path, lambda raw: raw.get("reviewers")) and (user := await self._user_id(account)):
+            await self._http.write("PUT", path, dict, {"reviewer_ids": [user]})
+
+    async def closing_pulls(self, issue: Ref) -> list[str]:
+        def read(raw: Any) -> str | None:
+            return str(raw["web_url"]) if raw["state"] in _OPEN else None
+
+        return await self._http.pages(f"{_path(issue)}/closed_by", read, self._page)
+
     async def delete_branch(self, branch: str) -> None:
         with suppress(Missing):
             await self._http.request("DELETE", f"repository/branches/{quote(branch, safe='')}")
@@ -183,7 +198,8 @@ class GitLab(Forge):
         query = {"target_branch": base, "state": "opened", "scope": "all", **self._page}
         return await self._http.pages("merge_requests", _read_pull, query)
 
-    async def _create_pull(self, *, head: str, base: str, title: str, body: str) -> PullRequest:
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest:
+        title = f"Draft: {title}" if draft else title
         content = {"source_branch": head, "target_branch": base, "title": title, "description": body}
         if not self.fork:
             return await self._http.write("POST", "merge_requests", _read_pull, content)
@@ -213,6 +229,7 @@ def _read_issue(raw: Any) -> Issue:
         assignees=tuple(map(login, raw["assignees"])),
         created_at=raw["created_at"],
         updated_at=raw["updated_at"],
+        confidential=bool(raw.get("confidential")),
     )
 
 

@@ -1,6 +1,9 @@
 """Make untrusted text inert on a forge, and mark Postroom's own comments."""
 
 import re
+import unicodedata
+
+from markdown_it import MarkdownIt
 
 from postroom.core.text import clean, printable
 
@@ -22,6 +25,26 @@ _ACTIVE = re.compile(
 )
 _ANSI = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]")
 _MARKER = re.compile(r"<!-- postroom:([^\s<>]+) -->")
+_REFERENCE = r"\S{0,300}?(?:[#!]|\bgh-|/(?:issues|pulls?|work_items|incident)/)\d+"
+_KEYWORD = r"\b(?:clos|fix|resolv|implement|reopen)(?:e|es|ed|s|ing)?"
+_CLOSING = re.compile(rf"{_KEYWORD}(?=[:\s]+(?:issues?\s+)?({_REFERENCE})(.{{0,300}}))", re.IGNORECASE)
+_MENTION = re.compile(r"(?<![A-Za-z0-9])@(?=\w)")
+_IN_PROSE = re.compile(
+    rf"""
+      !(?=\[) | <(?=[A-Za-z!/?]) | &(?=\#?\w+;) | ^[^\S\n]*(?=/)
+    | (?i:{_KEYWORD}):?\s+[A-Z][A-Z\d_]+\\?-(?=\d)  # closes an issue of an external tracker
+    """,
+    re.VERBOSE | re.MULTILINE,
+)
+_IN_CODE = re.compile(r"<(?=!--\s*/?postroom)|^(?=/[a-z_]+(?:\s|$))", re.MULTILINE)
+"""Our markers and GitLab's quick actions are found without parsing Markdown."""
+_PARTS = re.compile(
+    r"(?P<code>^ *(?P<fence>`{3,}(?=[^`\n]*$)|~{3,}).*?\n *(?P=fence)[`~]* *$"
+    r"|(?<!`)(?P<ticks>`+)[^\n]+?(?<!`)(?P=ticks)(?!`))"
+    r"|(?P<comment><!--.*?-->)|[^`<\n]+|.",
+    re.MULTILINE | re.DOTALL,
+)
+_parser = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 
 
 def plain(text: str) -> str:
@@ -38,22 +61,89 @@ def inert(text: str) -> str:
     return _ACTIVE.sub(rf"\g<0>{_ZERO_WIDTH_SPACE}", plain(text))
 
 
+def defuse(message: str, issue: str) -> str:
+    """Break mentions, and closing keywords for anything but `issue`, in a text that is not Markdown."""
+    return _MENTION.sub(f"@{_ZERO_WIDTH_SPACE}", _defuse_closing(message, issue))
+
+
+def _defuse_closing(text: str, issue: str = "") -> str:
+    def break_keyword(found: re.Match[str]) -> str:
+        is_own = found[1] == issue and not re.search(_REFERENCE, found[2], re.IGNORECASE)
+        return found[0] if is_own else f"{found[0][0]}{_ZERO_WIDTH_SPACE}{found[0][1:]}"
+
+    return _CLOSING.sub(break_keyword, text)
+
+
 def inert_line(text: str, *, limit: int = 200) -> str:
-    """Return inert text on one line, for a title."""
-    line = inert(" ".join(text.split()))
+    """Return a title that mentions nobody and closes nothing."""
+    line = defuse(plain(" ".join(text.split())), "")
     return line if len(line) <= limit else line[: limit - 1] + "…"
 
 
+def prose(text: str, *, issue: str = "") -> str:
+    """Return untrusted Markdown that can stand before our own. Code can be copied, and links to issues work.
+
+    It may close only `issue`. A parser confirms the result. If it finds anything active or left open, all is quoted.
+    """
+    text, parts, words = _without_imitation(plain(text).strip("\n")), [], ""
+    for found in _PARTS.finditer(text):
+        if found["code"]:
+            parts += [_in_prose(words), _in_code(found[0])]
+            words = ""
+        elif not found["comment"]:  # such as the hints in a template
+            words += found[0]
+    result = _defuse_closing("".join([*parts, _in_prose(words)]), issue)
+    return result if _is_harmless(result, issue) else _quoted(inert(text))
+
+
 def quote(text: str) -> str:
-    """Return inert Markdown as a block quote, which also ends any code fence that the text leaves open."""
-    return "\n".join(f"> {line}".rstrip() for line in inert(text).strip("\n").split("\n"))
+    """Return untrusted Markdown as a block quote."""
+    return _quoted(prose(text))
 
 
 def code_block(text: str) -> str:
-    """Return inert text in a code fence that the text cannot close."""
-    text = inert(text).strip("\n")
+    """Return untrusted text in a code fence that it cannot close."""
+    text = _defuse_closing(_in_code(plain(text))).strip("\n")
     fence = "`" * max([3, *(len(run) + 1 for run in re.findall("`+", text))])
     return f"{fence}\n{text}\n{fence}"
+
+
+def code_span(text: str, *, limit: int = 200) -> str:
+    """Return untrusted text as code within a line."""
+    line = _defuse_closing(_in_code(" " + plain(" ".join(text.split())))).strip()
+    line = line if len(line) <= limit else line[: limit - 1] + "…"
+    ticks = max(re.findall("`+", line), default="")
+    return f"`{ticks} {line} {ticks}`" if ticks else f"`{line}`"
+
+
+def _quoted(text: str) -> str:
+    """A block quote also ends any code fence that the text leaves open."""
+    return "\n".join(f"> {line}".rstrip() for line in text.strip("\n").split("\n"))
+
+
+def _in_prose(text: str) -> str:
+    return _MENTION.sub(f"@{_ZERO_WIDTH_SPACE}", _IN_PROSE.sub(rf"\g<0>{_ZERO_WIDTH_SPACE}", text))
+
+
+def _in_code(text: str) -> str:
+    return _IN_CODE.sub(rf"\g<0>{_ZERO_WIDTH_SPACE}", text)
+
+
+def _without_imitation(text: str) -> str:
+    """Drop the lines that read like the heading of Postroom's own observations."""
+
+    def is_heading(line: str) -> bool:
+        return "checkedbypostroom" in re.sub("[^a-z]", "", unicodedata.normalize("NFKD", line).lower())
+
+    return "\n".join("[a line was removed]" if is_heading(line) else line for line in text.split("\n"))
+
+
+def _is_harmless(markdown: str, issue: str) -> bool:
+    tokens = _parser.parse(f"{markdown}\n\n---")
+    inline = [child for each in tokens for child in each.children or ()]
+    shown = "".join(each.content if each.type == "text" else " " * (not each.nesting) for each in inline)
+    is_active = any(each.type in ("html_block", "html_inline", "image") for each in (*tokens, *inline))
+    return tokens[-1].type == "hr" and not is_active and defuse(shown, issue) == shown
 
 
 def shorten(body: str) -> str:

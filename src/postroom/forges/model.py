@@ -83,6 +83,7 @@ class Issue(Record):
     assignees: tuple[Text, ...]
     created_at: AwareDatetime
     updated_at: AwareDatetime
+    confidential: bool = False
 
 
 class PullRequest(Record):

@@ -17,13 +17,18 @@ _ACCOUNT = r"\w[\w-]{0,38}"
 def check_reference(reference: str) -> str:
     """Raise ValueError for anything but a reference. The value is not quoted, since it may be a pasted token."""
     reference = reference.strip()
-    if not re.fullmatch(rf"|{GH}(:{_ACCOUNT})?|(env|file):.+", reference):
-        raise ValueError("write env:NAME, file:PATH or gh here, not the token itself")
+    if not re.fullmatch(rf"|{GH}(:{_ACCOUNT})?|(env|file):.+|app:[\w.]+:.+", reference):
+        raise ValueError("write env:NAME, file:PATH, app:ID:PATH or gh here, not the token itself")
     return reference
 
 
 def is_gh(reference: str) -> bool:
     return reference.partition(":")[0] == GH
+
+
+def is_app(reference: str) -> bool:
+    """Return whether a reference names a GitHub App, whose tokens come from `github_app.log_in`."""
+    return reference.startswith("app:")
 
 
 def pin_gh(token: str, url: str) -> str:

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator, BaseModel, Field
 
 from postroom.forges.model import ForgeKind
-from postroom.forges.tokens import check_reference, is_gh
+from postroom.forges.tokens import check_reference, is_app, is_gh
 
 FORGE_KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea"}
 DEFAULT_URLS = {
@@ -41,13 +41,20 @@ def _check_fork(name: str) -> str:
     return name and _check_repositories([name])[0]
 
 
+def _check_branch(pattern: str) -> str:
+    name = (pattern := pattern.strip()).replace("{number}", "7").replace("{topic}", "topic")
+    if pattern and not ("{number}" in pattern and re.fullmatch(r"(?!refs/)\w[\w-]*(/\w[\w-]*)*", name, re.ASCII)):
+        raise ValueError("use {number}, and besides only {topic}, letters, digits, - and /")
+    return pattern
+
+
 class ApiSettings(BaseModel):
     """The part of a `[[source]]` table that is about requests to the provider."""
 
     url: Annotated[str, AfterValidator(_check_url)] = ""
     """Web address of a self-hosted forge. Required for Gitea and Forgejo; others default to the public service."""
     token: Annotated[str, AfterValidator(check_reference)] = ""
-    """Where the API token is: `env:NAME`, `file:PATH`, or the GitHub CLI's login: `gh` or `gh:ACCOUNT`."""
+    """Where the API token is: `env:NAME`, `file:PATH`, the GitHub CLI's `gh` or `gh:ACCOUNT`, or `app:ID:KEY_FILE`."""
     repositories: Annotated[list[str], AfterValidator(_check_repositories)] = []
     """Repositories to poll, as `owner/name`."""
     poll: bool = False
@@ -60,6 +67,12 @@ class ApiSettings(BaseModel):
     """Whether to push a finished run and open a pull request."""
     fork: Annotated[str, AfterValidator(_check_fork)] = ""
     """A fork of the source's one repository, as `owner/name`, to which branches are pushed instead."""
+    branch: Annotated[str, AfterValidator(_check_branch)] = ""
+    """Name of an issue's branch, with `{number}` and optionally `{topic}`, such as `postroom/{number}-{topic}`."""
+    max_open_pull_requests: Annotated[int, Field(ge=1)] | None = None
+    """While a repository has this many pull requests of ours, open or in the making, further issues wait."""
+    yield_to_pull_requests: bool = False
+    """Whether an issue waits while somebody else's open pull request would close it."""
     respond_to: Literal["comments", "mentions"] | None = None
     """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
     ignore_checks: list[str] = []
@@ -79,6 +92,8 @@ class ApiSettings(BaseModel):
             raise ValueError('fork needs its parent as the only repository, such as repositories = ["acme/shop"]')
         if is_gh(self.token) and provider != "github":
             raise ValueError('token = "gh" works only with github')
+        if is_app(self.token) and (provider != "github" or self.fork):
+            raise ValueError("an app works only with github, and without a fork")
         if self.token and not self.url and provider not in DEFAULT_URLS:
             raise ValueError('a token needs the address of the server, such as url = "https://git.example.com"')
 

@@ -2,14 +2,16 @@
 
 import asyncio
 import time
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from postroom.forges.connect import connect
 from postroom.forges.errors import BadToken
 from postroom.forges.forge import Forge
+from postroom.forges.github_app import AppToken, log_in
 from postroom.forges.model import Location
-from postroom.forges.tokens import is_gh, read_token
+from postroom.forges.tokens import is_app, is_gh, read_token
 from postroom.sources.access import FORGE_KINDS
 from postroom.sources.settings import Source
 
@@ -31,6 +33,8 @@ class Connections:
         self.source = source
         self._open: dict[tuple[str, Location], _Connection] = {}
         self._gh_tokens: dict[tuple[str, str], tuple[str, float]] = {}
+        self._app_tokens: dict[tuple[str, Location], AppToken] = {}
+        self._app_locks: defaultdict[Location, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def token(self, name: str) -> str:
         """Return a source's current token. Raise BadToken, or NotFound for an unknown source."""
@@ -48,9 +52,9 @@ class Connections:
     async def get(self, name: str, repository: str) -> Forge:
         """Return the client for a repository of a forge source. Callers do not close it."""
         source = self.source(name)
-        token = await self.token(name)
         kind = FORGE_KINDS[source.provider]
         location = Location(kind=kind, url=source.base_url, repository=repository, fork=source.fork)
+        token = await (self._app_token(source.token, location) if is_app(source.token) else self.token(name))
         old = self._open.get((name, location))
         if old and old.token == token:
             return old.forge
@@ -59,6 +63,13 @@ class Connections:
         if old and old.previous:
             await old.previous.aclose()
         return forge
+
+    async def _app_token(self, reference: str, location: Location) -> AppToken:
+        async with self._app_locks[location]:  # two new tokens in a row would close a client that is in use
+            token = self._app_tokens.get((reference, location))
+            if not token or time.time() >= token.renew_at:
+                token = self._app_tokens[reference, location] = await log_in(reference, location)
+            return token
 
     async def close(self) -> None:
         """Close all clients."""

@@ -10,6 +10,8 @@ from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 import httpx2
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from leftovers import temporary_folder
 from postroom.forges.model import Ref
@@ -45,9 +47,26 @@ ISSUE_INDEXER_TYPE = db
 TYPE = channel
 [webhook]
 ALLOWED_HOST_LIST = loopback
+[repository.signing]
+SIGNING_FORMAT = ssh
+SIGNING_KEY = {folder}/key.pub
+SIGNING_NAME = Gitea
+SIGNING_EMAIL = gitea@example.test
+INITIAL_COMMIT = never
+CRUD_ACTIONS = never
+MERGES = commitssigned
 [log]
 LEVEL = Warn
 """
+
+
+def write_key(file):
+    """Write an SSH key, with its public half beside it."""
+    key = Ed25519PrivateKey.generate()
+    file.touch(0o600)
+    file.write_bytes(key.private_bytes(Encoding.PEM, PrivateFormat.OpenSSH, NoEncryption()))
+    Path(f"{file}.pub").write_bytes(key.public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH))
+    return file
 
 
 @contextmanager
@@ -56,7 +75,8 @@ def serve_gitea(program):
     with temporary_folder(dir="/tmp", ignore_cleanup_errors=True) as name:
         folder, port = Path(name), free_port()
         (folder / "custom/conf").mkdir(parents=True)
-        (folder / "custom/conf/app.ini").write_text(CONFIG.format(port=port))
+        (folder / "custom/conf/app.ini").write_text(CONFIG.format(port=port, folder=folder))
+        write_key(folder / "key")
         variables = {"PATH": os.environ["PATH"], "HOME": name, "GITEA_WORK_DIR": name, "USER": USER or "gitea"}
         if USER:
             program = shutil.copy(program, folder)  # the checkout may be in a home that only root can enter
@@ -123,6 +143,12 @@ class GiteaServer:
         if "next" in response.links:
             return response.json() + self.api(method, response.links["next"]["url"], by=by)
         return response.json() if response.content else None
+
+    def trust_key(self, key):
+        """Give the owner an SSH key for signing. Only the web interface can verify one, so the database is told."""
+        id = self.api("POST", "user/keys", title=str(key)[-40:], key=Path(f"{key}.pub").read_text())["id"]
+        with closing(sqlite3.connect(self.folder / "data/gitea.db", timeout=20)) as db, db:
+            db.execute("update public_key set verified = 1 where id = ?", [id])
 
     def create_repository(self, organisation=None):
         path = f"orgs/{organisation}/repos" if organisation else "user/repos"
@@ -191,6 +217,9 @@ class GiteaRepository(Hosted):
 
     def request_review(self, ref, account="bot", *, by="owner"):
         self.api("POST", f"pulls/{ref.number}/requested_reviewers", by=by, reviewers=[account])
+
+    def reviewers(self, ref):
+        return [each["login"] for each in self.api("GET", f"pulls/{ref.number}")["requested_reviewers"] or ()]
 
     def comment(self, ref, body, *, by="owner"):
         return self.api("POST", f"issues/{ref.number}/comments", by=by, body=body)["id"]

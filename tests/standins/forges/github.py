@@ -3,12 +3,15 @@
 import re
 import zlib
 from contextlib import contextmanager
+from datetime import timedelta
+
+import jwt
 
 from postroom.forges.forge import timestamp
 from postroom.forges.model import Ref
 from standins.forges import openapi
 from standins.forges.driver import line_range
-from standins.forges.standin import StandIn, refuse, route
+from standins.forges.standin import Call, StandIn, refuse, route
 from standins.forges.web import Reply, serve
 
 STATES = {"pending": "pending", "passed": "success", "failed": "failure"}
@@ -27,6 +30,7 @@ REASONS = {
     "or your spending limit needs to be increased.",
 }
 COPILOT = "copilot-pull-request-reviewer[bot]"
+APP, INSTALLATION = "the app", "fixer[bot]"
 NOT_ACCESSIBLE = "Resource not accessible by personal access token"
 
 
@@ -39,6 +43,10 @@ class GitHubServer(StandIn):
     quota_prefix = "x-ratelimit-"
     fine_grained = False
     """Whether tokens have no scopes header and no access to check runs."""
+    scopes = "read:org, repo, workflow"
+    app_key = None
+    """The public key of the app 1234."""
+    token_lifetime_s = 3600
 
     @classmethod
     @contextmanager
@@ -101,7 +109,7 @@ class GitHubServer(StandIn):
         try:
             if method != "GET" and call.read_only:
                 raise refuse(403, NOT_ACCESSIBLE)
-            if method != "GET" and call.repository.archived:
+            if method != "GET" and call.repository and call.repository.archived:
                 raise refuse(403, "Repository was archived so is read-only.")
             if call.request.body and len(call.body.get("body", "")) > 65_536:
                 raise invalid("Body is too long (maximum is 65536 characters)")
@@ -109,18 +117,20 @@ class GitHubServer(StandIn):
         except Reply as refusal:
             reply = refusal
         if not self.fine_grained:
-            reply.headers["x-oauth-scopes"] = "read:user" if call.read_only else "read:org, repo"
+            reply.headers["x-oauth-scopes"] = "read:user" if call.read_only else self.scopes
         return openapi.complete_reply(template, call.request, reply)
 
     @route("GET", "/user")
     def get_user(self, call):
+        if call.account == INSTALLATION:
+            raise refuse(403, "Resource not accessible by integration")
         return Reply(200, {"login": call.account, "user_view_type": "private"})
 
     @route("GET", "")
     def get_repository(self, call):
         repository = call.repository
         rights = {"admin": repository.name.startswith(f"{call.account}/"), "pull": True}
-        rights["push"] = repository.lets_push(call.account)
+        rights["push"] = repository.lets_push(call.account) and call.account != INSTALLATION
         shown = {"id": repository.id, "full_name": repository.name, "html_url": f"{self.url}/{repository.name}"}
         shown["has_issues"] = repository.has_issues
         if repository.parent:
@@ -167,6 +177,9 @@ class GitHubServer(StandIn):
                 entries.append(openapi.instance(*show_event(call, item, event)))
             if event.kind == "merged":
                 entries.append(entries[-1] | {"id": event.id + 1, "event": "closed"})
+        for pull in call.repository.referring(item.ref):
+            reference = {"event": "cross-referenced", "source": {"issue": show_issue(call, pull)}}
+            entries.append(openapi.instance("timeline-cross-referenced-event", reference))
         return self.page(call, entries)
 
     @route("GET", "issues/{issue_number}/comments")
@@ -209,6 +222,7 @@ class GitHubServer(StandIn):
         if None in tips or tips[0] == tips[1]:
             raise invalid(f"No commits between {base} and {head}")
         ref = repository.open_pull(head, body["title"], body["body"], by=call.account, base=base, source=source)
+        repository.items[ref].draft = body.get("draft", False)
         return Reply(201, show_pull(call, repository.items[ref]))
 
     @route("GET", "pulls/{pull_number}")
@@ -219,8 +233,42 @@ class GitHubServer(StandIn):
 
     @route("PATCH", "pulls/{pull_number}")
     def update_pull(self, call, number):
-        self.change_base(call, item := find(call, number), call.body["base"])
+        item = find(call, number)
+        if "base" in call.body:
+            self.change_base(call, item, call.body["base"])
+        call.repository.edit(item.ref, by=call.account, body=call.body.get("body", item.body))
         return Reply(200, show_pull(call, item))
+
+    @route("POST", "pulls/{pull_number}/requested_reviewers")
+    def request_reviewers(self, call, number):
+        item, [name] = find(call, number), call.body["reviewers"]
+        if name == item.by or not call.repository.lets_push(name):
+            raise invalid("Reviews may only be requested from collaborators.")
+        call.repository.request_review(item.ref, name, by=call.account)
+        return Reply(201, show_pull(call, item))
+
+    @route("GET", "installation")
+    def get_installation(self, call):
+        assert call.account == APP
+        return Reply(200, {"id": 5, "app_slug": "fixer"})
+
+    @route("POST", "/app/installations/{installation_id}/access_tokens")
+    def create_access_token(self, call, installation):
+        assert (call.account, installation) == (APP, "5")
+        token = self.tokens[INSTALLATION] = f"ghs_{len(self.requests)}"
+        rights = dict.fromkeys(("contents", "issues", "pull_requests"), "write")
+        expires_at = timestamp(self.now() + timedelta(seconds=self.token_lifetime_s))
+        return Reply(201, {"token": token, "expires_at": expires_at, "permissions": rights})
+
+    def _authenticate(self, request):
+        if (token := request.headers.get("authorization", "").partition(" ")[2]).count(".") != 2:
+            return super()._authenticate(request)
+        try:
+            claims = jwt.decode(token, self.app_key, algorithms=["RS256"], issuer="1234")
+        except jwt.PyJWTError:
+            raise refuse(401, "A JSON web token could not be decoded") from None
+        assert claims["exp"] - claims["iat"] <= 600
+        return Call(request=request, account=APP, read_only=False)
 
     @route("POST", "issues/comments/{comment_id}/reactions")
     def react_to_comment(self, call, comment_id):
@@ -379,7 +427,7 @@ def show_issue(call, item):
 def show_pull(call, item):
     owner, source = (item.source.name.partition("/")[0], item.source.id) if item.source else ("stranger", 1)
     return show_item(call, item) | {
-        "draft": False,
+        "draft": item.draft,
         "merged_at": timestamp(item.closed_at or item.updated_at) if item.state == "merged" else None,
         "closed_at": item.closed_at and timestamp(item.closed_at),
         "head": {"ref": item.head, "label": f"{owner}:{item.head}", "sha": item.sha, "repo": {"id": source}},

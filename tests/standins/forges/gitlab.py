@@ -149,8 +149,18 @@ class GitLabServer(StandIn):
 
     @route("PUT", "merge_requests/{iid}")
     def update_merge_request(self, call, number):
-        self.change_base(call, item := find(call, "merge_requests", number), call.body["target_branch"])
+        item = find(call, "merge_requests", number)
+        if "target_branch" in call.body:
+            self.change_base(call, item, call.body["target_branch"])
+        for id in call.body.get("reviewer_ids", ()):
+            call.repository.request_review(item.ref, USERS[id - 1], by=call.account)
+        call.repository.edit(item.ref, by=call.account, body=call.body.get("description", item.body))
         return Reply(200, show_item(call, item))
+
+    @route("GET", "issues/{iid}/closed_by")
+    def list_closing(self, call, number):
+        pulls = call.repository.referring(find(call, "issues", number).ref, r"(closes|fixes) ")
+        return self.page(call, [show_item(call, each) for each in pulls])
 
     @route("GET", "{kind}/{iid}/discussions")
     def list_discussions(self, call, kind, number):
@@ -295,6 +305,7 @@ def show_item(call, item):
         "author": show_user(item.by),
         "web_url": f"{repository.url}/{repository.name}/-/{kind}/{item.ref.number}",
         "state": item.state.replace("open", "opened"),
+        "confidential": item.confidential,
         "discussion_locked": item.locked or None,
         "labels": sorted(item.labels),
         "assignees": [show_user(name) for name in sorted(item.assignees)],
@@ -302,7 +313,12 @@ def show_item(call, item):
         "updated_at": item.updated_at.isoformat(),
     }
     if item.ref.pull:
-        shown |= {"source_branch": item.head, "target_branch": item.base, "sha": item.sha, "draft": False}
+        shown |= {
+            "source_branch": item.head,
+            "target_branch": item.base,
+            "sha": item.sha,
+            "draft": item.title.startswith("Draft:"),
+        }
         shown |= {"source_project_id": item.source.id if item.source else 1, "target_project_id": repository.id}
         shown |= {"has_conflicts": False, "detailed_merge_status": "unchecked"}
         at = item.closed_at and item.closed_at.isoformat()

@@ -39,6 +39,8 @@ class Item:
     updated_at: datetime
     state: str = "open"
     locked: bool = False
+    draft: bool = False
+    confidential: bool = False
     labels: set = field(default_factory=set)
     assignees: set = field(default_factory=set)
     events: list = field(default_factory=list)
@@ -281,6 +283,13 @@ class SimulatedRepository(Hosted):
     def reopen(self, ref, *, by="owner"):
         self.items[ref].state, self.items[ref].closed_at = "open", None
         self.record(ref, "reopened", by)
+
+    def reviewers(self, ref):
+        return [each.target for each in self.items[ref].events if each.kind == "review_requested"]
+
+    def referring(self, ref, pattern=""):
+        """Return the pull requests whose description names an issue."""
+        return [each for each in self.find(pull=True) if re.search(rf"(?i){pattern}{ref}\b", each.body)]
 
     def merge(self, ref, *, by="owner"):
         item = self.items[ref]
