@@ -27,6 +27,12 @@ def _check_secret(secret: str) -> str:
     return secret
 
 
+def _check_author(author: str) -> str:
+    if author and not re.fullmatch(r"[^<>\n]*[^<>\s]\s*<[^<>\s@]+@[^<>\s]+>", author.strip()):
+        raise ValueError("write a name and an address, such as Shop Bot <bot@example.com>")
+    return author.strip()
+
+
 def _check_host(entry: str) -> str:
     Host.parse(entry)
     return entry.strip()
@@ -137,6 +143,22 @@ class Runner(Table):
     """Shell command that must pass before a todo is done, such as `npm test`."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
+    evidence: bool = False
+    """Whether the check also runs on the base, on the base with the new tests, and on the change with the old ones."""
+    tests: list[str] = []
+    """Patterns for the test files, such as `checks/*`. By default, the usual names of folders and files."""
+    reviewer: str = ""
+    """Agent program that reviews each change in a conversation of its own, such as `codex`."""
+    reviewer_arguments: list[str] = []
+    """Extra command-line arguments for the reviewer."""
+    secret_scanner: str = ""
+    """Shell command that reads the unpublished commits as patches from stdin, and fails if they have a secret."""
+    author: Annotated[str, AfterValidator(_check_author)] = ""
+    """Identity of published commits, as `Name <address>`. By default, git's `user.name` and `user.email`."""
+    sign: bool | None = None
+    """Whether published commits must be signed. By default, signing is tried if git has `commit.gpgSign`."""
+    sign_off: bool | None = None
+    """Whether published commits get a `Signed-off-by` trailer. By default, git's `format.signOff` decides."""
     sandbox: bool = False
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
     allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []

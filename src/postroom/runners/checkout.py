@@ -5,13 +5,14 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from postroom.core.files import decode, normalize_newlines
 from postroom.forges.forge import Forge
 from postroom.runners.model import Run
 from postroom.runners.workspaces import remotes, workspace
 from postroom.runners.workspaces.git import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
-from postroom.runners.workspaces.push import Push, Pushed, remote_branch
+from postroom.runners.workspaces.push import Leaked, Manner, Push, Pushed, remote_branch
 from postroom.runners.workspaces.remotes import BRANCH_REMOTE, Remote
 from postroom.runners.workspaces.saving import CONTINUATION
 
@@ -21,6 +22,8 @@ __all__ = [
     "PUSH_TIMEOUT_S",
     "Checkout",
     "GitError",
+    "Leaked",
+    "Manner",
     "Pushed",
     "Remote",
     "remote_branch",
@@ -28,7 +31,11 @@ __all__ = [
 
 MAX_TEMPLATE_BYTES = 16_384
 _TEMPLATE = re.compile(r"(.*/)?pull_request_template\.md|.*/merge_request_templates/default\.md", re.IGNORECASE)
-_TEMPLATE_FOLDERS = (".", ".github/", ".gitea/", ".forgejo/", ".gitlab/merge_request_templates/", "docs/")
+_CHOICE = re.compile(r".*/(pull_request_template|merge_request_templates)/[^/]+\.md", re.IGNORECASE)
+_TEMPLATE_FOLDERS = (
+    *(".", ".github/", ".gitea/", ".forgejo/", "docs/"),
+    *(".github/PULL_REQUEST_TEMPLATE/", ".github/pull_request_template/", ".gitlab/merge_request_templates/"),
+)
 
 
 class Checkout:
@@ -61,14 +68,27 @@ class Checkout:
             return True
         return bool(self._git.resolve(commit))
 
-    def pull_request_template(self, base: str) -> str:
-        """Return the default template on a revision, or an empty string."""
+    def pull_request_templates(self, base: str) -> dict[str, str]:
+        """Return the default template on a revision by its path, or else those to choose from."""
         with suppress(GitError):
             paths = self._git.records("ls-tree", "--name-only", "--end-of-options", base, *_TEMPLATE_FOLDERS)
-            for path in filter(_TEMPLATE.fullmatch, paths):
-                content = self._git.read("cat-file", "blob", f"{base}:{path}", limit=MAX_TEMPLATE_BYTES)
-                return content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
-        return ""
+            found = [*filter(_TEMPLATE.fullmatch, paths)][:1] or [*filter(_CHOICE.fullmatch, paths)]
+            return {path: self._read_text(f"{base}:{path}") for path in found}
+        return {}
+
+    def recent_subjects(self, base: str) -> list[str]:
+        """Return the first lines of the latest commit messages, which show the repository's convention."""
+        with suppress(GitError):
+            options = ("-10", "--no-merges", "--no-show-signature", "--format=%<(120,trunc)%s", "--end-of-options")
+            return [line.rstrip() for line in self._git("log", *options, base, "--").splitlines()]
+        return []
+
+    def _read_text(self, blob: str) -> str:
+        content = self._git.read("cat-file", "blob", blob, limit=MAX_TEMPLATE_BYTES)
+        try:
+            return normalize_newlines(decode(content))
+        except ValueError:
+            return normalize_newlines(content.decode("utf-8-sig", errors="replace"))
 
     def diff(self, run: Run, *, limit: int) -> workspace.Diff | None:
         """Compare the base with a run's workspace or, after the run, its commit."""
@@ -77,6 +97,10 @@ class Checkout:
         if run.base_commit and run.commit:
             return workspace.diff(self._git.folder, run.base_commit, run.commit, limit=limit)
         return None
+
+    def new_files(self, run: Run) -> list[str]:
+        """Return the files that a running agent has added to the base."""
+        return workspace.Workspace(repository=self._git.folder, folder=run.workspace or "", branch="").new_files()
 
     def bases(self, run: Run, default: str) -> list[str]:
         """Return the branches that the runner's `base` may mean, best first."""
@@ -95,9 +119,10 @@ class Checkout:
         issue: str,
         is_update: bool,
         published: Sequence[str],
+        manner: Manner,
     ) -> Pushed:
         """Fast-forward the run's branch on the forge, without restoring any of its former heads, `published`."""
-        push = Push(run, forge, url, base_url=base_url)
+        push = Push(run, forge, url, base_url=base_url, manner=manner)
         return push.send(bases=bases, issue=issue, is_update=is_update, published=published)
 
     def remove_merged(self, branch: str, commit: str, *, url: str) -> list[str]:

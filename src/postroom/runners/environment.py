@@ -69,10 +69,12 @@ class Secrets:
         if kind == "env":
             self._variables.add(place)
             return [os.environ.get(place, "")]
+        if kind == "app":  # a GitHub App's id and key
+            kind, place = "file", place.partition(":")[2]
         if kind == "file":
             with suppress(OSError, ValueError):  # the part that owns the setting reports this
                 self.files.add(str(expand_path(place).absolute()))
-                return re.sub(r"(?<!\S)#+(?!\S).*", "", read_text(expand_path(place))).split()
+                return re.sub(r"(?<!\S)#+(?!\S).*|-----[A-Z ]+-----", "", read_text(expand_path(place))).split()
         return [setting]
 
 

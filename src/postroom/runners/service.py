@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,9 +16,13 @@ from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
 from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, StartDecision, Unroutable
 from postroom.runners.permissions import describe_permissions
+from postroom.runners.redaction import Redactor
 from postroom.runners.reports import Reports
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.workspaces import disk
+from postroom.runners.workspaces.authorship import Authorship
+from postroom.runners.workspaces.leaks import Search
+from postroom.runners.workspaces.push import Manner
 
 SHOWN_LOG = 64 * 1024
 PAGE = 50
@@ -123,6 +128,33 @@ class Runners:
             raise Conflict(f"run {id} has already ended")
         self._scheduler.announce(run.runner, "stopping", id)
         return run
+
+    def manner_of(self, run: Run, *, message: str, searches: bool) -> Manner:
+        """Return how the present settings of a run's runner want its commits published."""
+        member = self._scheduler.fleet.members.get(run.runner)
+        settings = member.settings.model_dump(include={"author", "sign", "sign_off"}) if member else {}
+        scanner = member.settings.secret_scanner if member else ""
+        return Manner(
+            message=message,
+            authorship=Authorship(program=Path(run.program or "").name, **settings),
+            search=Search(secrets=self._secrets(run), scanner=scanner) if searches else None,
+        )
+
+    async def replace_commit(self, run: Run, commit: str) -> None:
+        """Record the published form of a run's commit, which has the same files. Other machines can fetch only that."""
+        await self.db.run("runners.replace_commit", id=run.id, commit=commit)
+
+    def redactor(self, run: Run) -> Redactor:
+        return Redactor(self._secrets(run))
+
+    def _secrets(self, run: Run) -> list[str]:
+        return self._scheduler.environment(run.runner).secrets
+
+    def read_task(self, run: Run) -> str:
+        """Return what the agent was told at first, if that is on this machine."""
+        with suppress(FileNotFoundError):
+            return RunFiles(self.data, run.id).task.read_text()
+        return ""
 
     def log_file(self, run: Run) -> Path:
         return RunFiles(self.data, run.id).log

@@ -9,7 +9,7 @@ from typing import Literal
 
 from postroom.core.repository import repository_name
 from postroom.runners.workspaces import conversions
-from postroom.runners.workspaces.git import Git, GitError, Repository
+from postroom.runners.workspaces.git import DOMAIN, Git, GitError, Repository
 
 SHARED_REFS = ("refs/heads", "refs/remotes", "refs/tags")
 _UPLOAD_PACK = "GIT_ALLOW_PROTOCOL= git -c core.fsmonitor=false upload-pack --strict"
@@ -35,8 +35,11 @@ class Clone:
         """The clone's files and objects under the source's configuration and refs."""
         self.indexed = self.git.using(GIT_INDEX_FILE=str(git_dir / "index"))
 
-    def create(self, *, head: str, refs: dict[str, str], settings: Settings = "included") -> None:
-        """Write the git directory. `git clone` would drop the user's remotes, settings and local branches."""
+    def create(self, *, head: str, refs: dict[str, str], settings: Settings = "included", committer: str = "") -> None:
+        """Write the git directory. `git clone` would drop the user's remotes, settings and local branches.
+
+        With a `committer`, the agent's commits are provisional, and get their signature when they are published.
+        """
         shared, config = self.source.git_dir, self.source.config
         for name in ("objects/info", "refs", "info"):
             (self.git_dir / name).mkdir(parents=True, exist_ok=True)
@@ -54,6 +57,8 @@ class Clone:
             "postroom.repository": repository_name(self.source.folder),  # for file reservations
             "user.name": config.get("user.name"),
             "user.email": config.get("user.email"),
+            "committer.email": committer + DOMAIN if committer else None,
+            "commit.gpgSign": "false" if committer else None,
             "core.bare": "false",
             "core.logAllRefUpdates": "true",
             "core.splitIndex": "false",

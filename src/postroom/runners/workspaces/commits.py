@@ -1,44 +1,125 @@
-"""Keep commit messages from mentioning people or closing other issues."""
+"""Turn the commits of runs into those that a maintainer sees. Only unpublished history is rewritten.
+
+A run's commits are provisional: some are checkpoints that Postroom made of whatever was in the workspace.
+"""
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
-from postroom.runners.workspaces.git import Git
+from postroom.forges.markup import defuse
+from postroom.runners.workspaces import objects
+from postroom.runners.workspaces.authorship import Committer, Person
+from postroom.runners.workspaces.git import DOMAIN, Git, Repository
 
-_REFERENCE = r"\S{0,300}?(?:[#!]|\bgh-|/(?:issues|pulls?|work_items|incident)/)\d+"
-_CLOSING = re.compile(
-    rf"\b(?:clos|fix|resolv|implement|reopen)(?:e|es|ed|s|ing)?(?=[:\s]+(?:issues?\s+)?({_REFERENCE})(.{{0,300}}))",
-    re.IGNORECASE,
-)
-_MENTION = re.compile(r"(?<![A-Za-z0-9])@(?=\w)")
+__all__ = ["Rewrite", "defuse", "defuse_commits"]
+
 _SIGNATURE = re.compile(r"\ngpgsig.*(?:\n .*)*")
+_FORMAT = "%H%x00%T%x00%P%x00%an%x00%ae%x00%ad%x00%ce%x00%B"
 
 
-def defuse(message: str, issue: str) -> str:
-    """Break mentions, and closing keywords for anything but `issue`, with a zero-width space.
+@dataclass(frozen=True)
+class _Commit:
+    id: str
+    tree: str
+    parents: list[str]
+    author: Person
+    date: str
+    is_ours: bool
+    message: str
 
-    Narrower than `markup.inert`, which would also break trailers, addresses and plain references.
-    """
+    @property
+    def is_checkpoint(self) -> bool:
+        return self.author.email.endswith(DOMAIN)
 
-    def break_keyword(found: re.Match[str]) -> str:
-        is_own = found[1] == issue and not re.search(_REFERENCE, found[2], re.IGNORECASE)
-        return found[0] if is_own else f"{found[0][0]}\u200b{found[0][1:]}"
 
-    return _MENTION.sub("@\u200b", _CLOSING.sub(break_keyword, message))
+@dataclass(frozen=True, kw_only=True)
+class Rewrite:
+    git: Repository
+    committer: Committer
+    published: Sequence[str]
+    rewritten: Mapping[str, str]
+    """The results of earlier rewrites, which stay."""
+    message: str
+    """The agent's message for its work as a whole."""
+    issue: str
+
+    def apply(self, tip: str, *, squash: bool = False) -> str:
+        """Return a commit with the same files.
+
+        The agent's own commits stay apart, unless a checkpoint is among them. Merges of other work stay too, unless
+        `squash` asks for a history without any of the intermediate states.
+        """
+        commits = _read(self.git, tip, [*self.published, *self.rewritten, *self.rewritten.values()])
+        last = _last_stretch(commits, across_merges=squash)
+        if not (squash or any(each.is_checkpoint for each in last)):
+            last = []
+        new = dict(self.rewritten)
+        for each in commits:
+            if each not in last:
+                new[each.id] = self._copy(each, new, is_tip=each.id == tip)
+        if not last:
+            return new.get(tip, tip)
+        inside = {each.id for each in last}
+        parents = [new.get(id, id) for each in last for id in each.parents if id not in inside]
+        needed = self.git("merge-base", "--independent", *parents).split()
+        return self._commit(last[-1], [id for id in parents if id in needed], self.message, author=None)
+
+    def _copy(self, commit: _Commit, new: Mapping[str, str], *, is_tip: bool) -> str:
+        if not commit.is_ours:
+            return _defuse_commit(self.git, commit.id, new, self.issue)
+        is_unnamed = is_tip and commit.is_checkpoint and commit.author.name != "postroom"  # a resolved conflict
+        is_picked = self.git.config.get("user.email", commit.author.email) != commit.author.email
+        return self._commit(
+            commit,
+            [new.get(id, id) for id in commit.parents],
+            self.message if is_unnamed else commit.message,
+            author=commit.author if is_picked and not commit.is_checkpoint else None,
+        )
+
+    def _commit(self, like: _Commit, parents: list[str], message: str, *, author: Person | None) -> str:
+        parents = list(dict.fromkeys(parents))
+        if len(parents) == 1 and like.is_checkpoint and not self.git("diff-tree", parents[0], like.tree):
+            return parents[0]
+        return self.committer.commit(like.tree, parents, defuse(message, self.issue), author=author, date=like.date)
 
 
 def defuse_commits(git: Git, commit: str, *, published: Iterable[str], issue: str) -> str:
-    """Return a commit with the same files whose unpublished history has harmless messages: usually `commit` itself.
+    """Return a commit with the same files whose unpublished history mentions nobody and closes no other issue."""
+    new: dict[str, str] = {}
+    for each in _read(git, commit, list(published)):
+        new[each.id] = _defuse_commit(git, each.id, new, issue)
+    return new.get(commit, commit)
 
-    Authors and dates are kept, so a repeated call returns the same id.
-    """
-    replaced: dict[str, str] = {}
-    for id in git("rev-list", "--reverse", "--topo-order", commit, "--not", *published, "--").split():
-        header, _, message = os.fsdecode(git.read("cat-file", "commit", id)).partition("\n\n")
-        new_header = re.sub(r"(?<=\nparent )\w+", lambda parent: replaced.get(parent[0], parent[0]), header)
-        new_message = defuse(message, issue)
-        if (new_header, new_message) != (header, message):
-            content = f"{_SIGNATURE.sub('', new_header)}\n\n{new_message}"
-            replaced[id] = git("hash-object", "-t", "commit", "-w", "--stdin", stdin=content)
-    return replaced.get(commit, commit)
+
+def _defuse_commit(git: Git, id: str, new: Mapping[str, str], issue: str) -> str:
+    """Keep author and dates. A changed commit loses its signature."""
+    header, _, message = os.fsdecode(git.read("cat-file", "commit", id)).partition("\n\n")
+    new_header = re.sub(r"(?<=\nparent )\w+", lambda parent: new.get(parent[0], parent[0]), header)
+    new_message = defuse(message, issue)
+    if (new_header, new_message) == (header, message):
+        return id
+    return git(
+        "hash-object", "-t", "commit", "-w", "--stdin", stdin=f"{_SIGNATURE.sub('', new_header)}\n\n{new_message}"
+    )
+
+
+def _read(git: Git, tip: str, known: Sequence[str]) -> list[_Commit]:
+    """Return the new commits, parents first."""
+    options = ("-z", "--reverse", "--topo-order", "--no-show-signature", "--date=raw", f"--format={_FORMAT}")
+    fields = git("log", *options, "--ignore-missing", "--stdin", stdin=objects.revisions(tip, known)).split("\0")
+    rows = (fields[start : start + 8] for start in range(0, len(fields) - 1, 8))
+    return [
+        _Commit(id, tree, parents.split(), Person(name, email), date, committer.endswith(DOMAIN), message)
+        for id, tree, parents, name, email, date, committer, message in rows
+    ]
+
+
+def _last_stretch(commits: Sequence[_Commit], *, across_merges: bool) -> list[_Commit]:
+    """Return our commits that no person's commit builds on, nor a merge of other work."""
+    ours, fixed = {each.id for each in commits if each.is_ours}, set[str]()
+    for each in reversed(commits):
+        if each.id in fixed or not each.is_ours or not (across_merges or ours.issuperset(each.parents[1:])):
+            fixed |= {each.id, *each.parents}
+    return [each for each in commits if each.id not in fixed]

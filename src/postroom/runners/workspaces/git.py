@@ -10,10 +10,13 @@ from collections.abc import Iterable
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import Self
+from typing import IO, Self
 
 TIMEOUT_S = 600.0
 FETCH_TIMEOUT_S = 120.0
+ERROR_BYTES = 1000
+DOMAIN = "@postroom.localhost"
+"""Ends the address of a committer whose commits are provisional. See `commits.py`."""
 _SETTINGS = {
     "core.hooksPath": os.devnull,
     "core.fsmonitor": "false",
@@ -61,7 +64,7 @@ class Git:
 
     def by(self, author: str) -> "Git":
         """Commit under an agent's name."""
-        email = f"{author}@postroom.localhost"
+        email = author + DOMAIN
         return self.using(
             GIT_AUTHOR_NAME=author, GIT_AUTHOR_EMAIL=email, GIT_COMMITTER_NAME=author, GIT_COMMITTER_EMAIL=email
         )
@@ -111,8 +114,7 @@ class Git:
                         _kill(process.pid)
             if process.returncode == -signal.SIGKILL:
                 raise GitError(f"git {arguments[0]} did not finish within {timeout_s:g} s")
-            errors.seek(0)
-            raise GitError(f"git {arguments[0]}: {errors.read(2000).decode(errors='replace').strip()}")
+            raise GitError(f"git {arguments[0]}: {_read_ends(errors).decode(errors='replace').strip()}")
 
     def resolve(self, revision: str) -> str:
         """Return the id of a commit, or "" if there is none."""
@@ -159,6 +161,10 @@ class Repository(Git):
         records = self.records("config", "--list")[: -len(_SETTINGS | self._settings)]
         return dict(record.partition("\n")[::2] for record in records)
 
+    def is_set(self, key: str) -> bool:
+        """Whether the user has turned a setting on. The key is in lower case."""
+        return self.config.get(key, "no").lower() in ("", "true", "yes", "on", "1")
+
     def working_on(self, folder: Path) -> Git:
         """Apply this repository's configuration to an agent's files, without running any of those files.
 
@@ -184,6 +190,15 @@ class Repository(Git):
             return False
         self("update-ref", "-m", "postroom: save", ref, commit, old)
         return True
+
+
+def _read_ends(errors: IO[bytes]) -> bytes:
+    """A server's reason comes first, and git's verdict last."""
+    size = errors.seek(0, os.SEEK_END)
+    errors.seek(0)
+    start = errors.read(ERROR_BYTES)
+    errors.seek(max(len(start), size - ERROR_BYTES))
+    return start + (b"\n[...]\n" if size > 2 * ERROR_BYTES else b"") + errors.read()
 
 
 def _kill(group: int) -> None:

@@ -1,14 +1,23 @@
 """What only this clone knows of a branch's past on the forge. A poll misses a head that lasts for a moment."""
 
+import json
 import shutil
+from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 from urllib.parse import quote
 
 from postroom.runners.workspaces.git import Repository
 
 
+class Rewritten(NamedTuple):
+    commit: str
+    notes: list[str]
+    """What a reviewer should know about the rewrite."""
+
+
 class Heads:
-    """One empty file for each commit, so that concurrent changes need no lock."""
+    """One file for each commit, so that concurrent changes need no lock."""
 
     def __init__(self, git: Repository, branch: str) -> None:
         self._folder = git.git_dir / "postroom-heads" / quote(branch, safe="")
@@ -19,7 +28,7 @@ class Heads:
 
     def in_doubt(self) -> list[str]:
         """Return the commits whose push has an unknown outcome."""
-        return [each.stem for each in self._files() if each.suffix]
+        return [each.stem for each in self._files() if each.suffix == ".pushing"]
 
     def add(self, commit: str) -> None:
         self._touch(commit)
@@ -31,6 +40,18 @@ class Heads:
         if has_arrived:
             self.add(commit)
         (self._folder / f"{commit}.pushing").unlink(missing_ok=True)
+
+    def rewrites(self) -> dict[str, Rewritten]:
+        """Return what became of runs' commits, on all branches. A new signature would give another id."""
+        found = {}
+        for file in self._folder.parent.glob("*/*.rewritten"):
+            with suppress(FileNotFoundError, ValueError):
+                found[file.stem] = Rewritten(*json.loads(file.read_text()))
+        return found
+
+    def add_rewrite(self, commit: str, result: Rewritten) -> None:
+        self._touch(name := f"{commit}.rewritten")
+        (self._folder / name).write_text(json.dumps(result))
 
     def forget(self) -> None:
         shutil.rmtree(self._folder, ignore_errors=True)

@@ -1,9 +1,14 @@
 """Transfer Git LFS objects with a forge's token. Git's own ways to do that, a filter and a hook, run without it."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
+from postroom.runners.workspaces import objects
 from postroom.runners.workspaces.git import Git, GitError, Repository
+
+_POINTER = re.compile(rb"version https://git-lfs\.github\.com/spec/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})\n")
+_OVERLAP = 4096
 
 
 def is_used(git: Git, commits: Sequence[str]) -> bool:
@@ -16,3 +21,25 @@ def download(git: Repository, remote: str, commits: Sequence[str]) -> None:
     if "filter.lfs.smudge" in git.config and is_used(git, commits):
         with suppress(GitError):
             git("lfs", "fetch", remote, *commits)
+
+
+def pointed_to(content: bytes) -> str:
+    """Return the id of the object that a file stands for, or "" if it is no pointer."""
+    return found[1].decode() if (found := _POINTER.match(content)) else ""
+
+
+def read(git: Repository, id: str) -> Iterator[bytes]:
+    """Yield an object in overlapping parts, or nothing if it is not here."""
+    file = git.git_dir / git.config.get("lfs.storage", "lfs") / "objects" / id[:2] / id[2:4] / id
+    with suppress(FileNotFoundError), file.open("rb") as content:
+        end = b""
+        while part := content.read(objects.BATCH_BYTES):
+            yield end + part
+            end = part[-_OVERLAP:]
+
+
+def find_new(git: Git, commit: str, *, published: Sequence[str]) -> list[str]:
+    """Return the ids of the objects that a push of this commit needs."""
+    if not is_used(git, [commit]):
+        return []
+    return sorted({pointed_to(each.content) for each in objects.read_new(git, commit, published=published)} - {""})

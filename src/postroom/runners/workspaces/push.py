@@ -3,19 +3,22 @@
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 from postroom.forges.errors import ForgeError, Rejected, Temporary
 from postroom.forges.forge import Forge
 from postroom.runners.model import Run
-from postroom.runners.workspaces import rewrites
-from postroom.runners.workspaces.commits import defuse_commits
+from postroom.runners.workspaces import lfs, rewrites
+from postroom.runners.workspaces.authorship import Authorship, Committer
+from postroom.runners.workspaces.commits import Rewrite
 from postroom.runners.workspaces.git import GitError, Repository
-from postroom.runners.workspaces.heads import Heads
+from postroom.runners.workspaces.heads import Heads, Rewritten
+from postroom.runners.workspaces.leaks import Leak, Search
 from postroom.runners.workspaces.saving import CONTINUATION
 
 TIMEOUT_S = 300
+SQUASHED = "An intermediate commit had a secret. It was left out of the history before the push."
 _REFUSED = re.compile(r"\[(remote )?rejected\]")
 _CANNOT_NEGOTIATE = re.compile("negotiate-only|wait-for-done")
 
@@ -28,6 +31,24 @@ class Pushed:
     head: str
     """The branch's commit on the forge, which is later than `commit` if a person has added to it."""
     base: str
+    notes: Sequence[str] = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class Manner:
+    """How a run's commits are made fit for the public."""
+
+    message: str = ""
+    authorship: Authorship = field(default_factory=Authorship)
+    search: Search | None = None
+    """None once a person has released the publication."""
+
+
+class Leaked(Exception):
+    """The commits have secrets, so nothing was pushed."""
+
+    def __init__(self, leaks: Sequence[Leak]) -> None:
+        self.found = [each.what for each in leaks]
 
 
 def remote_branch(run: Run) -> str:
@@ -38,7 +59,8 @@ def remote_branch(run: Run) -> str:
 class Push:
     """One run's way to one repository. If that is a fork, the bases are at `base_url`."""
 
-    def __init__(self, run: Run, forge: Forge, url: str, *, base_url: str = "") -> None:
+    def __init__(self, run: Run, forge: Forge, url: str, *, base_url: str = "", manner: Manner | None = None) -> None:
+        self._manner = manner or Manner()
         self._run, self._forge, self._url, self._base_url = run, forge, url, base_url or url
         self._git = Repository(run.repository or "")
         self._heads = Heads(self._git, remote_branch(run))
@@ -55,24 +77,64 @@ class Push:
             tips = self._fetch(self._base_url, bases) | self._fetch(self._url, [branch])
         tip = tips.get(branch, "")
         base = self._choose_base(bases, tips, tip if is_update else "")
-        commit = defuse_commits(git, run.commit, published=tips.values(), issue=issue)
-        if not is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], commit):
-            return Pushed(state="empty", commit=commit, head=tip, base=base)
+        if not is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], run.commit):
+            return Pushed(state="empty", commit=run.commit, head=tip, base=base)
+        kept = list(tips.values())
+        commit, notes = self._rewrite(run.commit, issue=issue, published=kept)
         if commit != run.commit:
             with suppress(GitError):  # a later run has moved the branch; publishing that run rewrites it
                 git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
         if tip and git.contains(tip, commit):
-            return Pushed(state="pushed", commit=commit, head=tip, base=base)
-        kept, published = list(tips.values()), [*published, *self._heads.known()]
+            return Pushed(state="pushed", commit=commit, head=tip, base=base, notes=notes)
+        published = [*published, *self._heads.known()]
         if tip and (not git.contains(commit, tip) or rewrites.discarded(git, commit, published=published, kept=kept)):
             return Pushed(state="diverged", commit=commit, head=tip, base=base)
+        self._upload(lfs.find_new(git, commit, published=kept))
         try:
             self._push(commit, branch)
         except Rejected:
             if self._fetch(self._url, [branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
             raise
-        return Pushed(state="pushed", commit=commit, head=commit, base=base)
+        return Pushed(state="pushed", commit=commit, head=commit, base=base, notes=notes)
+
+    def _rewrite(self, commit: str, *, issue: str, published: Sequence[str]) -> Rewritten:
+        """Return the commit to push; raise Leaked."""
+        git, manner = self._git, self._manner
+        known = self._heads.rewrites()
+        ids = "".join(f"{each.commit}\n" for each in known.values())
+        present = git("rev-list", "--no-walk", "--ignore-missing", "--stdin", stdin=ids).split() if ids else []
+        earlier = {old: new for old, new in known.items() if new.commit in present}
+        if done := next((new for old, new in earlier.items() if commit in (old, new.commit)), None):
+            return done
+        rewrite = Rewrite(
+            git=git,
+            committer=(committer := Committer(git, manner.authorship)),
+            published=published,
+            rewritten={old: new.commit for old, new in earlier.items()},
+            message=manner.message or self._run.title,
+            issue=issue,
+        )
+        has_leak = bool(manner.search and manner.search.find(git, commit, published=published))
+        new = rewrite.apply(commit, squash=has_leak)
+        if has_leak and manner.search and (leaks := manner.search.find(git, new, published=published)):
+            raise Leaked(leaks)
+        result = Rewritten(new, [*committer.notes, *[SQUASHED] * has_leak])
+        if new != commit:
+            self._heads.add_rewrite(commit, result)
+        return result
+
+    def _upload(self, ids: Sequence[str]) -> None:
+        """Send Git LFS objects ahead of their commit, which cannot be checked out without them."""
+        for start in range(0, len(ids), 500):
+            command = ("lfs", "push", "--object-id", self._url, *ids[start : start + 500])
+            try:
+                self._remote(*command)
+            except ForgeError as error:
+                try:
+                    self._git(*command, timeout_s=TIMEOUT_S)  # a server of its own needs the user's credentials
+                except GitError:
+                    raise error from None
 
     def _push(self, commit: str, branch: str) -> None:
         options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")

@@ -1,0 +1,64 @@
+"""Secrets in commits. All values are made up, and put together here so that no scanner takes them for real."""
+
+import random
+import string
+
+import pytest
+
+from postroom.runners.redaction import Redactor
+from postroom.runners.workspaces.git import Repository
+from postroom.runners.workspaces.leaks import Search
+from runners.repositories import make_repository, sh
+
+
+def noise(length, letters=string.ascii_letters):
+    return "".join(random.Random(length).choices(letters, k=length))
+
+
+TOKEN = "ghp_" + noise(36)
+TOKENS = [
+    TOKEN,
+    *(prefix + noise(90) for prefix in ("sk-ant-api03-", "sk-ant-oat01-", "sk-proj-", "github_pat_", "pypi-AgE")),
+    *(prefix + noise(24) for prefix in ("glpat-", "xoxb-1", "sk_live_")),
+    "AKIA" + noise(16, string.ascii_uppercase), "AIza" + noise(35), "npm_" + noise(36), "hf_" + noise(34),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("token", TOKENS, ids=lambda token: token[:10])
+def test_a_well_known_token_is_recognized(token):
+    assert Redactor([]).text(f'connect("{token}")') == 'connect("[redacted]")'
+
+
+def test_a_private_key_is_recognized_and_a_placeholder_is_not():
+    assert noise(64) not in Redactor([]).text(f"+-----BEGIN RSA PRIVATE {'KEY'}-----\n+{noise(64)}\n")
+    assert not list(Redactor([]).find(f"ghp_{'x' * 36} AKIAIOSFODNN7EXAMPLE task-ant-{noise(40)} sk-ant-..."))
+
+
+@pytest.mark.parametrize(
+    ("script", "found"),
+    [
+        (f"commit .env {TOKEN}; git rm -q .env; git commit -qm undo", ["a GitHub token in .env"]),
+        ("git commit --allow-empty -qm 'Use s3cret-value'", ["a secret of this machine in a commit message"]),
+        (f"commit {TOKEN} x; git commit --amend -qm x", ["a GitHub token in a file name"]),
+        (
+            f"commit .gitattributes '* -diff'; echo {TOKEN} | iconv -t utf-16 > a; git add a; git commit -qm a",
+            ["a GitHub token in a"],
+        ),
+        (f"git merge --no-commit --no-ff release; commit evil {TOKEN}", ["a GitHub token in evil"]),
+        (f"commit old {TOKEN}; git branch -f published; git mv old new; echo x >> new; git commit -qam move", []),
+    ],
+    ids=["intermediate", "message", "name", "binary", "merge", "published"],
+)
+def test_every_new_commit_is_searched(tmp_path, script, found):
+    sh(shop := make_repository(tmp_path), f"git branch published; {script}")
+    leaks = Search(secrets=["s3cret-value"]).find(Repository(shop), "main", published=["published"])
+    assert [each.what for each in leaks] == found
+
+
+@pytest.mark.parametrize(
+    ("scanner", "code"), [("! grep '^+password'", 1), ("missing-scanner", 127), ("test ! -e cart", 0)]
+)
+def test_a_scanner_of_the_user_reads_the_patches_outside_the_repository(tmp_path, scanner, code):
+    sh(shop := make_repository(tmp_path), "commit cart password")
+    leaks = Search(scanner=scanner).find(Repository(shop), "main", published=["main~"])
+    assert [each.what for each in leaks] == [f"an objection of `secret_scanner` (exit code {code})"] * bool(code)
