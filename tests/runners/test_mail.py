@@ -122,6 +122,20 @@ async def test_a_run_is_offered_only_its_tools_and_instructions(rig, agent):
         assert offered[0] - offered[1] == {"claim_next", "claim", "heartbeat", "schedule"}
 
 
+@on_sqlite
+async def test_complete_takes_a_title_and_shows_the_new_files(rig):
+    await rig.configure("touch repro_tmp.py; hold; rm repro_tmp.py; touch fix" + say("Done."), acts_as="claude")
+    id = await rig.create()
+    async with await rig.held() as agent:
+        [run] = await rig.runners.list_runs()
+        arguments = {"id": id, "lease_id": run.lease_id, "result": "Why", "title": "Fix it"}
+        reply = await ask_mcp(agent, "tools/call", "2025-06-18", name="complete", arguments=arguments)
+    assert all("adds 'repro_tmp.py'" in str(reply[part]) for part in ("content", "structuredContent"))
+    rig.let_go()
+    todo, run = await rig.finish(id)
+    assert (todo["result"], run.rounds) == ({"summary": "Why", "title": "Fix it"}, 1)
+
+
 def test_a_wrapper_mounts_the_attachments_read_only(tmp_path):
     workspace = SimpleNamespace(folder=Path("/shop"), mounts=lambda: SimpleNamespace(writable=[], read_only=[]))
     wrapper = ["--rw={writable}", "--ro={read_only}"]

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import shutil
 import sys
 import time
@@ -13,8 +14,10 @@ from pathlib import Path
 import pytest
 import tomlkit
 
+from leftovers import temporary_folder
 from postroom.core.address import ADMIN_TOKEN
 from postroom.runners.programs import program_for
+from postroom.runners.programs.base import ADVICE
 from processes import client, serve
 from requirements import require
 from standins.agents import CACHE, Home
@@ -223,14 +226,26 @@ async def test_the_advice_after_a_denial_allows_that_command_and_no_other(site, 
     async with site.serving(arguments=[], environment=asking):
         todo, _ = await site.work()
     assert todo["reason"] == "refused"
-    advice = tomllib.loads(todo["note"].splitlines()[0].partition("To allow it, add: ")[2])
+    line = todo["note"].splitlines()[1]
+    advice = tomllib.loads(line.partition(ADVICE)[2])
+    if tools := re.findall(r"--tool=(\S+)", line):
+        advice = {"arguments": program_for(site.program).allowing(tools)}
 
     site.model.script = [site.shell(command), site.shell("make deploy"), "That is all."]
     async with site.serving(arguments=advice.get("arguments", []), environment=asking | advice.get("environment", {})):
         await site.boss.create("inbox", "Fill the cart and deploy")
         todo, run = await site.ended(2)
     assert site.cart(run) == "full"
-    assert todo["note"].lower().startswith("permission denied for bash(make deploy). ")
+    assert [each.lower() for each in run["refusals"]] == ["bash(make deploy)"]
+
+
+async def test_a_reviewer_reads_the_change_and_cannot_complete_the_todo(site):
+    site.model.script = ["- Name the cart better"]
+    author = {"program": "sh", "arguments": ["-c", "echo full > cart"]}
+    async with site.serving(reviewer=site.program, **author):
+        todo, run = await site.work()
+    assert (todo["state"], run["rounds"], run["evidence"][0]["output"]) == ("done", 2, "- Name the cart better")
+    assert ("+full" in site.heard("user"), "complete" in str(site.model.tools)) == (True, False)
 
 
 @only("claude")
@@ -271,8 +286,15 @@ async def test_the_suggested_arguments_allow_the_projects_tools_and_git_but_no_p
     assert site.home.run(f"git log -1 --format=%s {run['branch']}") == "Say when to push it\n"
 
 
-@only("codex")
-async def test_with_the_suggested_arguments_codex_has_the_environment_and_commits(site):
+@pytest.fixture
+def site_on_disk():
+    """Codex's own sandbox hides /dev/shm, where `tmp_path` may be."""
+    with temporary_folder(dir="/tmp") as folder:
+        yield Site(Path(folder), "codex")
+
+
+async def test_with_the_suggested_arguments_codex_has_the_environment_and_commits(site_on_disk):
+    site = site_on_disk
     site.home.run("git config user.name ann; git config user.email ann@shop")
     site.model.script = [site.shell("command -v python > cart && git add cart && git commit -m Mine"), "It is fixed."]
     async with site.serving(arguments=program_for("codex").suggest_arguments(""), setup="uv venv -q"):

@@ -6,6 +6,8 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, TypedDict
 
+from postroom.runners.evidence.model import Finding
+
 Ending = Literal["done", "failed", "released", "asked"]
 ClaimState = Literal["claimed", "done", "lost"]
 TASK_FOLLOWS = "What follows comes from others."
@@ -62,7 +64,8 @@ class Job:
     published: list[str] = field(default_factory=list)
     is_merged: bool = False
     may_decline: bool = False
-    """For these three, see `StartDecision`."""
+    publishes: bool = False
+    """For these four, see `StartDecision`."""
     copy: list[str] = field(default_factory=list)
     directory: str = ""
     reuse_workspace: bool = False
@@ -70,6 +73,13 @@ class Job:
     setup: str = ""
     check: str = ""
     check_rounds: int = 1
+    evidence: bool = False
+    tests: list[str] = field(default_factory=list)
+    told: list[list[str]] = field(default_factory=list)
+    """The kind and paths of the findings that the subject's agent has heard of."""
+    secret_scanner: str = ""
+    reviewer: str = ""
+    reviewer_arguments: list[str] = field(default_factory=list)
     time_limit_s: int = 0
     command_limit_s: int = 0
     silence_limit_s: int | None = None
@@ -122,6 +132,7 @@ class Observations:
     rounds: int = 0
     warnings: list[str] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
+    evidence: list[Finding] = field(default_factory=list)
     input_tokens: int = 0
     cached_tokens: int = 0
     output_tokens: int = 0
@@ -163,6 +174,8 @@ class RunFiles:
         """Exists once a supervisor has started."""
         self.report = self.job.with_suffix(".report")
         """The report, until the daemon has it."""
+        self.task = self.job.with_suffix(".task")
+        """What the agent was told at first."""
         self.images = self.job.with_suffix(".images")
         """A folder with the images of the task, outside the workspace."""
 

@@ -36,6 +36,8 @@ class LogEntry:
     """step, text, tool_call, tool_result, error or plain."""
     text: str
     tool: str = ""
+    diff: str = ""
+    """What a tool call changes in a file."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,9 +132,15 @@ class RunLog:
         except TooManyValues:
             entries = [Entry(EntryKind.PLAIN, line.rstrip("\r\n"))]
         return [
-            LogEntry(offset=offset, kind=entry.kind.value, text=readable(entry.text), tool=entry.tool)
+            LogEntry(
+                offset=offset, kind=entry.kind.value, text=self._show(entry.text), tool=entry.tool, diff=entry.diff
+            )
             for entry in entries
         ]
+
+    def _show(self, text: str) -> str:
+        """Make the workspace's paths relative."""
+        return readable(text.replace(f"{self._run.workspace}/", "") if self._run.workspace else text)
 
 
 def readable(output: str) -> str:

@@ -10,13 +10,18 @@ from pydantic import Field
 
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
+from postroom.runners.evidence.model import Finding
 
-Phase = Literal["prepare", "setup", "agent", "check", "save"]
+Phase = Literal["prepare", "setup", "agent", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
 PauseCause = Literal[
     "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget"
 ]  # fmt: skip
 Count = Annotated[int, Field(ge=0, le=10**12)]
+
+
+def read_findings(stored: str | Sequence[Finding]) -> Sequence[Finding]:
+    return [Finding(**each) for each in json.loads(stored)] if isinstance(stored, str) else stored
 
 
 @dataclass
@@ -73,6 +78,8 @@ class Run:
     stopped_by: str | None = None
     refusals: Sequence[str] = ()
     """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
+    evidence: Sequence[Finding] = ()
+    """What the check and the files' paths show about `commit`, with `evidence = true` or a reviewer."""
     title: str = ""
     """Not a column: the title of its todo."""
 
@@ -82,6 +89,7 @@ class Run:
             json.loads(stored) if isinstance(stored, str) else stored
             for stored in (self.other_branches, self.warnings, self.refusals)
         )
+        self.evidence = read_findings(self.evidence)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -170,6 +178,10 @@ class StartDecision:
     """The commits that have been the head of the subject's branch on the forge."""
     is_merged: bool = False
     """Whether the subject's last pull request was merged."""
+    publishes: bool = False
+    """Whether the work will be pushed, and become a pull request."""
+    branch: str = ""
+    """The subject's branch, if it has a name of its own."""
 
 
 class Progress(Input):
@@ -189,6 +201,7 @@ class Progress(Input):
     rounds: Annotated[int, Field(ge=0, le=1000)] = 0
     warnings: tuple[Note, ...] = ()
     refusals: tuple[Note, ...] = ()
+    evidence: tuple[Finding, ...] = ()
     input_tokens: Count = 0
     cached_tokens: Count = 0
     output_tokens: Count = 0

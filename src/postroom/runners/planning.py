@@ -26,7 +26,7 @@ def build_job(
     runs = [run for run in earlier if run.program == runner.program and run.workspace == str(workspace)]
     session = _choose_session(runs)
     assert todo.lease_s
-    id = new_id("run")
+    id, branch = new_id("run"), start.branch or f"postroom/{name}"
     images = RunFiles(data, id).images
     return Job(
         id=id,
@@ -38,16 +38,17 @@ def build_job(
         token=new_token(),
         repository=repository,
         workspace=str(workspace),
-        branch=f"postroom/{name}",
+        branch=branch,
         base=runner.base,
         fetch=runner.fetch,
         merge=list(start.merge),
         published=list(start.published),
         is_merged=start.is_merged,
         may_decline=start.may_decline,
+        publishes=start.publishes,
         attachments=str(images) if any(each.content for each in start.images) else "",
         copy=runner.copy_paths,
-        prompt=write_prompt(todo, runner, start, branch=f"postroom/{name}", images=images),
+        prompt=write_prompt(todo, runner, start, branch=branch, images=images),
         history=summarize(earlier),
         session=session,
         spent=vars(sum((_usage(run) for run in runs if session and run.session == session), Usage())),
@@ -63,6 +64,14 @@ def build_job(
         setup=runner.setup,
         check=runner.check,
         check_rounds=runner.check_rounds,
+        evidence=runner.evidence,
+        tests=runner.tests,
+        told=[
+            [each.kind, *each.paths] for run in earlier if run.outcome == "done" for each in run.evidence if each.paths
+        ],
+        secret_scanner=runner.secret_scanner,
+        reviewer=runner.reviewer,
+        reviewer_arguments=runner.reviewer_arguments,
         time_limit_s=runner.time_limit_s,
         command_limit_s=runner.command_limit_s,
         silence_limit_s=runner.silence_limit_s,

@@ -36,7 +36,7 @@ MAX_QUOTE = 2000
 def write_prompt(todo: Todo, runner: Runner, start: StartDecision, *, branch: str, images: Path) -> str:
     """An agent program reads Markdown. A program of the user's own finds the payload's JSON, with that as `context`."""
     attempts = [attempt for attempt in todo.attempts if attempt.outcome != "asked"][-RECENT:]
-    earlier = [f"\nAn earlier attempt {attempt.outcome}: {attempt.note}" for attempt in attempts]
+    earlier = list(dict.fromkeys(f"\nAn earlier attempt {attempt.outcome}: {attempt.note}" for attempt in attempts))
     earlier += [
         f"\nYou asked: {each.question}\n{each.answered_by} answered: {each.answer}"
         for each in todo.questions

@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from pydantic_core import to_json
+
 from postroom.core.auth.model import Caller, RunScope
 from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.queue.todos.model import Lease, Outcome
@@ -12,6 +14,8 @@ from postroom.runners.programs import program_for
 from postroom.runners.redaction import Redactor
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.trial.model import Failure
+
+MAX_SUMMARY = 60_000
 
 
 class Reports:
@@ -54,13 +58,14 @@ class Reports:
 
     async def progress(self, run: Run, progress: Progress) -> Directive:
         claim = await self.renew(run)
-        if any(value != getattr(run, key) for key, value in progress.model_dump(mode="json").items()):
+        if any(to_json(value) != to_json(getattr(run, key)) for key, value in progress):
             await self.store.observe(run.id, progress)
             self.scheduler.announce(run.runner)
         count, proposal = await self.store.proposal(run.id)
         if proposal is None:
             return Directive(claim=claim)
-        note = proposal.note or (proposal.result if isinstance(proposal.result, str) else "")
+        said = proposal.result.get("summary") if isinstance(proposal.result, dict) else proposal.result
+        note = proposal.note or (said[:MAX_SUMMARY] if isinstance(said, str) else "")
         return Directive(claim=claim, proposals=count, outcome=proposal.outcome, note=note, retry=proposal.retry)
 
     async def finish(self, run: Run, report: Report) -> None:

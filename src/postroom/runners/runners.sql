@@ -21,7 +21,7 @@ set phase = :phase, session = coalesce(:session, session), summary = :summary, b
     check_command = coalesce(:check_command, check_command),
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
-    cost_usd = :cost_usd, refusals = :refusals
+    cost_usd = :cost_usd, refusals = :refusals, evidence = :evidence
 where id = :id;
 
 -- name: finish
@@ -36,6 +36,10 @@ set ended_at = {now}, phase = null,
     note = coalesce((select note from attempts where todo_id = runs.todo_id and lease_id = runs.lease_id), :note)
 where id = :id and (ended_at is null or outcome = 'expired')
 returning outcome;
+
+-- name: replace_commit
+update runs set head_commit = :commit
+where id = :id;
 
 -- name: stop
 update runs set stopped_by = coalesce(stopped_by, :name)

@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from postroom.runners.programs import Usage, program_for
+from postroom.runners.programs.base import ADVICE
 
 RECORDED = Path(__file__).with_name("recorded")
 known_programs = pytest.mark.parametrize("name", ["claude", "codex", "opencode"])
@@ -163,7 +164,7 @@ def test_codex_gives_the_reset_time_in_local_minutes():
 
 
 def advised(parser):
-    return tomllib.loads(parser.finish(0).advice.partition("To allow it, add: ")[2])
+    return tomllib.loads(parser.finish(0).advice.partition(ADVICE)[2])
 
 
 def test_the_advice_names_the_denied_commands():
@@ -256,3 +257,10 @@ def test_memory_does_not_grow_with_the_output(name):
     finally:
         tracemalloc.stop()
     assert peak < 1_000_000
+
+
+def test_an_edit_is_shown_as_a_diff():
+    edit = {"file_path": "cart.py", "old_string": "a\nb", "new_string": "a\nc"}
+    event = {"type": "assistant", "message": {"content": [{"type": "tool_use", "name": "Edit", "input": edit}]}}
+    [entry] = program_for("claude").transcript(json.dumps(event))
+    assert (entry.text, entry.diff) == ("cart.py", " a\n-b\n+c")

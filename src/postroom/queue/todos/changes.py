@@ -32,6 +32,10 @@ class TodoChanges:
         changed = await self.tx.run("todos.dismiss_before", id=id, subject=subject, note=note)
         return await self._report(changed, is_transition=False)
 
+    async def run_now(self, id: str) -> bool:
+        """Skip the rest of a todo's delay."""
+        return await self._report(await self.tx.run("todos.run_now", id=id), is_transition=False)
+
     async def answer(self, id: str, answer: str, *, by: str) -> bool:
         """Answer the question that blocks a todo."""
         if changed := await self.tx.run("blocking.resume", id=id):

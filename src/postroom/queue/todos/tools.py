@@ -68,8 +68,18 @@ async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -
     return answer(await todos.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
 
 
-async def complete(todos: Service, caller: Caller, id: Id, lease_id: LeaseId, result: Any = None) -> CallToolResult:
+async def complete(
+    todos: Service,
+    caller: Caller,
+    id: Id,
+    lease_id: LeaseId,
+    result: Any = None,
+    title: Annotated[str, Field(description="Of the pull request, if one follows.")] = "",
+    commit_message: Annotated[str, Field(description="By default the title.")] = "",
+) -> CallToolResult:
     """Complete a todo, with any JSON as its result."""
+    if texts := {name: text for name, text in (("title", title), ("commit_message", commit_message)) if text}:
+        result = (result if isinstance(result, dict) else {"summary": result}) | texts
     return await _finish(todos, caller, Outcome(id=id, lease_id=lease_id, outcome="done", result=result))
 
 

@@ -26,6 +26,7 @@ MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
 """Postroom's MCP server. `-P` keeps the workspace's Python files from shadowing its imports."""
 MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN")
 """The variables that the MCP server inherits from the program."""
+ADVICE = "To allow it, extend the runner's settings by:"
 MAX_TAIL = 2000
 MAX_DENIALS = 10
 MAX_TARGET = 200
@@ -75,7 +76,7 @@ class Parser:
             session_lost=session_lost,
             trouble=None if succeeded or session_lost else self.trouble or self._suspected,
             denials=tuple(self._denials),
-            advice=f"permission denied for {denied}. To allow it, add: {self._allowing_setting()}" if denied else "",
+            advice=f"permission denied for {denied}. {ADVICE} {self._allowing_setting()}" if denied else "",
         )
 
     def _read_event(self, event: Event) -> bool:
@@ -121,6 +122,8 @@ class Program(ABC):
     """Whether the program gets Postroom's MCP tools and mail hook, reports its progress and can resume."""
     parser_class: ClassVar[type[Parser]]
     login: ClassVar[Login | None] = None
+    read_only_arguments: ClassVar[Sequence[str]] = ()
+    """What keeps a reviewer from writing."""
 
     def __init__(
         self,
@@ -161,6 +164,14 @@ class Program(ABC):
     def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
         """Return whether the arguments are exactly what this or an earlier release suggests for the commands."""
         return list(arguments) == self.suggest_arguments(check, setup)
+
+    def tools_for(self, denials: Sequence[Denial]) -> list[str]:
+        """Return the commands for `allowing` that would have avoided all these denials, if there are such."""
+        return []
+
+    def allowing(self, tools: Sequence[str]) -> list[str] | None:
+        """Return the arguments with which the agent may also run these commands, or None if it has no such option."""
+        return None
 
     def local_instructions(self, folder: Path) -> str:
         """Return the user's untracked instructions for the repository, which the workspace's `folder` lacks."""

@@ -1,6 +1,7 @@
 """Claude Code, run as `claude -p --output-format stream-json`."""
 
 import json
+import re
 import shlex
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -16,11 +17,22 @@ from postroom.runners.programs.base import (
     without_options,
 )
 from postroom.runners.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
-from postroom.runners.programs.events import Event, describe_arguments, describe_content
-from postroom.runners.programs.model import NO_USAGE, Entry, EntryKind, Invocation, Login, Trouble, TroubleKind, Usage
+from postroom.runners.programs.events import Event, describe_call, describe_content
+from postroom.runners.programs.model import (
+    NO_USAGE,
+    Denial,
+    Entry,
+    EntryKind,
+    Invocation,
+    Login,
+    Trouble,
+    TroubleKind,
+    Usage,
+)
 from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
+_TOOL = re.compile(r"(?:\w+=\S* )*(?!git .*\bpush\b)([\w./+-]+)(?: |$)")
 LOGIN_RETRIES = 3
 """Claude Code retries a 401 for minutes. Only the first retries can help, by refreshing the token."""
 
@@ -122,6 +134,7 @@ class ClaudeCode(Program):
     """Claude Code."""
 
     parser_class = ClaudeParser
+    read_only_arguments = ("--tools", "Read,Grep,Glob")
     login = Login(
         arguments=("auth", "login"),
         folder=".claude",
@@ -191,6 +204,18 @@ class ClaudeCode(Program):
         """Allow edits, the check, the project's tools, and git except for pushing."""
         return ["--permission-mode", "acceptEdits", *suggested_rules(check, setup)]
 
+    def tools_for(self, denials: Sequence[Denial]) -> list[str]:
+        """Name the first word of each denied shell command. Pushing is denied on purpose."""
+        found = [_TOOL.match(each.target) if each.tool == "Bash" else None for each in denials]
+        return list(dict.fromkeys(each[1] for each in found if each)) if all(found) else []
+
+    def allowing(self, tools: Sequence[str]) -> list[str]:
+        """Extend the list of allowed tools."""
+        rules = [rule for each in tools for rule in (f"Bash({each} *)", f"Bash(*=* {each} *)")]
+        arguments = self.arguments + ["--allowedTools"] * ("--allowedTools" not in self.arguments)
+        at = arguments.index("--allowedTools") + 1
+        return [*arguments[:at], *(each for each in rules if each not in arguments), *arguments[at:]]
+
     def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
         """Release 0.3 allowed only the check, and the git commands that conclude a merge."""
         commands = [*([check, f"{check} *"] if check else []), "git add *", "git commit *"]
@@ -219,7 +244,7 @@ class ClaudeCode(Program):
 def _block_entry(block: Event) -> Entry:
     match block["type"].text:
         case "tool_use":
-            return Entry(EntryKind.TOOL_CALL, describe_arguments(block["input"]), tool=block["name"].text)
+            return describe_call(block["name"].text, block["input"])
         case "tool_result":
             kind = EntryKind.ERROR if block["is_error"] else EntryKind.TOOL_RESULT
             return Entry(kind, describe_content(block["content"]))

@@ -74,6 +74,7 @@ class Codex(Program):
     """OpenAI's Codex CLI."""
 
     parser_class = CodexParser
+    read_only_arguments = ("--sandbox", "read-only")
     login = Login(
         arguments=("login", "-c", 'cli_auth_credentials_store="file"'),
         folder=".codex",

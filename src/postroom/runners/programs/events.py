@@ -1,9 +1,13 @@
 """Tolerant access to the events and settings of agent programs, whose shapes change between versions."""
 
+import difflib
 import json
 from pathlib import Path
 from typing import Any
 
+from postroom.runners.programs.model import Entry, EntryKind
+
+MAX_COMPARED_LINES = 500
 MAX_NUMBER = 10**12
 MAIN_ARGUMENTS = ("command", "pattern", "file_path", "filePath", "url", "query")
 
@@ -87,6 +91,23 @@ def describe_arguments(arguments: Event) -> str:
         if text := arguments[name].text:
             return text
     return Event(json.dumps(arguments.value, ensure_ascii=False)).text if arguments else ""
+
+
+def describe_call(tool: str, arguments: Event) -> Entry:
+    """Return a tool call, with the diff of an edit."""
+    lines = []
+    for edit in arguments["edits"].items or [arguments]:
+        old = edit["old_string"].text or edit["oldString"].text
+        new = edit["new_string"].text or edit["newString"].text or edit["content"].text
+        lines += _compare(old.splitlines(), new.splitlines())
+    is_edit = arguments["file_path"] or arguments["filePath"]
+    return Entry(EntryKind.TOOL_CALL, describe_arguments(arguments), tool, "\n".join(lines) if is_edit else "")
+
+
+def _compare(old: list[str], new: list[str]) -> list[str]:
+    if len(old) + len(new) > MAX_COMPARED_LINES:  # matching takes quadratic time
+        return [*(f"-{line}" for line in old), *(f"+{line}" for line in new)]
+    return list(difflib.unified_diff(old, new, n=MAX_COMPARED_LINES, lineterm=""))[3:]
 
 
 def describe_content(content: Event) -> str:

@@ -142,3 +142,5 @@ class Entry:
     text: str
     tool: str = ""
     """The tool's name, for a tool call."""
+    diff: str = ""
+    """What a tool call changes in a file, as lines that begin with a space, + or -."""

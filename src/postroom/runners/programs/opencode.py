@@ -7,7 +7,7 @@ from typing import Any
 
 from postroom.runners.programs import mail, opencode_settings
 from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
-from postroom.runners.programs.events import Event, describe_arguments
+from postroom.runners.programs.events import Event, describe_call
 from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Login, Trouble, TroubleKind, Usage
 from postroom.runners.programs.opencode_settings import CONFIG
 from postroom.runners.programs.outfit import Outfit
@@ -93,6 +93,7 @@ class Opencode(Program):
     """opencode."""
 
     parser_class = OpencodeParser
+    read_only_arguments = ("--agent", "plan")
     login = Login(
         arguments=("auth", "login"),
         folder=".local/share/opencode",
@@ -157,7 +158,7 @@ class Opencode(Program):
                 return [Entry(EntryKind.TEXT, part["text"].text)]
             case "tool_use":
                 return [
-                    Entry(EntryKind.TOOL_CALL, describe_arguments(part["state"]["input"]), tool=part["tool"].text),
+                    describe_call(part["tool"].text, part["state"]["input"]),
                     Entry(EntryKind.TOOL_RESULT, part["state"]["output"].text),
                     Entry(EntryKind.ERROR, part["state"]["error"].text),
                 ]

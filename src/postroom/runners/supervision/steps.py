@@ -2,6 +2,7 @@
 
 import math
 import os
+import shlex
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -24,7 +25,7 @@ from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
 MAX_NAMED = 5
-OVERRIDABLE = ("setup", "check", "directory")
+OVERRIDABLE = ("setup", "check", "directory", "tests")
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
 EXIT_TIMEOUT_S = 60.0
@@ -59,7 +60,8 @@ class Steps:
             attachments=self._attachments,
             is_sandboxed=job.sandbox,
         )
-        self.redactor = Redactor([*environment.secrets, job.token])
+        self.secrets = [*environment.secrets, job.token]
+        self.redactor = Redactor(self.secrets)
         self.workspace = Workspace(
             repository=job.repository,
             folder=job.workspace,
@@ -70,6 +72,7 @@ class Steps:
             fetch_variables=environment.fetch_variables,
             reuse=job.reuse_workspace,
             settings=git_settings(job.sandbox, job.wrapper),
+            committer=job.agent if job.publishes else "",
         )
         self.has_unsaved_work = False
         self.rules = ""
@@ -173,6 +176,8 @@ class Steps:
         self.seen.phase, self.seen.rounds, self.has_unsaved_work = "agent", self.seen.rounds + 1, True
         if self.seen.rounds > 1 or self.job.setup:
             self._announce(f"round {self.seen.rounds}")
+        if self.seen.rounds == 1:
+            self.job.files.task.write_text(self.redactor.text(resumed if self._session else fresh))
         if self._session:
             turn = self._invoke(resumed)
             if not turn.result.session_lost:
@@ -187,7 +192,7 @@ class Steps:
         saved = self.workspace.save(message or self.job.title, self.job.agent)
         self.has_unsaved_work = False
         if saved.commit != seen.commit:
-            seen.check_exit_code = None
+            seen.check_exit_code, seen.evidence = None, []
         seen.branch, seen.commit, seen.base_commit = saved.branch, saved.commit, saved.base_commit
         seen.changed = seen.changed or saved.changed
         seen.other_branches = list(saved.other_branches)
@@ -199,6 +204,56 @@ class Steps:
         self.seen.check_exit_code, self.seen.check_output = result.code, result.tail
         self._announce(f"check failed: {result.failure}" if result.failure else "check passed")
         return result
+
+    def run_aside(self, step: str, script: str) -> CommandResult:
+        """Run a command during a visit to another commit."""
+        self.seen.phase = "evidence"
+        self._announce(f"{step}: {script}")
+        result = self._run(script)
+        self._announce(f"{step}: {result.failure or 'passed'}")
+        return result
+
+    def consult(self, prompt: str) -> Turn:
+        """Ask the reviewer in a new conversation. It has no token, and what it writes is undone."""
+        job, visits = self.job, self.workspace.visits
+        arguments = [*program_for(job.reviewer).read_only_arguments, *job.reviewer_arguments]
+        program = program_for(job.reviewer, arguments, repository=job.repository, is_sandboxed=job.sandbox)
+        parser, limits = program.parser(), Limits(time_s=job.time_limit_s, output_bytes=MAX_PROGRAM_OUTPUT)
+        shell = replace(self._shell, variables=self._shell.variables | {"POSTROOM_TOKEN": "none"})
+        if job.reviewer != job.program:  # the transcript could not read its events
+            shell.log = lambda _: None
+
+        def receive(text: str) -> None:
+            for line in text.splitlines():
+                parser.feed(line)
+
+        self.seen.phase = "review"
+        self._announce(f"review by {job.reviewer}")
+        visits.begin(str(self.seen.commit))
+        try:
+            with self._watching(lambda: parser.trouble is not None) as is_interrupted:
+                exit = shell.execute(
+                    lambda variables: program.invocation(environment=variables),
+                    limits=limits,
+                    receive=receive,
+                    is_interrupted=is_interrupted,
+                    stdin=prompt,
+                    program=program,
+                )
+        finally:
+            visits.end()
+        result = parser.finish(exit.code)
+        self._usage += result.usage
+        self._observe(self._session, self._usage)
+        cutoff = describe_cutoff(exit.cutoff, limits, job.time_limit_s) if exit.cutoff and not result.trouble else None
+        return Turn(result=result, cutoff=cutoff, unanswered=False)
+
+    def for_others(self, text: str) -> str:
+        """Return a text without secrets, and with paths that mean something on another machine."""
+        text = self.redactor.text(text)
+        for folder in dict.fromkeys([str(self.workspace.folder), self.job.workspace]):
+            text = text.replace(f"file://{folder}/", "").replace(f"{folder}/", "").replace(folder, ".")
+        return text.replace(f"{Path.home()}/", "~/")
 
     def warn(self, warnings: Sequence[str]) -> None:
         self.seen.warnings = list(dict.fromkeys([*self.seen.warnings, *map(self.redactor.text, warnings)]))
@@ -235,6 +290,7 @@ class Steps:
                 build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
             )
         result = self._with_remedy(parser.finish(exit.code))
+        result = replace(result, note=self.for_others(result.note))
         self._note_refusals(map(str, result.denials))
         self._time_left_s -= time.monotonic() - started_at
         self._usage += result.usage
@@ -252,7 +308,13 @@ class Steps:
         self.seen.refusals = list(dict.fromkeys([*self.seen.refusals, *map(self.redactor.text, refusals)]))
 
     def _with_remedy(self, result: Result) -> Result:
-        """Name the sandbox's own login, where the program's message would send the user to the wrong one."""
+        """Name Postroom's own command for a refusal, and for a login that is missing in the sandbox."""
+        if tools := self.program.tools_for(result.denials):
+            command = shlex.join(
+                ["postroom", "runner", "allow", self.job.runner, *(f"--tool={each}" for each in tools)]
+            )
+            denied = ", ".join(map(str, result.denials))
+            result = replace(result, advice=f"permission denied for {denied}. To allow it, run: {command}")
         box, login, trouble = self._shell.sandbox, self.program.login, result.trouble
         if not (box and login and trouble):
             return result
@@ -277,7 +339,10 @@ class Steps:
 
     def _run(self, script: str, *arguments: str) -> CommandResult:
         with self._watching() as is_interrupted:
-            return self._shell.run(script, *arguments, limit_s=self.job.command_limit_s, is_interrupted=is_interrupted)
+            result = self._shell.run(
+                script, *arguments, limit_s=self.job.command_limit_s, is_interrupted=is_interrupted
+            )
+        return result._replace(tail=self.for_others(result.tail))
 
     @contextmanager
     def _watching(self, must_end: Callable[[], bool] = lambda: False) -> Iterator[Callable[[], bool]]:

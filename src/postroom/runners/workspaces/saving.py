@@ -66,6 +66,8 @@ class State:
     setup: Setup | None = None
     has_ended: bool = False
     """Whether its run is over, so that no later save may move the branch."""
+    own_head: str = ""
+    """The content of HEAD before a visit that has not ended. See `visits.py`."""
 
     @property
     def omitted(self) -> list[str]:

@@ -84,8 +84,17 @@ def _has_other_manifests(clone: Clone, commit: str, recipe: Recipe) -> bool:
         records = clone.indexed.records("diff-index", "--cached", "--raw", "--ignore-submodules=none", commit, "--")
     except GitError:  # the commit is gone
         return True
-    named = {os.path.basename(word) for word in re.findall(r"[\w./@+-]+", recipe.command)}
     return any(
-        GITLINK in entry[1:].split()[:2] or _MANIFEST.match(path) or os.path.basename(path) in named
+        GITLINK in entry[1:].split()[:2] or is_input(path, recipe.command)
         for entry, path in zip(records[::2], records[1::2], strict=True)
     )
+
+
+def is_input(path: str, command: str) -> bool:
+    """Whether a setup command depends on a file."""
+    named = {os.path.basename(word) for word in re.findall(r"[\w./@+-]+", command)}
+    return is_manifest(path) or os.path.basename(path) in named
+
+
+def is_manifest(path: str) -> bool:
+    return bool(_MANIFEST.match(path))

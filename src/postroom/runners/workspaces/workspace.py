@@ -4,8 +4,8 @@ All calls block, and raise OSError (usually GitError) with a reason for the user
 """
 
 import re
-from collections.abc import Sequence
-from contextlib import nullcontext, suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from functools import cached_property
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
@@ -25,17 +25,17 @@ from postroom.runners.workspaces import (
 )
 from postroom.runners.workspaces.clone import SHARED_REFS, Clone, Settings, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
+from postroom.runners.workspaces.diffs import DIFF_TIMEOUT_S, MAX_DIFF_BYTES, Diff, compare, diff
 from postroom.runners.workspaces.files import delete, locked
 from postroom.runners.workspaces.git import Git, GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.workspaces.snapshot import Snapshot
+from postroom.runners.workspaces.visits import Visits
 from postroom.runners.workspaces.warm import Leftover
 
-__all__ = ["Diff", "GitError", "Mounts", "Prepared", "Saved", "Workspace", "check_copy_paths", "diff"]
+__all__ = ["DIFF_TIMEOUT_S", "Diff", "GitError", "Mounts", "Prepared", "Saved", "Workspace", "check_copy_paths", "diff"]
 
-MAX_DIFF_BYTES = 1024 * 1024
-DIFF_TIMEOUT_S = 20.0
 METADATA = ".postroom"
 """Suffix of the folder beside a workspace that has its state and git directory."""
 IDLE = "idle.json"
@@ -64,12 +64,6 @@ class Mounts(NamedTuple):
     read_only: list[Path]
 
 
-class Diff(NamedTuple):
-    patch: str
-    """Untrusted text: escape it before showing it."""
-    truncated: bool
-
-
 class Workspace:
     """A private clone of `repository` in `folder`. Its state is on disk, so any process can continue with it."""
 
@@ -85,6 +79,7 @@ class Workspace:
         fetch_variables: dict[str, str] | None = None,
         reuse: bool = False,
         settings: Settings = "included",
+        committer: str = "",
     ) -> None:
         self.folder = Path(folder).parent.resolve() / Path(folder).name
         self.branch = branch
@@ -97,6 +92,7 @@ class Workspace:
         self._required: dict[str, str] = {}
         self._metadata = self.folder.with_name(f"{self.folder.name}{METADATA}")
         self._reuse = reuse
+        self._committer = committer
         self._settings: Settings = settings
         self._scratch = self._metadata / "scratch"
         self.idle_file = self._metadata / IDLE
@@ -105,6 +101,10 @@ class Workspace:
     @cached_property
     def _clone(self) -> Clone:
         return Clone(source=self._source, folder=self.folder, git_dir=self._metadata / "git")
+
+    @cached_property
+    def visits(self) -> Visits:
+        return Visits(self._clone, self._state_file)
 
     def exists(self) -> bool:
         """Whether there is a prepared workspace to save."""
@@ -166,7 +166,7 @@ class Workspace:
             self._state_file.unlink()  # from here on, the folder holds no work
             leftover.make_way([start, *lines.values()], copy=copy, is_rewritten=bool(stale))
         index = leftover.switch(clone, start) if leftover else None
-        clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, settings=self._settings)
+        clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, settings=self._settings, committer=self._committer)
         clone.check_out(start, index=index)
         notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
         if stale:
@@ -277,14 +277,25 @@ class Workspace:
 
     def diff(self, *, limit: int = MAX_DIFF_BYTES) -> Diff:
         """Compare the folder's current files with the base. Changes nothing, so the agent may be running."""
+        with self._present() as (git, base, tree):
+            return compare(git, base, tree, limit)
+
+    def new_files(self) -> list[str]:
+        with self._present() as (git, base, tree):
+            return git.records("diff-tree", "-r", "--name-only", "--find-renames", "--diff-filter=A", base, tree)
+
+    @contextmanager
+    def _present(self) -> Iterator[tuple[Git, str, str]]:
+        """Yield a git that has the tree of the current files, the base, and that tree."""
         state, clone = State.read(self._state_file), self._clone
         with TemporaryDirectory() as scratch:
             Path(scratch, "info").mkdir()
             Path(scratch, "info/alternates").write_text(f"{clone.git_dir / 'objects'}\n")
             git = clone.git.using(GIT_OBJECT_DIRECTORY=scratch)
             skip = generated.untouched(self.folder, state.generated)
-            tree = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.omitted, skip=skip).tree()
-            return _diff(git, git.query("merge-base", state.base, state.tip) or state.base, tree, limit)
+            files = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.omitted, skip=skip)
+            base = git.query("merge-base", state.base, state.tip) or state.base
+            yield git, base, state.tip if state.own_head else files.tree()
 
     def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, Saver]:
         state, clone = self._load(), self._clone
@@ -292,10 +303,16 @@ class Workspace:
             state.warnings.append(f"{self.folder} had vanished; only committed work is saved.")
             self.folder.mkdir(exist_ok=True)
             clone.reclaim()
+            if state.own_head:
+                (clone.git_dir / "HEAD").write_text(f"{state.own_head}\n")
+                state.own_head = ""
             head = clone.untrusted.resolve("HEAD") or state.tip
             clone.export(head)
             clone.check_out(head)
             (clone.git_dir / "MERGE_HEAD").unlink(missing_ok=True)
+        elif state.own_head:
+            self.visits.end()
+            state = self._load()
         elif state.in_command:  # it was interrupted
             self.end_command()
             state = self._load()
@@ -413,14 +430,3 @@ def _dispose(aside: Path, *, keep: bool) -> list[str]:
     except OSError as error:
         return [f"The work is saved, but {aside} could not be deleted: {error}"]
     return []
-
-
-def diff(repository: str | Path, base: str, commit: str, *, limit: int = MAX_DIFF_BYTES) -> Diff:
-    """Compare two commits, usually `base_commit` and `commit` of a save. At most `limit` bytes are read."""
-    return _diff(Git(repository), base, commit, limit)
-
-
-def _diff(git: Git, old: str, new: str, limit: int) -> Diff:
-    options = ("--patch", "--find-renames", "--no-ext-diff", "--no-textconv", "--end-of-options")
-    patch = git.read("diff-tree", *options, old, new, "--", limit=limit + 1, timeout_s=DIFF_TIMEOUT_S)
-    return Diff(patch=patch[:limit].decode(errors="replace"), truncated=len(patch) > limit)

@@ -1,0 +1,69 @@
+"""Show another commit in a saved workspace for a while, with the environment that setup made. Nothing is saved."""
+
+import shutil
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from postroom.runners.workspaces import generated
+from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces.saving import State
+from postroom.runners.workspaces.snapshot import Snapshot
+
+
+@dataclass(frozen=True)
+class Visits:
+    """The state file knows of a visit, so that a save after a crash ends it first."""
+
+    clone: Clone
+    state_file: Path
+
+    def combine(self, commit: str, files: Mapping[str, str]) -> str:
+        """Return a child of a commit with other files, given as "MODE ID" by path. Mode 0 deletes a file."""
+        with TemporaryDirectory() as scratch:
+            git = self.clone.git.using(GIT_INDEX_FILE=f"{scratch}/index")
+            git("read-tree", commit)
+            entries = "".join(f"{entry}\t{path}\0" for path, entry in files.items())
+            git("update-index", "-z", "--add", "--replace", "--index-info", stdin=entries)
+            return git.by("postroom").commit(git("write-tree"), [commit], "Combine tests and code")
+
+    def begin(self, commit: str, *, repeats_setup: bool = False) -> None:
+        state = State.read(self.state_file)
+        self.clone.reclaim()
+        state.own_head = state.own_head or self.clone.read("HEAD")
+        state.setup = None if repeats_setup else state.setup
+        state.write(self.state_file)
+        self._switch(state, commit, head=commit)
+
+    def end(self) -> None:
+        """Restore the last save, if there was a visit."""
+        if (state := State.read(self.state_file)).own_head:
+            self.clone.reclaim()
+            self._switch(state, state.tip, head=state.own_head)
+            state.own_head = ""
+            state.write(self.state_file)
+
+    def _switch(self, state: State, commit: str, *, head: str) -> None:
+        """Move files, index and HEAD, since a check may look at `git status`. What setup made stays."""
+        clone, git_dir = self.clone, self.clone.git_dir
+        with TemporaryDirectory(dir=self.state_file.parent) as scratch:
+            snapshot = Snapshot(
+                clone.git, git_dir=git_dir, scratch=Path(scratch), omit=state.omitted, skip=state.generated
+            )
+            changed = clone.git.changes("diff-tree", "-r", snapshot.tree(), commit)
+            _outwait([clone.folder / path for path in changed])
+            kept = state.generated.keys() - changed.keys()
+            snapshot.switch(commit, keep={clone.folder / path for path in kept})
+            shutil.copy2(snapshot.index, git_dir / "index.lock")
+        (git_dir / "index.lock").replace(git_dir / "index")
+        (git_dir / "HEAD").write_text(f"{head}\n")
+        state.generated = {path: generated.stamp(clone.folder / path) for path in kept}
+        state.write(self.state_file)
+
+
+def _outwait(files: list[Path]) -> None:
+    """Let the second of the last edit pass. Python and make take a file from the same second for the same file."""
+    latest = max((file.lstat().st_mtime for file in files if file.is_file()), default=0)
+    time.sleep(min(max(int(latest) + 1.02 - time.time(), 0), 1.02))
