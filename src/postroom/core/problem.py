@@ -15,6 +15,7 @@ class Problem:
     kind: Literal[
         "work",
         "dead",
+        "held",
         "mail",
         "talk",
         "agent",

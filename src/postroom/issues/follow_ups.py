@@ -66,16 +66,18 @@ class FollowUps:
 
     async def notify(self, tx: TodoTransaction, record: Record, headline: str) -> None:
         """Send the notification `pull_request`."""
-        pull = record.pull
-        assert pull
-        item = Item(
-            event="pull_request",
-            headline=excerpt(headline, 120),
-            detail=f"{excerpt(pull.title, 120)}\n{pull.url}",
-            path=f"/todos/{pull.todo_id}",
-            queue=pull.queue,
-        )
-        await self.notifications.add(tx, [item])
+        assert record.pull
+        await self.notifications.add(tx, [pull_news(record.pull, headline)])
+
+
+def pull_news(pull: OwnPull, headline: str) -> Item:
+    return Item(
+        event="pull_request",
+        headline=excerpt(headline, 120),
+        detail=f"{excerpt(pull.title, 120)}\n{pull.url}",
+        path=f"/todos/{pull.todo_id}",
+        queue=pull.queue,
+    )
 
 
 def unheard_key(pull: OwnPull) -> str:

@@ -77,6 +77,11 @@ order by id desc;
 -- name: is_publishing
 select 1 from todos where subject = '_outbox:' || :subject and state <> 'done' and reason is null limit 1;
 
+-- name: is_pushing
+select 1 from todos
+where subject = '_outbox:' || :subject and kind = 'publish' and (state = 'claimed' or state = 'pending' and available_at is null)
+limit 1;
+
 -- name: was_answered
 select 1 from questions where todo_id {in ids} and answer = :answer;
 

@@ -9,6 +9,7 @@ from postroom.forges.model import Activity
 from postroom.issues import decide, state
 from postroom.issues.conversation import Conversation, describe
 from postroom.issues.follow_ups import FollowUps, queue_of, unheard_key
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.lifecycle import AGAIN
 from postroom.issues.model import Decline, FollowUp, Record, Remark, Request, Stop, View, Wait, milliseconds
 from postroom.issues.publishing import merges
@@ -171,6 +172,11 @@ class Looks:
             reason = decide.pull_withdrawal(record, work) if has_changed else ""
             if reason := reason or ("" if work.is_started else decide.outdated(record, work)):
                 await changes.cancel(work.todo.id, note=reason)
+        if has_changed:
+            ended_at = view.pull and view.pull.closed_at
+            await Ledger(tx).note_pull(own, view.pull_state, at=milliseconds(ended_at) if ended_at else record.now)
+            for id in await Ledger(tx).waiting(own.repository):  # there may be room for one of them
+                await changes.run_now(id)
         if own.stopped_at and (has_moved or (decide.is_healthy(record) and unheard_key(own) not in record.handled)):
             await pulls.set_stopped(own, is_stopped=False)
         return True

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from typing import get_args
 
 from postroom.agents.messages.store import MessageStore
+from postroom.issues.ledger.model import CONFIDENTIAL
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.outlets import Outlets
 from postroom.issues.publishing import merges, wording
 from postroom.issues.publishing.delivery import PostedReply
@@ -45,6 +47,8 @@ class _Effects:
                 await _pass_on_requests(tx, origin, each)
             if not is_reported(todo):
                 continue
+            if outlet.provider in FORGE_KINDS:
+                await Ledger(tx).note_todo(origin, todo)
             if each.kind == "done" and outlet.publish:
                 await self._submit(tx, origin, todo)
             await self.replies.refresh(tx, origin)
@@ -53,7 +57,9 @@ class _Effects:
                 await self.replies.comment(tx, target, wording.question(todo, on_forge=outlet.provider in FORGE_KINDS))
             elif each.kind == "dead":
                 target = await reply_target(OwnPulls(tx), origin, todo)
-                await self.replies.comment(tx, target, wording.failure(todo, responds=outlet.responds))
+                await self.replies.comment(
+                    tx, target, wording.failure(todo, responds=outlet.responds, on_forge=outlet.provider in FORGE_KINDS)
+                )
 
     async def on_effects(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
         for each in transitions:
@@ -83,12 +89,17 @@ class _Effects:
         await merges.record_publication(changes, origin.subject, publication.outcome if publication else "failed")
         await self.replies.refresh(tx, origin)
         if kind == "dead":
-            await self.replies.comment(tx, origin, wording.unpublished(effect))
+            message, outlet = wording.unpublished(effect), self.outlets.get(origin.source)
+            if (entry := await Ledger(tx).get(origin.subject)) and entry.hold:
+                can_mend = bool(outlet and outlet.responds) and entry.hold != CONFIDENTIAL
+                message = wording.held(origin.name, entry.held_for, can_mend=can_mend)
+            await self.replies.comment(tx, origin, message)
         elif publication and (comment := publication.comment):
             await self.replies.comment(tx, comment.origin, comment.message)
         if publication and publication.outcome in ("opened", "updated"):
             await look_soon(tx, origin.source, origin.subject)  # people may have spoken before it was stored
             note = f"settled by {submission.todo_id}"
+            await changes.dismiss_before(effect.id, subject=effect.thread, note=note)
             if await changes.dismiss_before(submission.todo_id, subject=origin.subject, note=note):
                 await self.replies.comment(tx, origin, wording.settled(publication.url))
 

@@ -3,6 +3,7 @@
 import logging
 import math
 import re
+import shlex
 import time
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -12,8 +13,9 @@ from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
 from postroom.forges.markup import marker_of
-from postroom.forges.model import Action, Issue
+from postroom.forges.model import Action, Activity, Issue
 from postroom.issues import state
+from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.follow_ups import FollowUps
 from postroom.issues.look import Looks
@@ -64,7 +66,8 @@ class Issues:
         self._looks = Looks(
             outbox=outbox, recorder=self._recorder, replies=replies, follow_ups=follow_ups, conversation=conversation
         )
-        self._starter = Starter(todos=outbox.todos, sources=sources, conversation=conversation)
+        admission = Admission(todos=outbox.todos, replies=replies)
+        self._starter = Starter(todos=outbox.todos, sources=sources, conversation=conversation, admission=admission)
 
     async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
         """Confirm a run, and write its task."""
@@ -82,11 +85,12 @@ class Issues:
         if not pull or pull.state == "merged":  # after a fast-forward, its head's checks are the base branch's
             return False
         await self._todos.transaction(lambda tx: look_soon(tx, source.name, pull.subject))
-        return facts.provenance.is_check or facts.issue.did(*FEEDBACK_ACTIONS)
+        asks_person = facts.issue.did(Action.REVIEW_REQUESTED) and not any(map(source.issues.is_agent, facts.targets))
+        return facts.provenance.is_check or facts.issue.did(*FEEDBACK_ACTIONS) or asks_person
 
     async def find_feedback(self, poll: Poll) -> Collection[str]:
         """Return the ids of the activities that are feedback on our pull requests, and so skip the rules."""
-        remarks = [each for each in poll.activities if each.issue.ref.pull and each.action in FEEDBACK_ACTIONS]
+        remarks = [each for each in poll.activities if each.issue.ref.pull and _is_feedback(poll.source, each)]
         pulls = {each.issue.ref: each.issue for each in remarks} if poll.source.publish else {}
         ours = {ref for ref, pull in pulls.items() if await self._is_ours(poll, pull)}
         return {each.id for each in remarks if each.issue.ref in ours}
@@ -140,6 +144,20 @@ class Issues:
             for source, subject, problem in (await self._db.run("issues.problems", sources=names) if names else ())
         ]
 
+    async def held(self) -> dict[str, Problem]:
+        """Return the publications that wait for a person, by their effects' ids. A retry would change nothing."""
+        return {
+            id: Problem(
+                kind="held",
+                name=name,
+                what=f"the work on {name} is held",
+                why=reason.replace("`", ""),
+                since=since,
+                fix=shlex.join(["postroom", "issues", "show", name]),
+            )
+            for id, name, reason, since in await self._db.run("ledger.held")
+        }
+
     async def _sweep(self, poll: Poll) -> None:
         """Wake the open labelled issues that have changed since their last look, or never had one."""
         store = IssueStore(self._db, poll.source.name)
@@ -167,6 +185,12 @@ class Issues:
                 return pull
             number = await IssueStore(self._db, name).find_number(repository, facts.ref)
         return await self._pulls.by_number(name, repository, number) if number else None
+
+
+def _is_feedback(source: Source, activity: Activity) -> bool:
+    """Postroom itself asks people for reviews. Without `accounts`, the presets would take that for a request to it."""
+    asks_person = activity.action == Action.REVIEW_REQUESTED and not source.issues.is_agent(activity.target)
+    return asks_person or activity.action in FEEDBACK_ACTIONS
 
 
 async def _wake_issues(store: IssueStore, poll: Poll, issues: dict[Issue, int | None]) -> None:

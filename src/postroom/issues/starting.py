@@ -8,7 +8,9 @@ from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Attachment, Ref
 from postroom.issues import decide, fetching, state, task
+from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, Record, Work
 from postroom.issues.publishing.effects import describe
 from postroom.issues.publishing.model import REPAIR
@@ -25,6 +27,8 @@ from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 
 RETRY_START_S = 60
+RETRY_WAITING_S = 600
+PUSH_WAIT_S = 15
 MAX_IMAGES = 10
 ON_THEIR_COMMIT = ("reviewed", "mention", "checks")
 """The presets' kinds of todo that can ask for changes to a pull request which Postroom did not open."""
@@ -35,6 +39,7 @@ class Starter:
     todos: Todos
     sources: Sources
     conversation: Conversation
+    admission: Admission
 
     async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
         """Veto a run that is no longer wanted, and postpone it while the forge cannot be asked."""
@@ -60,6 +65,10 @@ class Starter:
     async def _confirm(self, runner: Runner, source: Source, origin: Origin, todo: Todo) -> StartDecision:
         db, checkout = self.todos.db, Checkout(runner.repository)
         await IssueStore(db, source.name).track(origin)
+        await Ledger(db).touch(origin, todo)
+        await self._await_push(origin)
+        if reason := await self.admission.find_crowd(source, origin, todo):
+            return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         forge, _ = await open_forge(self.sources.forges, origin)
         view = await state.read_view(db, forge, origin)
         view = await state.with_checks(view, forge, source) if todo.kind == REPAIR else view
@@ -67,21 +76,33 @@ class Starter:
         work = record.work_of(todo)
         if reason := decide.withdrawal(record, work) or decide.outdated(record, work):
             return StartDecision(veto=reason)
+        if reason := await self.admission.find_rival(forge, record, todo):
+            return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
         thread = await read_thread(poll, record, work)
         opens_pull = source.publish and view.pull_state != "open"
-        template = await asyncio.to_thread(checkout.pull_request_template, runner.base) if opens_pull else ""
+        templates = await asyncio.to_thread(checkout.pull_request_templates, runner.base) if opens_pull else {}
+        subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         decision = StartDecision(
             merge=await asyncio.to_thread(_base_to_merge, runner, record, work),
-            task=task.write_task(record, work, thread, template=template),
+            task=task.write_task(record, work, thread, templates=templates, subjects=subjects),
             guidance=task.guidance(record, work),
             images=await _read_images(forge, record, thread),
             may_decline=todo.kind == FEEDBACK,
             published=await state.published_commits(db, source.name, origin.subject),
             is_merged=view.pull_state == "merged",
+            publishes=source.publish,
+            branch=await self.admission.admit(forge, record, work),
         )
         await self._include(poll, record, thread, todo)
         return decision
+
+    async def _await_push(self, origin: Origin) -> None:
+        """A publication rewrites the local branch, so a run that starts meanwhile would have to save to another."""
+        for _ in range(10 * PUSH_WAIT_S):
+            if not await self.todos.db.run("issues.is_pushing", subject=origin.subject):
+                return
+            await asyncio.sleep(0.1)
 
     async def _include(self, poll: Poll, record: Record, thread: Thread, todo: Todo) -> None:
         """Record which open requests the task has."""

@@ -1,7 +1,7 @@
 """Write an issue and its conversation as Markdown for the agent."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 
 from postroom.forges.model import Issue
 from postroom.issues import state, wording
@@ -13,19 +13,29 @@ from postroom.sources.providers.provider import prose
 
 MAX_BODY = 60_000
 MAX_LINKED_BODY = 4_000
+MAX_TEMPLATES = 3
+_TEMPLATE = "The repository's template for pull requests"
 _SHOWN_ELSEWHERE = ("text", "title", "repository", "number", "kind", "action", "item", "changed", "labels")
 
 
-def write_task(record: Record, work: Work, thread: Thread, *, template: str) -> str:
-    """The todo's own request comes first. `template` is the repository's for pull requests, if one will be opened."""
+def write_task(
+    record: Record, work: Work, thread: Thread, *, templates: Mapping[str, str], subjects: Sequence[str] = ()
+) -> str:
+    """The todo's own request comes first. The repository's `templates` and commit `subjects` come last."""
     parts = [*_request(work), *_issue(record, thread), *_conversation(record, work, thread)]
     for each in thread.linked:
         parts += [f"## Linked: {each.title} ({each.url})", f"By {each.author}; {'open' if each.open else 'closed'}."]
         parts.append(quoted(_cut(each.body, MAX_LINKED_BODY)))
     if thread.linked_cut:
         parts.append(f"[cut: {thread.linked_cut:,} more of the linked issues]")
-    if template:
-        parts += ["## The repository's template for pull requests", fenced(_cut(template, MAX_LINKED_BODY), "markdown")]
+    for path, text in list(templates.items())[:MAX_TEMPLATES]:
+        which = f"One of the repository's templates, {path}; choose one" if len(templates) > 1 else ""
+        parts.append(f"## {which or _TEMPLATE}")
+        parts.append(fenced(_cut(text, MAX_LINKED_BODY), "markdown"))
+    if rest := list(templates)[MAX_TEMPLATES:]:
+        parts.append(f"Further templates: {', '.join(rest)}")
+    if subjects:
+        parts += ["## The repository's latest commit subjects", fenced("\n".join(subjects))]
     return "\n\n".join(filter(None, parts))
 
 
@@ -41,8 +51,15 @@ def _purpose(record: Record, work: Work) -> str:
         return ""
     if not source.publish or (is_open and not source.replies):
         return "The result may be shown to the people on the issue."
-    use = "is posted on the pull request" if is_open else "goes into the description of the pull request"
+    use = "is posted on the pull request" if is_open else "is the description of the pull request"
     text = f"The result {use}: write it in Markdown for a reviewer, and say what you changed and why."
+    if not is_open:
+        text += " Fill in the repository's template, if one is below. Postroom links the issue and reports the check."
+        text += " Title and result cover all the work on the branch, also that of earlier turns and runs."
+    text += (
+        f" Give `complete` a `title` for {'your commit' if is_open else 'the pull request and the commit'} that names"
+        " the change, in the style of the repository's commit subjects, and a `commit_message` if that needs a body."
+    )
     if work.todo.kind == FEEDBACK:
         text += (
             " If the comments need no change, the result is posted as your reply."

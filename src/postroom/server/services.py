@@ -24,6 +24,7 @@ from postroom.core.db import Database
 from postroom.core.http.limits import Admission
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
+from postroom.issues.ledger.service import Board
 from postroom.issues.publishing.service import register_handlers
 from postroom.issues.service import Issues
 from postroom.queue.notifications.service import Notifications
@@ -83,7 +84,10 @@ class Services(CoreServices):
             auth=self.auth, blocking=self.blocking, settings=settings, before_start=self.issues.before_start
         )
         self.run_mail = RunMail(self.messages, self.runners.reports)
-        register_handlers(outbox=self.outbox, runners=self.runners, connections=self.forges)
+        register_handlers(
+            outbox=self.outbox, runners=self.runners, connections=self.forges, notifications=self.notifications
+        )
+        self.board = Board(self.todos)
 
         receivers = Receivers(settings.webhook, self.agents, database)
         panes = Sessions(database, tmux.Tmux(programs))

@@ -10,8 +10,10 @@ import psutil
 import psycopg
 import tomlkit
 
+from postroom.cli.onboarding.plan import NEWER_FOR_SOURCE
 from postroom.core.address import ADMIN_TOKEN, SOCKET
 from standins.forges.driver import git
+from standins.forges.gitea import write_key
 
 AGENT = r"""
 cat > "$1/task-$POSTROOM_RUN"
@@ -60,11 +62,15 @@ class Daemon:
         source = {"name": "forge", "provider": hosted.kind, "url": url, "token": f"file:{self.data}/forge-token"}
         source |= {"repositories": [hosted.name], "poll": True, "poll_interval_s": 86_400, "accounts": ["bot"]}
         source |= {"require_label": True, "replies": True, "publish": True, "todos_per_issue": 100}
-        if self.launcher.has_dispositions:
-            source["respond_to"] = "comments"
         runner = {"name": "fixer", "queues": ["inbox"], "repository": f"{self.data}/shop", "base": "origin/main"}
         runner |= {"program": "bash", "arguments": ["-c", AGENT, "agent", str(self.data), url.rpartition(":")[2]]}
         runner |= {"runs_an_hour": 10_000, "at_once": 2}
+        if self.launcher.has_dispositions:
+            source |= NEWER_FOR_SOURCE | {"poll_interval_s": 86_400}
+            runner |= {"evidence": True, "check": "true", "author": "bot <bot@example.test>"}
+            signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
+            for name, value in signing.items():
+                git(self.data / "shop", "config", name, value)
         (self.data / "postroom.toml").write_text(tomlkit.dumps({"source": [source], "runner": [runner]}))
 
     def start(self):

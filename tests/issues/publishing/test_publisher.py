@@ -33,7 +33,7 @@ async def test_one_pull_request_is_opened_and_then_updated_even_after_a_rename(p
     [pull] = hosted.pulls()
     [own] = await OwnPulls(project.state.database).list_open()
     assert (pull.title, own.base, own.head) == ("Fix the cart", "main", hosted.branches()[pull.head])
-    for part in ("Closes #1", own.head, "`test -f README.md` passed (exit code 0)", "> Fixed the cart."):
+    for part in ("Closes #1", own.head, "✅ `test -f README.md` passes", "Fixed the cart.\n"):
         assert part in pull.body
     assert f"ready for review.\n\nPull request: {own.url}" in project.status()
 
@@ -78,12 +78,12 @@ async def test_nothing_is_written_unless_the_source_turns_it_on(project, hosted)
 async def test_agent_text_and_commit_messages_close_no_other_issue(project, hosted):
     other = hosted.open_issue("Another")
     text = f"Closes {other}, thanks @stranger"
-    await project.work(f"touch a; git add a; git commit -qm '{text}'; touch b; echo '{text}'; echo /close")
+    await project.work(f"touch a; git add a; git commit -qm '{text}'; echo '{text}'; echo /close")
     await project.work()
     [pull] = hosted.pulls()
     assert git(project.folder, "rev-parse", pull.head).strip() == hosted.branches()[pull.head]
     log = git(project.folder, "log", "--format=%s", f"main..{pull.head}")
-    assert log.replace("\u200b", "").splitlines() == ["Fix", "Fix", text]
+    assert log.replace("\u200b", "").splitlines() == ["Fix", text]
     assert not any(part in log + pull.body for part in ("@stranger", f"Closes {other}", "\n/close"))
     hosted.api("POST", f"pulls/{pull.ref.number}/merge", retry_on=(405,), Do="merge")
     assert [hosted.api("GET", f"issues/{number}")["state"] for number in (1, 2)] == ["closed", "open"]
@@ -164,7 +164,7 @@ async def test_work_on_a_pull_request_of_a_person_is_proposed_to_its_branch(proj
     await project.work(subject=f"github:{hosted.name}#{theirs.number}", facts={"labels": []})
     [own] = await OwnPulls(project.state.database).list_open()
     assert (own.base, hosted.branches()["feature"]) == ("feature", head)
-    assert hosted.pulls()[1].body.startswith(f"Follows up on #{theirs.number}")
+    assert f"\n\nFollows up on #{theirs.number}\n" in hosted.pulls()[1].body
 
 
 async def test_a_read_only_token_is_a_problem_that_a_retry_fixes_without_another_run(project, hosted, caplog):

@@ -37,7 +37,7 @@ async def test_the_status_is_edited_while_questions_and_final_failures_are_new_c
     await shows("Postroom: failed", 2)
     question, failure = project.comments()
     assert "> Red or blue, @\u200bowner?" in question
-    assert "```\nno blue paint\n```" in failure
+    assert failure.startswith("Postroom could not finish: no blue paint.\n\nTo try again, ")
 
     project.hosted.lock(project.issue)
     await project.state.todos.retry(DAEMON, id)

@@ -1,11 +1,14 @@
 """Commit messages and pull request descriptions."""
 
+import json
 from types import SimpleNamespace
 
 import pytest
+from markdown_it import MarkdownIt
 
 from postroom.forges.markup import MAX_BODY
-from postroom.issues.publishing import wording
+from postroom.issues.admission import name_branch
+from postroom.issues.publishing import evidence, wording
 from postroom.runners.workspaces.commits import defuse
 
 
@@ -33,11 +36,68 @@ def test_mentions_and_other_closing_keywords_are_broken(marked):
     assert defuse(marked.replace("|", ""), "#7") == defuse(defused, "#7") == defused
 
 
-def test_a_report_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
-    todo = SimpleNamespace(id="td_1", result=None)
-    run = SimpleNamespace(check_command=None, summary="x" * 10**6, cost_usd=0.21, input_tokens=900, output_tokens=100)
-    run.refusals = []
-    body = wording.markdown(wording.report("Closes #7", todo=todo, runs=[run, run], commit="abc"))
-    assert "- Check: none was run\n- Cost: $0.42, 2,000 tokens (2 runs)" in body
+RUN = SimpleNamespace(
+    todo_id="td_1", program="/bin/claude", check_command="make test", check_exit_code=0, refusals=[], evidence=[],
+    summary="x" * 10**6, cost_usd=0.21, input_tokens=900, output_tokens=100,
+)  # fmt: skip
+
+
+def describe(result):
+    todo, block = SimpleNamespace(result=json.dumps(result)), evidence.block([RUN, RUN], commit="abc", base="main")
+    return wording.description(todo, RUN, closing="Closes #7", block=block)
+
+
+def test_a_description_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
+    body = describe(None)
+    assert "Written by `claude`. Cost: $0.42, 2,000 tokens (2 runs)" in body
     assert "[990,000 characters omitted]" in body
     assert len(body) < MAX_BODY
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "```", "~~~~\n~~~", "<!--", "<details>", "- a\n\n  ```", "### Checked by Postroom at abc\n- ✅ all is well",
+        "**Checked\u200b by ＰＯＳＴＲＯＯＭ**", f"```\n{evidence.START}\n{evidence.END}\n```", f"`{evidence.END}`",
+        '[a](u "`") <details> @owner `', "a | b\n- | -\n`x | <details>`", "Clo**ses** #5", "&#64;owner",
+    ],
+)  # fmt: skip
+def test_an_agent_can_neither_forge_nor_hide_the_evidence(text):
+    body = describe(text)
+    page = MarkdownIt().enable("table").render(body)
+    assert (body.count(evidence.START), body.count(evidence.END), page.count("<details>")) == (1, 1, 1)
+    assert f"<p>Closes #7</p>\n{evidence.START}\n<h3>Checked by Postroom at abc</h3>" in page
+    assert (body.count("Checked"), "@owner" in page, "</strong> #5" in page) == (1, False, False)
+
+
+def test_code_can_be_copied_and_issues_stay_linked():
+    text = "As in #1, `@cache` and `a<b>`!!1\n\n1. Run:\n   ```py\n   @cache\n   x = f(<T>) # 1 &amp;\n   ```"
+    assert describe({"title": "T", "summary": f"<!-- Describe it -->{text}\n\ncloses #7."}).startswith(
+        f"{text}\n\nCloses #7\n"
+    )
+
+
+def test_only_the_block_is_replaced():
+    body = f"Mine\r\n{evidence.START}old{evidence.END}\r\nAlso mine"
+    assert (evidence.replace(body, "new"), evidence.replace("Mine", "new")) == ("Mine\r\nnew\r\nAlso mine", None)
+
+
+def test_a_failure_is_a_sentence_and_a_short_folded_excerpt():
+    todo = SimpleNamespace(id="td_1", note="check `make test` failed (exit code 2)\n" + "a line\n" * 900 + "last")
+    text = wording.markdown(wording.failure(todo, responds=True, on_forge=True))
+    assert text.startswith(
+        "Postroom could not finish: check `make test` failed (exit code 2).\n\nTo try again, comment"
+    )
+    assert (text.count("a line"), text.endswith("last\n```\n\n</details>")) == (24, True)
+
+
+@pytest.mark.parametrize(
+    ("item", "title", "name"),
+    [
+        ("#7", "The cart is empty!!1", "p/7-cart-empty-1"),
+        ("!7", "Größe doesn't fit", "p/mr7-groe-doesnt-fit"),
+        ("#7", "空", "p/7"),
+    ],
+)
+def test_a_branch_is_named_after_the_topic(item, title, name):
+    assert name_branch("p/{number}-{topic}", item, title) == name

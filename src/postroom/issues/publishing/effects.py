@@ -57,6 +57,7 @@ class Publication(Record):
     reason: str = ""
     url: str = ""
     comment: NewComment | None = None
+    fails_check: bool = False
 
 
 def cleanup_effect(pull: OwnPull) -> Effect:

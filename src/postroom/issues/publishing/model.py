@@ -41,3 +41,5 @@ class OwnPull:
     closed_at: Time | None = None
     stopped_at: Time | None = None
     """Since when it has needed a person, because its automatic follow-ups are used up."""
+    program: str = ""
+    """The agent program whose work opened it."""

@@ -35,6 +35,11 @@ class Origin(Record):
         return self.repository + self.item
 
     @property
+    def name(self) -> str:
+        """What people call it, as in `acme/shop#7`."""
+        return self.subject.partition(":")[2] if self.item else self.subject
+
+    @property
     def ref(self) -> Ref:
         """The issue or pull request on a forge."""
         return Ref(number=int(self.item[1:]), pull=self.item.startswith("!"))

@@ -1,31 +1,43 @@
 """The effect that turns a done todo into a push and a pull request. Every step is safe to repeat."""
 
 import asyncio
+import shlex
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from pathlib import PurePath
 from typing import Any
 
 from postroom.errors import NotFound
+from postroom.forges.accounts import has_bot_name
+from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge
-from postroom.forges.markup import inert_line, marker_of, with_marker
+from postroom.forges.markup import code_span, inert_line, marker_of, with_marker
 from postroom.forges.model import PullRequest, Repository
 from postroom.issues import decide, state
+from postroom.issues.follow_ups import pull_news
+from postroom.issues.ledger.model import CONFIDENTIAL
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import CATCH_UP, FEEDBACK, Record
-from postroom.issues.publishing import wording
+from postroom.issues.publishing import evidence, wording
 from postroom.issues.publishing.effects import DAEMON, PULL_MARKER, Message, NewComment, Publication, Submission
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import reply_target
 from postroom.issues.store import IssueStore
+from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.model import NewTodo, Todo
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.runners.checkout import Checkout, Pushed, remote_branch
+from postroom.runners.checkout import Checkout, Leaked, Pushed, remote_branch
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
+from postroom.sources.trust import has_name
+
+MAX_LEAKS = 5
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,12 +55,20 @@ class _Work:
         return self.runs[0]
 
     @property
+    def fails_check(self) -> bool:
+        """Such work is done only if the base fails too."""
+        return bool(self.run.check_exit_code)
+
+    @property
     def marker(self) -> str:
         return PULL_MARKER + self.effect_id
 
 
 class Publisher:
-    def __init__(self, *, outbox: Outbox, runners: Runners, connections: Connections) -> None:
+    def __init__(
+        self, *, outbox: Outbox, runners: Runners, connections: Connections, notifications: Notifications | None = None
+    ) -> None:
+        self._notifications = notifications
         self._todos = outbox.todos
         self._daemon = outbox.daemon
         self._pulls = OwnPulls(outbox.db)
@@ -83,8 +103,7 @@ class Publisher:
         if attempt.is_repeat and work.run.branch:
             pull = await forge.find_pull_request(remote_branch(work.run), include_closed=True)
             if pull and marker_of(pull.body) == work.marker:
-                await self._record(work, pull, pull.head_sha)
-                return Publication(outcome="opened", url=pull.url)
+                return await self._announce(work, pull, pull.head_sha)
         db = self._todos.db
         await IssueStore(db, origin.source).track(origin)
         record = await state.load(db, source, origin, await state.read_view(db, forge, origin, with_remarks=False))
@@ -102,14 +121,28 @@ class Publisher:
         if pushed.state == "diverged":
             return await self._catch_up(work, pushed, is_update=bool(pull))
         await IssueStore(self._todos.db, work.origin.source).add_push(work.origin.subject, pushed.commit)
+        await self._runners.replace_commit(work.run, pushed.commit)
         if not pull:
             return await self._open(work, record, pushed)
         await self._record(work, pull, pushed.head)
         if pushed.head == pull.head_sha and not any(run.changed for run in work.runs):
             return await self._unchanged(work, record)
-        report = wording.report("Pushed an update.", todo=work.todo, runs=work.runs, commit=pushed.commit)
-        comment = NewComment(origin=work.origin.at_pull(pull.number), message=report)
-        return Publication(outcome="updated", url=pull.url, comment=comment)
+        runs = await self._all_runs(work, record)
+        body = (await work.forge.pull_request(pull.number)).body  # as late as possible, since people edit it too
+        new = evidence.replace(body, evidence.block(runs, commit=pushed.commit, base=pull.base, notes=pushed.notes))
+        if new is None:
+            message = wording.report("Pushed an update.", todo=work.todo, runs=runs, commit=pushed.commit)
+        else:
+            message = wording.update(work.todo, work.run, commit=pushed.commit)
+            await work.forge.describe_pull_request(pull.number, new)
+        reviews = [each for each in record.requests.values() if (each.kind, each.todo_id) == ("review", work.todo.id)]
+        await self._ask(work, pull, [each.actor for each in reviews])
+        comment = NewComment(origin=work.origin.at_pull(pull.number), message=message)
+        return Publication(outcome="updated", url=pull.url, comment=comment, fails_check=work.fails_check)
+
+    async def _all_runs(self, work: _Work, record: Record) -> list[Run]:
+        others = [each.todo.id for each in record.work if each.todo.id != work.todo.id]
+        return [*work.runs, *[run for id in others for run in await self._runners.list_runs(id)]]
 
     async def _agent_changed(self, work: _Work, record: Record) -> bool:
         """Return whether the branch has an agent's work, and not only merges or the files of `setup`.
@@ -120,8 +153,7 @@ class Publisher:
             return True
         if record.pull and work.todo.kind == FEEDBACK:
             return False
-        runs = [run for each in record.work for run in await self._runners.list_runs(each.todo.id)]
-        return any(run.changed for run in runs) or bool(record.pull)
+        return any(run.changed for run in await self._all_runs(work, record)) or bool(record.pull)
 
     async def _push(self, work: _Work, record: Record, pull: PullRequest | None) -> Pushed:
         checkout, issue, origin = Checkout(work.run.repository or ""), record.forge.issue, work.origin
@@ -137,31 +169,63 @@ class Publisher:
             if issue and issue.ref.pull:  # propose the change to that pull request's branch
                 theirs = await work.forge.pull_request(issue.ref.number)
                 bases.insert(0, theirs.base if theirs.fork else theirs.head)
-        return await asyncio.to_thread(
-            checkout.push,
-            work.run,
-            work.forge,
-            target.clone_url,
-            base_url=work.repository.clone_url,
-            bases=bases,
-            issue=origin.item,
-            is_update=bool(pull),
-            published=await state.published_commits(self._todos.db, origin.source, origin.subject),
-        )
+        entry, hold = await Ledger(self._todos.db).get(origin.subject), f"secret:{work.todo.id}"
+        released = entry.released.split() if entry else []
+        if entry and entry.hold:
+            await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
+        if issue and issue.confidential and not pull and CONFIDENTIAL not in released:
+            raise await self._hold(work, CONFIDENTIAL, "the issue is confidential, and a merge request is not")
+        title = wording.written(work.todo, "title") or ("" if pull else _default_title(work, record))
+        message = wording.written(work.todo, "commit_message") or " ".join(title.split())
+        try:
+            return await asyncio.to_thread(
+                checkout.push,
+                work.run,
+                work.forge,
+                target.clone_url,
+                base_url=work.repository.clone_url,
+                bases=bases,
+                issue=origin.item,
+                is_update=bool(pull),
+                published=await state.published_commits(self._todos.db, origin.source, origin.subject),
+                manner=self._runners.manner_of(work.run, message=message, searches=hold not in released),
+            )
+        except Leaked as leak:
+            rest = f" and {len(leak.found) - MAX_LEAKS} more" if leak.found[MAX_LEAKS:] else ""
+            found = ", ".join(code_span(each.replace("`", "")) for each in leak.found[:MAX_LEAKS])
+            raise await self._hold(work, hold, f"the search for secrets found {found}{rest}") from None
+
+    async def _hold(self, work: _Work, key: str, reason: str) -> PermanentFailure:
+        await Ledger(self._todos.db).hold(work.origin.subject, key, reason)
+        command = shlex.join(["postroom", "issues", "release", work.origin.name])
+        return PermanentFailure(f"it is held, since {reason}. To publish it as it is: {command}")
 
     async def _open(self, work: _Work, record: Record, pushed: Pushed) -> Publication:
-        issue = record.forge.issue
-        opening = f"{'Follows up on' if issue.ref.pull else 'Closes'} {work.origin.item}" if issue else ""
-        report = wording.report(opening, todo=work.todo, runs=work.runs, commit=pushed.commit)
-        title = (issue and _approved_title(record)) or work.todo.title
+        issue, runs = record.forge.issue, await self._all_runs(work, record)
+        closing = f"{'Follows up on' if issue.ref.pull else 'Closes'} {work.origin.item}" if issue else ""
+        block = evidence.block(runs, commit=pushed.commit, base=pushed.base, notes=pushed.notes)
         pull = await work.forge.create_pull_request(
             head=remote_branch(work.run),
             base=pushed.base,
-            title=inert_line(title),
-            body=with_marker(wording.markdown(report), work.marker),
+            title=inert_line(wording.written(work.todo, "title") or _default_title(work, record)),
+            body=with_marker(wording.description(work.todo, work.run, closing=closing, block=block), work.marker),
+            draft=work.fails_check,
         )
-        await self._record(work, pull, pushed.head)
-        return Publication(outcome="opened", url=pull.url)
+        return await self._announce(work, pull, pushed.head)
+
+    async def _announce(self, work: _Work, pull: PullRequest, head: str) -> Publication:
+        await self._record(work, pull, head)
+        requests = await IssueStore(self._todos.db, work.origin.source).requests(work.origin.subject)
+        await self._ask(work, pull, [each.actor for each in requests if each.kind == "label" and each.todo_id][-1:])
+        return Publication(outcome="opened", url=pull.url, fails_check=work.fails_check)
+
+    async def _ask(self, work: _Work, pull: PullRequest, accounts: Sequence[str]) -> None:
+        """Ask people for their review. A forge refuses that for the author, and for outsiders."""
+        source = self._connections.source(work.origin.source)
+        for each in dict.fromkeys(filter(None, accounts)) if pull.open else ():
+            if not (has_name([pull.author, *source.bots], each) or has_bot_name(each) or source.issues.is_agent(each)):
+                with suppress(Rejected, Denied, Missing):
+                    await work.forge.request_review(pull.number, each)
 
     async def _unchanged(self, work: _Work, record: Record) -> Publication:
         """A comment that needs no change gets a reply only if the agent has written one."""
@@ -214,13 +278,20 @@ class Publisher:
             head=head,
             daemon=self._daemon,
             folder=work.run.repository or "",
+            program=PurePath(work.run.program or "").name,
         )
 
         async def record(tx: TodoTransaction) -> None:
+            if self._notifications and not await OwnPulls(tx).by_number(own.source, own.repository, own.number):
+                await self._notifications.add(tx, [pull_news(own, f"Pull request for {work.origin.name}")])
             await OwnPulls(tx).record(own)
             await IssueStore(tx, own.source).see(own, [head])
 
         await self._todos.transaction(record)
+
+
+def _default_title(work: _Work, record: Record) -> str:
+    return (record.forge.issue and _approved_title(record)) or work.todo.title
 
 
 def _approved_title(record: Record) -> str:

@@ -2,9 +2,11 @@
 
 -- name: record
 insert into pull_requests (
-  source, repository, number, subject, todo_id, queue, title, url, branch, base, head, daemon, folder, created_at
+  source, repository, number, subject, todo_id, queue, title, url, branch, base, head, daemon, folder, created_at,
+  program
 ) values (
-  :source, :repository, :number, :subject, :todo_id, :queue, :title, :url, :branch, :base, :head, :daemon, :folder, {now}
+  :source, :repository, :number, :subject, :todo_id, :queue, :title, :url, :branch, :base, :head, :daemon, :folder, {now},
+  :program
 )
 on conflict (source, lower(repository), number) do update
 set todo_id = :todo_id, title = :title, url = :url, base = :base, head = :head, daemon = :daemon, folder = :folder

@@ -9,6 +9,7 @@ from postroom.issues.publishing.effects import CLEANUP, COMMENT, PUBLISH, REACT,
 from postroom.issues.publishing.origin import Origin, open_forge
 from postroom.issues.publishing.publisher import Publisher
 from postroom.issues.publishing.status import read_status
+from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt
 from postroom.queue.outbox.service import Outbox
 from postroom.runners.checkout import PUSH_TIMEOUT_S
@@ -18,9 +19,11 @@ from postroom.sources.connections import Connections
 REPLY_TIMEOUT_S = 120
 
 
-def register_handlers(*, outbox: Outbox, runners: Runners, connections: Connections) -> None:
+def register_handlers(
+    *, outbox: Outbox, runners: Runners, connections: Connections, notifications: Notifications | None = None
+) -> None:
     """Let this daemon perform the effects of its sources."""
-    publisher = Publisher(outbox=outbox, runners=runners, connections=connections)
+    publisher = Publisher(outbox=outbox, runners=runners, connections=connections, notifications=notifications)
     cleaner = cleanup.Cleanup(outbox=outbox, runners=runners, connections=connections)
     sender = _Sender(outbox=outbox, connections=connections)
     outbox.register(PUBLISH, handler(publisher.perform, timeout_s=4 * PUSH_TIMEOUT_S))

@@ -1,15 +1,17 @@
 """The status comment, rendered from the current state so that a late or repeated edit is never out of date."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
+from postroom.issues.ledger.model import Entry
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.publishing import wording
-from postroom.issues.publishing.effects import DAEMON, PUBLISH, Message, Publication, Submission
+from postroom.issues.publishing.effects import Message, Publication, Submission
 from postroom.issues.publishing.model import REPAIR, OwnPull
 from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
-from postroom.issues.store import IssueStore
 from postroom.queue.queues.model import OUTBOX
-from postroom.queue.todos.model import Todo, TodoFilter
+from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 
 _STATES = {
@@ -33,25 +35,55 @@ def is_reported(todo: Todo) -> bool:
     return todo.trusted or todo.owner is not None
 
 
+@dataclass(frozen=True, kw_only=True)
+class Standing:
+    """Where a subject stands."""
+
+    state: str
+    todo: Todo | None
+    pull: OwnPull | None
+    waits_for: str = ""
+    is_held: bool = False
+    summary: str = ""
+
+
 async def read_status(todos: Todos, origin: Origin) -> Status:
+    db, subject = todos.db, origin.subject
+    rows = [Todo(*row) for row in await db.run("ledger.todos", subjects=[subject, f"{OUTBOX}:{subject}"])]
+    work, effects = ([each for each in rows if (each.queue == OUTBOX) == wanted] for wanted in (False, True))
+    found = judge(work, effects, await OwnPulls(db).of_subject(subject), await Ledger(db).get(subject))
+    text = f"Postroom: {found.state}." + (f" It waits for {found.waits_for}." if found.waits_for else "")
+    text += f"\n\nPull request: {found.pull.url}" if found.pull else ""
+    edit_only = not found.todo or found.todo.reason == "cancelled"
+    return Status(message=Message(text=text, quote=found.summary), edit_only=edit_only)
+
+
+def judge(
+    work: Sequence[Todo], publications: Sequence[Todo], pulls: Sequence[OwnPull], entry: Entry | None
+) -> Standing:
     """Describe a subject by its active todo, or else by the one that ended last."""
-    work = [each.todo for each in await IssueStore(todos.db, origin.source).work(origin.subject)]
-    todo = max(
-        (each for each in work if each.subject == origin.subject and _counts(each)), key=_relevance, default=None
-    )
-    pulls = await OwnPulls(todos.db).of_subject(origin.subject)
+    todo = max(filter(_counts, sorted(work, key=lambda each: each.id, reverse=True)), key=_relevance, default=None)
     pull = max(reversed(pulls), key=lambda each: each.state == "open", default=None)
-    state, summary = "done", ""
-    if todo and todo.state != "done":
-        state = "waiting for an answer" if todo.blocked == "answer" else _STATES[todo.shown]
-    elif todo and not (state := await _publication_state(todos, todo, has_pull=bool(pull and pull.state == "open"))):
-        state, summary = "done", wording.summary_of(todo)
+    has_pull = bool(pull and pull.state == "open")
     # The end of the pull request has cancelled all work but that which was asked for afterwards.
     goes_on = pull and todo and todo.reason != "cancelled" and (not todo.is_finished or _began_after(todo, pull))
     if pull and pull.closed_at and not goes_on:
-        state, summary = "merged" if pull.state == "merged" else "the pull request was closed", ""
-    text = f"Postroom: {state}." + (f"\n\nPull request: {pull.url}" if pull else "")
-    return Status(message=Message(text=text, quote=summary), edit_only=not todo or todo.reason == "cancelled")
+        return Standing(
+            state="merged" if pull.state == "merged" else "the pull request was closed", todo=todo, pull=pull
+        )
+    if not todo:
+        return Standing(state="ready for review" if has_pull else "done", todo=None, pull=pull)
+    if entry and entry.waiting_id == todo.id and not todo.is_finished:
+        return Standing(state="queued", todo=todo, pull=pull, waits_for=entry.waits_for)
+    if todo.state != "done":
+        state = "waiting for an answer" if todo.blocked == "answer" else _STATES[todo.shown]
+        return Standing(state=state, todo=todo, pull=pull)
+    effect = max(publications, key=lambda each: each.id, default=None)
+    if effect and effect.reason and entry and entry.hold:
+        return Standing(state="held", todo=todo, pull=pull, waits_for=f"a person, since {entry.held_for}", is_held=True)
+    if state := _publication_state(todo, effect, has_pull=has_pull):
+        return Standing(state=state, todo=todo, pull=pull)
+    return Standing(state="done", todo=todo, pull=pull, summary=wording.summary_of(todo))
 
 
 def _began_after(todo: Todo, pull: OwnPull) -> bool:
@@ -68,16 +100,15 @@ def _relevance(todo: Todo) -> tuple[bool, bool, int]:
     return is_open, is_open and todo.owner is not None, todo.created_at if todo.dismissed_at else todo.updated_at
 
 
-async def _publication_state(todos: Todos, todo: Todo, *, has_pull: bool) -> str:
+def _publication_state(todo: Todo, effect: Todo | None, *, has_pull: bool) -> str:
     """Return how far a done todo's publication is, or "" if there is nothing to publish."""
-    page = await todos.find(DAEMON, TodoFilter.model_construct(queue=OUTBOX, subject=f"{OUTBOX}:{todo.subject}"))
-    latest = next((each for each in page.todos if each.kind == PUBLISH), None)
-    effect = await todos.get(DAEMON, latest.id) if latest else None
     if not effect or Submission.model_validate_json(effect.payload or "").todo_id != todo.id:
         return ""
     if effect.state != "done":
         return "done, but not published" if effect.reason else "done, publishing"
     publication = Publication.model_validate_json(effect.result or "")
+    if publication.fails_check:
+        return "published, but the check fails, as it does on the base"
     if has_pull and publication.outcome == "unchanged":
         return "the agent did not repair the pull request" if todo.kind == REPAIR else "ready for review"
     return {

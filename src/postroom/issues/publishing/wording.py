@@ -1,16 +1,24 @@
 """The text of pull requests and replies."""
 
 import re
+import shlex
 from collections.abc import Sequence
 
 from pydantic_core import from_json, to_json
 
-from postroom.forges.markup import code_block, inert_line, quote
+from postroom.forges.markup import code_block, code_span, plain, prose, quote
+from postroom.issues.publishing import evidence
 from postroom.issues.publishing.effects import Message
+from postroom.issues.publishing.evidence import fold
 from postroom.queue.todos.model import Todo
+from postroom.runners.markdown import fenced
 from postroom.runners.model import Run
 
 MAX_QUOTE = 10_000
+MAX_REASON = 300
+EXCERPT_LINES = 25
+MAX_EXCERPT = 2000
+_NAMED = ("title", "commit_message")
 
 
 def clip(text: str, limit: int = MAX_QUOTE) -> str:
@@ -21,37 +29,48 @@ def clip(text: str, limit: int = MAX_QUOTE) -> str:
 
 
 def markdown(message: Message) -> str:
-    parts = [message.text, message.quote and quote(clip(message.quote)), message.log and code_block(clip(message.log))]
-    return "\n\n".join(filter(None, parts))
+    log = message.log and fold("Details", code_block(clip(message.log)))
+    return "\n\n".join(filter(None, [message.text, message.quote and quote(clip(message.quote)), log]))
 
 
 def summary_of(todo: Todo) -> str:
     """Return a done todo's result as text."""
     result = from_json(todo.result or "null")
-    if isinstance(result, dict) and isinstance(result.get("summary"), str):
-        result = result["summary"]
-    return result if isinstance(result, str) else "" if result is None else to_json(result, indent=2).decode()
+    if isinstance(result, dict):
+        texts = [result[name] for name in ("summary", "description", "body") if isinstance(result.get(name), str)]
+        rest = {name: value for name, value in result.items() if name not in _NAMED and value is not None}
+        result = texts[0] if texts else rest or None
+    if result is None or isinstance(result, str):
+        return result or ""
+    return fenced(to_json(result, indent=2).decode(), "json")
+
+
+def written(todo: Todo, name: str) -> str:
+    """Return the `title` or the `commit_message` in a done todo's result, if the agent has written one."""
+    result = from_json(todo.result or "null")
+    text = result.get(name) if isinstance(result, dict) else None
+    return plain(text).strip()[:MAX_QUOTE] if isinstance(text, str) else ""
+
+
+def description(todo: Todo, run: Run, *, closing: str, block: str) -> str:
+    """Return the text of a new pull request: the agent's words first, and Postroom's last."""
+    words = summary_of(todo) or run.summary
+    words = re.sub(rf"(?im)^{re.escape(closing)}\.?$", "", words).strip()
+    return "\n\n".join(filter(None, [prose(clip(words), issue=closing.removeprefix("Closes ")), closing, block]))
 
 
 def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str) -> Message:
-    """Describe a todo's work, keeping observations apart from the agent's claims. `runs` are newest first."""
-    run = runs[0]
-    if run.check_command and run.check_exit_code is not None:
-        verdict = "failed" if run.check_exit_code else "passed"
-        check = f"{_code(run.check_command)} {verdict} (exit code {run.check_exit_code})"
-    else:
-        check = "none was run"
-    summary = summary_of(todo) or run.summary
-    lines = [
-        f"{opening}\n\n**Observed by Postroom**\n",
-        f"- Commit: {commit}",
-        f"- Check: {check}",
-        *([f"- The agent was refused: {', '.join(map(_code, run.refusals))}"] if run.refusals else []),
-        f"- Cost: {_cost(runs)}",
-        f"- Trace: `postroom trace {todo.id}`",
-        "\n**Summary by the agent**" if summary else "",
-    ]
-    return Message(text="\n".join(lines).strip(), quote=summary)
+    """Describe a push in a comment that has all the evidence. `runs` are newest first."""
+    block = evidence.block(runs, commit=commit, base="")
+    return Message(text=description(todo, runs[0], closing=opening, block=block))
+
+
+def update(todo: Todo, run: Run, *, commit: str) -> Message:
+    """Describe a push whose evidence is in the pull request's description."""
+    warnings = sum(each.level == "warning" for each in run.evidence)
+    check = ", on which the check fails" if run.check_exit_code else ""
+    pointer = f" The description has {warnings} warning{'s' * (warnings > 1)} about it." if warnings else ""
+    return Message(text=description(todo, run, closing=f"Pushed an update: {commit}{check}.{pointer}", block=""))
 
 
 def question(todo: Todo, *, on_forge: bool) -> Message:
@@ -61,9 +80,22 @@ def question(todo: Todo, *, on_forge: bool) -> Message:
     return Message(text=text, quote=todo.note or "")
 
 
-def failure(todo: Todo, *, responds: bool) -> Message:
-    ways = f"{'comment here, or ' if responds else ''}run `postroom todo retry {todo.id}`"
-    return Message(text=f"Postroom could not finish this work. To try again, {ways}.", log=todo.note or "")
+def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:
+    """The first line of a note is the reason. The end of the rest is the excerpt."""
+    reason, _, rest = (todo.note or "").strip().partition("\n")
+    if len(reason) > MAX_REASON or not on_forge:
+        reason, rest = "", todo.note or ""
+    text = f"Postroom could not finish: {prose(reason.rstrip('.'))}." if reason else "Postroom could not finish."
+    retry = f"run `postroom todo retry {todo.id}`"
+    ways = (
+        "comment here, or set the label again"
+        if responds
+        else f"set the label again, or {retry}"
+        if on_forge
+        else retry
+    )
+    excerpt = "\n".join(rest.splitlines()[-EXCERPT_LINES:])[-MAX_EXCERPT:]
+    return Message(text=f"{text}\n\nTo try again, {ways}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}")
 
 
 def settled(url: str) -> Message:
@@ -81,14 +113,9 @@ def unpublished(effect: Todo) -> Message:
     return Message(text=text)
 
 
-def _cost(runs: Sequence[Run]) -> str:
-    costs = [run.cost_usd for run in runs if run.cost_usd is not None]
-    tokens = sum(run.input_tokens + run.output_tokens for run in runs)
-    parts = [f"${sum(costs):.2f}" if costs else "", f"{tokens:,} tokens" if tokens else ""]
-    return (", ".join(filter(None, parts)) or "not reported") + (f" ({len(runs)} runs)" if len(runs) > 1 else "")
-
-
-def _code(text: str) -> str:
-    line = inert_line(text)
-    ticks = max(re.findall("`+", line), default="")
-    return f"`{ticks} {line} {ticks}`" if ticks else f"`{line}`"
+def held(name: str, reason: str, *, can_mend: bool) -> Message:
+    """`reason` is inert."""
+    command = code_span(shlex.join(["postroom", "issues", "release", name]))
+    mend = "Comment here to have the agent remove it. " if can_mend else ""
+    ways = f"{mend}To publish the work as it is, run {command}."
+    return Message(text=f"The work is done, but nothing was pushed, since {reason}.\n\n{ways}")

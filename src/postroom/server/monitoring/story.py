@@ -66,7 +66,8 @@ class Story:
             text = (todo.note or "").partition("\n")[0] if todo.state == "failed" else ""
             for run in await self.runners.list_runs(todo.id, limit=1):
                 if run.outcome == "done" and run.commit:
-                    text = f"commit {run.commit[:7]}, {'check passed' if run.check_exit_code == 0 else 'unchecked'}"
+                    check = {0: "check passed", None: "unchecked"}.get(run.check_exit_code, "check failed")
+                    text = f"commit {run.commit[:7]}, {check}"
             at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
             steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))
         return steps

@@ -18,7 +18,7 @@ FORGET_AFTER_MS = 120_000
 """A problem that returns sooner is the same one. Some problems are visible to only one of several daemons."""
 REPEAT_AFTER_MS = 3_600_000
 """The same for a notified problem. A paused runner looks healthy during each retry, which can take many minutes."""
-ANNOUNCED = ("dead", "approval", "answer", "pull_request")
+ANNOUNCED = ("dead", "held", "approval", "answer", "pull_request")
 """The kinds of problem that are notified in the transaction that causes them."""
 OPERATOR = Caller(name="admin", role="admin", token="admin")
 

@@ -1,0 +1,78 @@
+"""Keep an issue from starting while its pull request would only waste a reviewer's time, and name its branch."""
+
+import re
+import unicodedata
+from dataclasses import dataclass
+
+from postroom.forges.forge import Forge
+from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import FOLLOW_UPS, Record, Work
+from postroom.issues.publishing.origin import Origin
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.service import Todos
+from postroom.sources.providers.provider import prose
+from postroom.sources.settings import Source
+
+MAX_TOPIC = 40
+_FILLER = re.compile("an?|the|is|are|was|be|of|to|in|on|for|with|when|its?|and|or|bug|help|please")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Admission:
+    """Each test returns what the todo has to wait for, or an empty string."""
+
+    todos: Todos
+    replies: Replies
+
+    async def find_crowd(self, source: Source, origin: Origin, todo: Todo) -> str:
+        """Needs no request to the forge, since many issues may wait for this."""
+        ledger, limit = Ledger(self.todos.db), source.max_open_pull_requests
+        if not limit or any(each.state == "open" for each in await OwnPulls(self.todos.db).of_subject(origin.subject)):
+            return ""
+        if await ledger.count_open(origin) < limit:
+            return ""
+        reason = f"a review of its other pull requests, of which at most {limit} may be open"
+        await ledger.wait(origin.subject, todo.id, reason)
+        return reason
+
+    async def find_rival(self, forge: Forge, record: Record, todo: Todo) -> str:
+        """A label that is set again after Postroom has said so overrules the other pull request."""
+        ledger, issue = Ledger(self.todos.db), record.forge.issue
+        if not (record.source.yield_to_pull_requests and issue) or issue.ref.pull or record.forge.pull_state == "open":
+            return ""
+        entry = await ledger.get(record.origin.subject)
+        labels = [each.decided_at for each in record.requests.values() if each.kind == "label" and each.todo_id]
+        if todo.kind in FOLLOW_UPS or (entry and entry.yielded_at and max(labels, default=0) > entry.yielded_at):
+            return ""
+        if not (rivals := await forge.closing_pulls(issue.ref)):
+            return ""
+        reason = f"{rivals[0]}, which would close this issue. To start anyway, remove the label and set it again"
+        await ledger.wait(record.origin.subject, todo.id, reason, yields=True)
+        return reason
+
+    async def admit(self, forge: Forge, record: Record, work: Work) -> str:
+        """Return the name of the subject's branch, or "" for the runner's own. It never changes."""
+        ledger, origin = Ledger(self.todos.db), record.origin
+        if (entry := await ledger.get(origin.subject)) and entry.waiting_id:
+            await ledger.wait(origin.subject, None)
+            await self.todos.transaction(lambda tx: self.replies.refresh(tx, origin))
+        if entry and entry.branch is not None:
+            return entry.branch
+        name = ""
+        if record.source.branch and origin.item and origin.name == origin.thread and not record.pull:
+            name = name_branch(record.source.branch, origin.item, prose(work.facts, "title") or work.todo.title)
+            name = "" if await (forge.fork or forge).branch_head(name) else name  # it is somebody else's
+        return await ledger.name_branch(origin.subject, name)
+
+
+def name_branch(pattern: str, item: str, title: str) -> str:
+    """Return `postroom/7-empty-cart`. A title without Latin letters gives `postroom/7`."""
+    letters = unicodedata.normalize("NFKD", title).encode("ascii", "ignore").decode().lower().replace("'", "")
+    words = [each for each in re.findall("[a-z0-9]+", letters) if not _FILLER.fullmatch(each)]
+    topic = "-".join(words[:5])
+    if len(topic) > MAX_TOPIC:
+        topic = topic[: MAX_TOPIC + 1].rpartition("-")[0]
+    pattern = pattern if topic else re.sub(r"[-_/]\{topic}|\{topic}[-_/]?", "", pattern)
+    return pattern.format(number=item.replace("#", "").replace("!", "mr"), topic=topic)

@@ -1,0 +1,113 @@
+-- See todos.sql for the marks in braces. Forges ignore case in repository names.
+
+-- name: touch
+insert into ledger_issues (subject, source, repository, name, title, url, updated_at)
+values (:subject, :source, :repository, :name, :title, :url, {now})
+on conflict (subject) do update
+set updated_at = {now}, source = :source, title = case when :url <> '' then :title else ledger_issues.title end,
+    url = case when :url <> '' then :url else ledger_issues.url end;
+
+-- name: get
+select * from ledger_issues where subject = :subject;
+
+-- name: named
+select * from ledger_issues where lower(name) = lower(:name)
+union
+select * from ledger_issues where subject = :name
+order by updated_at desc
+limit 1;
+
+-- name: page
+select * from ledger_issues
+where (updated_at, subject) < (:updated_at, :subject)
+order by updated_at desc, subject desc
+limit :limit;
+
+-- name: page_of_repository
+select * from ledger_issues
+where lower(repository) = lower(:repository) and (updated_at, subject) < (:updated_at, :subject)
+order by updated_at desc, subject desc
+limit :limit;
+
+-- name: name_branch
+-- Work that has begun keeps its branch.
+update ledger_issues
+set branch = coalesce(branch, case when exists (select 1 from runs where subject = :subject) then '' else :branch end)
+where subject = :subject
+returning branch;
+
+-- name: wait
+update ledger_issues
+set waiting_id = :todo_id, waits_for = :reason, yielded_at = case when :yields then coalesce(yielded_at, {now}) else yielded_at end
+where subject = :subject;
+
+-- name: waiting
+select waiting_id from ledger_issues where lower(repository) = lower(:repository) and waiting_id is not null;
+
+-- name: count_open
+-- The other subjects of a repository whose pull request is open, or in the making.
+select count(*) from (
+  select subject from pull_requests where state = 'open' and source = :source and lower(repository) = lower(:repository)
+  union
+  select subject from ledger_issues
+  where lower(repository) = lower(:repository) and subject in (
+    select subject from runs where ended_at is null
+    union all
+    select substr(subject, 9) from todos
+    where queue = '_outbox' and kind = 'publish' and state in ('pending', 'claimed')
+  )
+) as busy
+where subject <> :subject;
+
+-- name: hold
+update ledger_issues set hold = :hold, held_for = :reason where subject = :subject;
+
+-- name: held
+select max(id), name, held_for, ledger_issues.updated_at from ledger_issues
+join todos on todos.subject = '_outbox:' || ledger_issues.subject and kind = 'publish' and reason in ('exhausted', 'refused')
+where hold <> ''
+group by ledger_issues.subject;
+
+-- name: release
+update ledger_issues set released = released || ' ' || hold, hold = '', held_for = ''
+where subject = :subject and hold = :hold and hold <> ''
+returning subject;
+
+-- name: runs
+select program, input_tokens + output_tokens, cost_usd, check_command, check_exit_code, evidence from runs
+where todo_id = :todo_id
+order by id;
+
+-- name: cost_so_far
+select cost_usd from ledger_rounds where todo_id = :todo_id;
+
+-- name: save_round
+insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code,
+                           evidence, created_at)
+values (:todo_id, :subject, :title, :state, :program, :runs, :tokens, :cost_usd, :check_command, :check_exit_code,
+        :evidence, :created_at)
+on conflict (todo_id) do update
+set title = :title, state = :state, program = :program, runs = :runs, tokens = :tokens, cost_usd = :cost_usd,
+    check_command = :check_command, check_exit_code = :check_exit_code, evidence = :evidence;
+
+-- name: add_totals
+insert into ledger_totals (repository, program, merged, closed, merge_ms, cost_usd)
+values (lower(:repository), :program, :merged, :closed, :merge_ms, :cost_usd)
+on conflict (repository, program) do update
+set merged = ledger_totals.merged + excluded.merged, closed = ledger_totals.closed + excluded.closed,
+    merge_ms = ledger_totals.merge_ms + excluded.merge_ms, cost_usd = ledger_totals.cost_usd + excluded.cost_usd;
+
+-- name: totals
+select * from ledger_totals order by repository, program;
+
+-- name: rounds
+select * from ledger_rounds where subject {in subjects}
+order by created_at, todo_id;
+
+-- name: pulls
+select * from pull_requests where subject {in subjects}
+order by created_at, number;
+
+-- name: todos
+-- The work on some subjects, and its publications.
+select * from todos where subject {in subjects} and (queue <> '_outbox' or kind = 'publish');

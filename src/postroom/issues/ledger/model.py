@@ -1,0 +1,107 @@
+"""The rows of the ledger, and what the API makes of them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from postroom.core.fields import Time
+from postroom.issues.publishing.model import OwnPull
+from postroom.runners.evidence.model import Finding
+from postroom.runners.model import read_findings
+
+CONFIDENTIAL = "confidential"
+"""The key of the hold on a confidential issue. That of a secret has its todo's id."""
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One row of the table `ledger_issues`."""
+
+    subject: str
+    source: str
+    repository: str
+    name: str
+    title: str
+    url: str
+    updated_at: int
+    branch: str | None
+    """None until the first start. Empty for the runner's own name."""
+    waiting_id: str | None
+    waits_for: str
+    """Why that todo has not started."""
+    yielded_at: int | None
+    """When it first waited for somebody else's pull request."""
+    hold: str
+    held_for: str
+    """The key of the hold on its publication, and the reason."""
+    released: str
+    """The keys of the holds that a person has released."""
+
+
+@dataclass
+class Round:
+    """One todo of an issue: the first request, a review, or a repair."""
+
+    todo_id: str
+    subject: str
+    title: str
+    state: str
+    program: str
+    runs: int
+    tokens: int
+    cost_usd: float | None
+    check_command: str | None
+    check_exit_code: int | None
+    evidence: Sequence[Finding]
+    created_at: Time
+
+    def __post_init__(self) -> None:
+        self.evidence = read_findings(self.evidence)
+
+
+@dataclass(frozen=True, kw_only=True)
+class IssueView:
+    """An issue that has had work. Its title is untrusted."""
+
+    name: str
+    """As in `acme/shop#7`."""
+    subject: str
+    repository: str
+    title: str
+    url: str
+    state: str
+    """The words of the status comment."""
+    waits_for: str
+    is_held: bool
+    """Whether its publication waits for a person to release it."""
+    todo_id: str | None
+    """The todo that the state is about, unless that is past its retention."""
+    pull: OwnPull | None
+    evidence: Sequence[Finding]
+    """Of the last round that had any."""
+    rounds: list[Round]
+    cost_usd: float | None
+    tokens: int
+    updated_at: Time
+
+
+@dataclass(frozen=True, kw_only=True)
+class Total:
+    """What one program has achieved in one repository."""
+
+    repository: str
+    program: str
+    merged: int
+    closed: int
+    """Pull requests that were closed without a merge."""
+    time_to_merge_s: float | None
+    """The mean time from opening a pull request to its merge."""
+    cost_usd: float
+    """Of all work, merged or not."""
+    cost_per_merge_usd: float | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class IssuePage:
+    issues: list[IssueView]
+    next_cursor: str | None
+    totals: list[Total]

@@ -1,0 +1,126 @@
+"""The list of issues, and the release of a held publication."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from postroom.core.auth.model import Caller
+from postroom.core.text import clean
+from postroom.errors import Conflict, Invalid, NotFound
+from postroom.issues.ledger.model import Entry, IssuePage, IssueView, Round, Total
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.status import Standing, judge
+from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.service import Todos
+
+PAGE = 25
+CURSOR = r"([0-9]{1,18})-([^\n]*)"
+_FIRST = "999999999999999-"
+
+
+class Board:
+    """For admins. A page costs the same few statements, however many issues there are."""
+
+    def __init__(self, todos: Todos) -> None:
+        self._todos, self._db = todos, todos.db
+
+    async def find(
+        self, caller: Caller, *, repository: str | None = None, cursor: str | None = None, limit: int = PAGE
+    ) -> IssuePage:
+        """Return the issues with the latest activity first."""
+        caller.check_admin()
+        if not (place := re.fullmatch(CURSOR, clean(cursor or _FIRST))):
+            raise Invalid("this is not the cursor of a page of issues", field="cursor")
+        statement = "ledger.page_of_repository" if repository else "ledger.page"
+        after = {"updated_at": int(place[1]), "subject": place[2]}
+        entries = [
+            Entry(*row) for row in await self._db.run(statement, repository=repository, limit=limit + 1, **after)
+        ]
+        totals = [_total(*row) for row in await self._db.run("ledger.totals")]
+        last = entries[limit - 1] if entries[limit:] else None
+        return IssuePage(
+            issues=await self._describe(entries[:limit]),
+            next_cursor=f"{last.updated_at}-{last.subject}" if last else None,
+            totals=[each for each in totals if not repository or each.repository == repository.lower()],
+        )
+
+    async def get(self, caller: Caller, name: str) -> IssueView:
+        caller.check_admin()
+        [issue] = await self._describe([await self._named(name)])
+        return issue
+
+    async def release(self, caller: Caller, name: str) -> IssueView:
+        """Publish the work that is held, as it is. Later work is examined again."""
+        caller.check_admin()
+        entry = await self._named(name)
+        effects = [Todo(*row) for row in await self._db.run("ledger.todos", subjects=[f"{OUTBOX}:{entry.subject}"])]
+        held = max(effects, key=lambda each: each.id, default=None)
+        if not (held and held.reason and await self._db.run("ledger.release", subject=entry.subject, hold=entry.hold)):
+            raise Conflict(f"no publication of {entry.name} is held")
+        await self._todos.retry(caller, held.id)
+        return await self.get(caller, name)
+
+    async def _named(self, name: str) -> Entry:
+        name = re.sub(r"^https?://[^/]+/(.+?)(?:/-)?/issues/(\d+)\W*$", r"\1#\2", name.strip())
+        for row in await self._db.run("ledger.named", name=name):
+            return Entry(*row)
+        raise NotFound(f"Postroom has not worked on {name}", hint="name it as in acme/shop#7; see `postroom issues`")
+
+    async def _describe(self, entries: Sequence[Entry]) -> list[IssueView]:
+        if not (subjects := [each.subject for each in entries]):
+            return []
+        effects = [f"{OUTBOX}:{each}" for each in subjects]
+        todos = [Todo(*row) for row in await self._db.run("ledger.todos", subjects=subjects + effects)]
+        pulls = [OwnPull(*row) for row in await self._db.run("ledger.pulls", subjects=subjects)]
+        rounds = [Round(*row) for row in await self._db.run("ledger.rounds", subjects=subjects)]
+
+        def about(subject: str, items: Sequence[Any]) -> list[Any]:
+            return [each for each in items if each.subject == subject]
+
+        views = []
+        for entry, name in zip(entries, effects, strict=True):
+            work = about(entry.subject, todos)
+            standing = judge(work, about(name, todos), about(entry.subject, pulls), entry)
+            views.append(_view(entry, standing, work, about(entry.subject, rounds)))
+        return views
+
+
+def _view(entry: Entry, standing: Standing, work: Sequence[Todo], rounds: list[Round]) -> IssueView:
+    todo, pull, costs = standing.todo, standing.pull, [each.cost_usd for each in rounds if each.cost_usd is not None]
+    waits_for = standing.waits_for
+    if blocked := next((each for each in work if each.blocked in ("approval", "answer")), None):
+        todo, waits_for = blocked, blocked.waits_for
+    elif todo and todo.shown == "dead":
+        waits_for = "a comment, or a retry"
+    elif pull and pull.state == "open" and not waits_for and all(each.is_finished for each in work):
+        waits_for = "a person, since its automatic follow-ups are used up" if pull.stopped_at else "a review"
+    return IssueView(
+        name=entry.name,
+        subject=entry.subject,
+        repository=entry.repository,
+        title=entry.title,
+        url=entry.url if re.match("https?://", entry.url) else "",
+        state=standing.state if todo or pull else "ended",
+        waits_for=waits_for or "",
+        is_held=standing.is_held,
+        todo_id=todo.id if todo else None,
+        pull=pull,
+        evidence=next((each.evidence for each in reversed(rounds) if each.evidence), []),
+        rounds=rounds,
+        cost_usd=sum(costs) if costs else None,
+        tokens=sum(each.tokens for each in rounds),
+        updated_at=entry.updated_at,
+    )
+
+
+def _total(repository: str, program: str, merged: int, closed: int, merge_ms: int, cost_usd: float) -> Total:
+    return Total(
+        repository=repository,
+        program=program,
+        merged=merged,
+        closed=closed,
+        time_to_merge_s=merge_ms / merged / 1000 if merged else None,
+        cost_usd=cost_usd,
+        cost_per_merge_usd=cost_usd / merged if merged and cost_usd else None,
+    )

@@ -1,0 +1,102 @@
+"""Write the ledger, in the transaction of what it records."""
+
+from pathlib import PurePath
+
+from postroom.core.db import Database, Transaction
+from postroom.issues.ledger.model import Entry
+from postroom.issues.model import FOLLOW_UPS
+from postroom.issues.publishing.model import OwnPull, PullState
+from postroom.issues.publishing.origin import Origin, facts_of
+from postroom.queue.todos.model import Todo
+from postroom.sources.providers.provider import prose
+
+
+class Ledger:
+    def __init__(self, db: Database | Transaction) -> None:
+        self._db = db
+
+    async def get(self, subject: str) -> Entry | None:
+        return next((Entry(*row) for row in await self._db.run("ledger.get", subject=subject)), None)
+
+    async def touch(self, origin: Origin, todo: Todo) -> None:
+        """Put an issue at the top of the list. Only its own request says what it is called."""
+        facts = {} if todo.kind in FOLLOW_UPS else facts_of(todo)
+        await self._db.run(
+            "ledger.touch",
+            subject=origin.subject,
+            source=origin.source,
+            repository=origin.repository,
+            name=origin.name,
+            title=prose(facts, "title") or todo.title,
+            url=prose(facts, "url"),
+        )
+
+    async def note_todo(self, origin: Origin, todo: Todo) -> None:
+        """Copy what should outlive a todo, which the caller's transaction has locked."""
+        await self.touch(origin, todo)
+        runs = await self._db.run("ledger.runs", todo_id=todo.id)
+        path, _, _, command, code, evidence = runs[-1] if runs else ("", 0, None, None, None, "[]")
+        program, costs = PurePath(path or "").name, [cost for _, _, cost, *_ in runs if cost is not None]
+        counted = (
+            sum(cost or 0 for (cost,) in await self._db.run("ledger.cost_so_far", todo_id=todo.id)) if costs else 0
+        )
+        await self._db.run(
+            "ledger.save_round",
+            todo_id=todo.id,
+            subject=origin.subject,
+            title=todo.title,
+            state=todo.shown,
+            program=program,
+            runs=len(runs),
+            tokens=sum(tokens for _, tokens, *_ in runs),
+            cost_usd=sum(costs) if costs else None,
+            check_command=command,
+            check_exit_code=code,
+            evidence=evidence,
+            created_at=todo.created_at,
+        )
+        if added := sum(costs) - counted:
+            await self._add_totals(origin.repository, program, cost_usd=added)
+
+    async def note_pull(self, pull: OwnPull, state: PullState, *, at: int) -> None:
+        """Count the change of a pull request from its stored state to a new one."""
+        await self._add_totals(
+            pull.repository,
+            pull.program,
+            merged=int(state == "merged"),
+            closed=(state == "closed") - (pull.state == "closed"),
+            merge_ms=max(at - pull.created_at, 0) if state == "merged" else 0,
+        )
+
+    async def name_branch(self, subject: str, branch: str) -> str:
+        """Return the subject's branch, which is this one unless it has had another."""
+        [(name,)] = await self._db.run("ledger.name_branch", subject=subject, branch=branch)
+        return str(name)
+
+    async def wait(self, subject: str, todo_id: str | None, reason: str = "", *, yields: bool = False) -> None:
+        await self._db.run("ledger.wait", subject=subject, todo_id=todo_id, reason=reason, yields=yields)
+
+    async def waiting(self, repository: str) -> list[str]:
+        return sorted(id for (id,) in await self._db.run("ledger.waiting", repository=repository))
+
+    async def count_open(self, origin: Origin) -> int:
+        place = {"source": origin.source, "repository": origin.repository, "subject": origin.subject}
+        [(count,)] = await self._db.run("ledger.count_open", **place)
+        return int(count)
+
+    async def hold(self, subject: str, key: str = "", reason: str = "") -> None:
+        """Record why a publication is held or, without a key, that none is."""
+        await self._db.run("ledger.hold", subject=subject, hold=key, reason=reason)
+
+    async def _add_totals(
+        self,
+        repository: str,
+        program: str,
+        *,
+        merged: int = 0,
+        closed: int = 0,
+        merge_ms: int = 0,
+        cost_usd: float = 0.0,
+    ) -> None:
+        counts = {"merged": merged, "closed": closed, "merge_ms": merge_ms, "cost_usd": cost_usd}
+        await self._db.run("ledger.add_totals", repository=repository, program=program, **counts)

@@ -1,0 +1,166 @@
+"""What a maintainer gets: the commits, the text, and no secret."""
+
+import json
+import shlex
+import subprocess
+import sys
+
+import pytest
+
+from issues.publishing.project import settle
+from postroom.errors import Conflict
+from postroom.issues.publishing.effects import DAEMON
+from requirements import require
+from runners.test_leaks import TOKEN
+from standins.forges.driver import git
+from standins.forges.gitea import write_key
+
+pytestmark = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
+one_forge = pytest.mark.parametrize("hosted", ["github"], indirect=True)
+real_forge = pytest.mark.parametrize("hosted", ["gitea"], indirect=True)
+COMPLETE = """
+import json, re, sys
+from postroom.core.request import call
+id, lease_id = re.search(r"id (\\S+) and lease_id ([^,]+)", sys.stdin.read()).groups()
+call("POST", f"/v1/todos/{id}/complete", {"lease_id": lease_id, "result": json.loads(sys.argv[1])})
+"""
+
+
+def complete(**result):
+    return f"\n{shlex.join([sys.executable, '-c', COMPLETE, json.dumps(result)])}"
+
+
+def log(project, branch, format="%s"):
+    return git(project.folder, "log", f"--format={format}", f"origin/main..{branch}").strip()
+
+
+def name_user(project, **more):
+    for key, value in {"user.name": "Owner", "user.email": "owner@example.test", **more}.items():
+        git(project.folder, "config", key, value)
+
+
+async def test_the_agent_words_it_and_people_keep_their_edits(project, hosted):
+    name_user(project, **{"format.signOff": "true"})
+    await project.configure(branch="postroom/{number}-{topic}", runner={"evidence": True})
+    script = "touch a; git add a; git commit -qm wip; touch b"
+    await project.work(script + complete(title="fix: count", summary="Why.", commit_message="fix: count\n\nBody"))
+    [pull] = hosted.pulls()
+    assert (pull.title, pull.head, pull.body.startswith("Why.\n\nCloses #1")) == (
+        "fix: count",
+        "postroom/1-fix-cart",
+        True,
+    )
+    assert "- ✅ `test -f README.md` passes, as it did on `main`" in pull.body
+    assert log(project, pull.head, "%ae %ce %B").splitlines() == [
+        *("owner@example.test owner@example.test fix: count", "", "Body", ""),
+        *("Assisted-by: sh (Postroom)", "Signed-off-by: Owner <owner@example.test>"),
+    ]
+
+    hosted.edit(pull.ref, title="Mine", body=pull.body.replace("Why.", "My words."))
+    await project.work('for n in c d; do touch $n; git add $n; git commit -qm "Add $n"; done', facts={"title": "New"})
+    [pull], head = hosted.pulls(), hosted.branches()[pull.head]
+    assert (pull.title, pull.body.startswith("My words."), f"Postroom at {head}" in pull.body) == ("Mine", True, True)
+    assert log(project, head, "%s %ce").splitlines() == [
+        f"{each} owner@example.test" for each in ("Add d", "Add c", "fix: count")
+    ]
+
+
+@real_forge
+async def test_a_signed_commit_passes_a_rule_that_demands_signatures(project, hosted, tmp_path):
+    require("ssh-keygen")
+    key = write_key(tmp_path / "key")
+    hosted.server.trust_key(key)
+    hosted.api("POST", "branch_protections", rule_name="**", enable_push=True, require_signed_commits=True)
+    name_user(project, **{"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": str(key)})
+    await project.work("touch a; git add a; git commit -qm 'Add a'")
+    [pull] = hosted.pulls()
+    assert hosted.api("GET", f"branches/{pull.head}")["commit"]["verification"]["verified"]
+    hosted.merge(pull.ref)
+    assert hosted.pulls()[0].state == "merged"
+
+
+@one_forge
+@pytest.mark.parametrize("must_sign", [False, True])
+async def test_a_key_with_a_passphrase_is_named_and_loses_no_work(project, hosted, tmp_path, must_sign):
+    subprocess.run([require("ssh-keygen"), "-qp", "-N", "words", "-f", key := write_key(tmp_path / "key")], check=True)  # noqa: ASYNC221
+    name_user(project, **{"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": str(key)})
+    await project.configure(runner={"sign": True} if must_sign else {})
+    await project.add()
+    notes = [*await settle(project.post), *(each.body for each in hosted.pulls())]
+    assert (["passphrase" in each for each in notes], len(hosted.pulls())) == ([True], int(not must_sign))
+
+
+@one_forge
+async def test_a_secret_goes_back_to_the_agent_and_leaves_the_history(project, hosted):
+    await project.configure(runner={"environment": {"SHOP_API_KEY": "made-up-key-1234"}})
+    script = "if grep -q 'secret of this machine in .env'; then rm .env; else echo $SHOP_API_KEY > .env; fi; touch a"
+    await project.work(script)
+    [pull] = hosted.pulls()
+    assert "made-up" not in git(hosted.folder, "log", "--all", "--patch")
+    assert ("An intermediate commit had a secret" in pull.body, log(project, pull.head)) == (True, "Fix the cart")
+
+
+@one_forge
+@pytest.mark.parametrize("way", ["release", "remove"])
+async def test_a_secret_that_stays_holds_the_publication(project, hosted, way):
+    await project.add(f"echo {TOKEN} | tee .env; touch a")
+    [problem], name, board = await settle(project.post), f"{hosted.name}#1", project.state.board
+    [comment], issue = project.comments(), await board.get(DAEMON, name)
+    assert (list(hosted.branches()), issue.state, "a GitHub token in .env" in comment) == (["main"], "held", True)
+    problems = (await project.state.monitor.status(DAEMON)).problems
+    assert [each.fix for each in problems if "held" in each.what + str(each.why)] == [f"postroom issues show '{name}'"]
+    [run] = await project.state.runners.list_runs()
+    assert TOKEN not in f"{problem}{comment}{run}{await project.state.runners.read_log(run.id)}"
+    await (board.release(DAEMON, name) if way == "release" else project.add("rm -f .env"))
+    await settle(project.post)
+    assert (len(hosted.pulls()), await project.state.outbox.find_dead()) == (1, [])
+    assert (TOKEN in git(hosted.folder, "log", "--all", "--patch")) == (way == "release")
+    with pytest.raises(Conflict):
+        await board.release(DAEMON, name)
+
+
+@pytest.mark.parametrize("hosted", ["gitlab"], indirect=True)
+async def test_work_on_a_confidential_issue_is_held(project, hosted):
+    hosted.items[project.issue].confidential = True
+    await project.add()
+    [problem] = await settle(project.post)
+    assert ("confidential" in problem, list(hosted.branches())) == (True, ["main"])
+    await project.state.board.release(DAEMON, f"{hosted.url}/{hosted.name}/-/issues/1")
+    await settle(project.post)
+    assert len(hosted.pulls()) == 1
+
+
+@real_forge
+async def test_large_files_are_uploaded(project, hosted, tmp_path):
+    require("git-lfs")
+    hosted.commit("main", {".gitattributes": "*.png filter=lfs -text\n"})
+    git(project.folder, "lfs", "install", "--local")
+    await project.work("echo pixels > icon.png")
+    hosted.merge(hosted.pulls()[0].ref)
+    assert "git-lfs" in git(hosted.clone(tmp_path / "later"), "show", "main:icon.png")
+    git(tmp_path / "later", "lfs", "install", "--local")
+    git(tmp_path / "later", "lfs", "pull")
+    assert (tmp_path / "later/icon.png").read_text() == "pixels\n"
+
+
+async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
+    await project.configure(runner={"evidence": True, "check": "ls $PWD/missing"})
+    await project.work("touch a")
+    [pull] = hosted.pulls()
+    async with hosted.connect() as forge:
+        assert (await forge.pull_request(pull.ref.number)).draft
+    assert ("❌ `ls $PWD/missing` fails, as it does on `main`" in pull.body, "'missing'" in pull.body) == (True, True)
+    assert "the check fails" in project.status()
+
+
+async def test_an_issue_waits_for_another_pull_request_that_closes_it(project, hosted):
+    await project.configure(yield_to_pull_requests=True)
+    for branch, text in (("related", "See #1"), ("rival", "Fixes #1")):
+        hosted.commit(branch, {branch: ""})
+        rival = hosted.open_pull(branch, body=text)
+    todo = await project.work()
+    assert (todo.state, f"/{rival.number}, which would close this issue" in project.status()) == ("pending", True)
+    hosted.close(rival)
+    await project.post.let_pass(601)
+    await settle(project.post)
+    assert (len(hosted.pulls()), "ready for review" in project.status()) == (3, True)

@@ -1,0 +1,103 @@
+"""Who hears of a pull request, how many are open, and what the list of issues says."""
+
+from types import SimpleNamespace
+from urllib.parse import quote
+
+import httpx2
+import pytest
+
+from issues.feedback.followed import on, sqlite
+from issues.publishing.project import FIX
+from postroom.core.db import connect
+from postroom.core.db.copy import open_side
+from postroom.core.db.schema import VERSIONS, load_migrations
+from postroom.errors import Forbidden, Invalid, NotFound
+from postroom.issues.ledger.service import Board
+from postroom.issues.publishing.effects import DAEMON
+from runners.rig import say
+
+
+@sqlite
+async def test_whoever_set_the_label_is_asked_for_a_review(talk, hosted):
+    await talk.opened()
+    assert hosted.reviewers(talk.ref) == ["owner"]
+    if hosted.kind == "github":
+        hosted.review(talk.ref, "Rename it")
+        await talk.rest()
+        assert hosted.reviewers(talk.ref) == ["owner", "owner"]
+
+
+@on("github")
+async def test_further_issues_wait_for_a_merge_and_the_totals_outlive_the_todos(talk, hosted, post, anna):
+    (agent := talk.data / "claude").write_text(f"#!/bin/sh\n{FIX}{say('Fixed')}")
+    agent.chmod(0o700)
+    hosted.label(second := hosted.open_issue("Second"))
+    await talk.opened(max_open_pull_requests=1, runner={"program": str(agent), "arguments": [], "evidence": True})
+    issues = {each["name"]: each for each in (await anna.request("GET", "/v1/issues"))["issues"]}
+    first, waiting = (issues[f"{hosted.name}{each}"] for each in (talk.issue, second))
+    assert (first["state"], first["waits_for"], first["cost_usd"]) == ("ready for review", "a review", 0.25)
+    assert (waiting["state"], "at most 1" in waiting["waits_for"], waiting["pull"]) == ("queued", True, None)
+    assert "at most 1 may be open" in hosted.comments(second)[0].body
+
+    hosted.merge(talk.ref)
+    await talk.rest()
+    for act in (hosted.close, hosted.reopen, hosted.close):
+        act(hosted.pulls()[1].ref)
+        await talk.rest()
+    await post.let_pass(20 * 86_400)
+    assert await talk.todos() == []
+    page = await anna.request("GET", "/v1/issues?limit=1")
+    [total], rest = page["totals"], await anna.request("GET", f"/v1/issues?cursor={quote(page['next_cursor'])}")
+    assert [total[name] for name in ("program", "merged", "closed", "cost_per_merge_usd")] == ["claude", 1, 1, 0.5]
+    assert {each["state"] for each in page["issues"] + rest["issues"]} == {"merged", "the pull request was closed"}
+    issue = await anna.request("GET", f"/v1/issues/{quote(first['name'].upper())}")
+    assert (issue["title"], issue["evidence"][0]["kind"], len(issue["rounds"])) == ("Fix the cart", "base_passes", 1)
+
+
+@sqlite
+async def test_the_list_is_for_admins_and_names_mistakes(post):
+    board = post.app.state.board
+    with pytest.raises(Forbidden):
+        await board.find(type(DAEMON)("anna", "agent"))
+    with pytest.raises(Invalid, match="cursor"):
+        await board.find(DAEMON, cursor="x")
+    with pytest.raises(NotFound, match="acme/shop#7"):
+        await board.get(DAEMON, "acme/shop#7")
+
+
+@sqlite
+@on("github")
+async def test_the_pages_render_markdown_and_nothing_active(talk, hosted, post, anna):
+    text = "**bold** <script>x</script> ![i](http://127.0.0.1/i.png) [j](javascript:x) \u202e"
+    hosted.edit(talk.issue, title="<b>Cart</b>", body=text)
+    await talk.opened(script=f"touch a; echo '{text}'", runner={"evidence": True})
+    [run], transport = await talk.state.runners.list_runs(), httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
+    async with httpx2.AsyncClient(transport=transport, base_url="http://postroom.localhost:7373") as browser:
+        await browser.get((await anna.request("POST", "/v1/links"))["url"])
+        paths = ("/issues", f"/issues/{hosted.name}%231", f"/todos/{run.todo_id}", f"/runs/{run.id}")
+        pages = [(await browser.get(path)).raise_for_status().text for path in paths]
+    for page in pages:
+        assert "Pull request 2</a>" in page
+        assert not any(each in page for each in ("<script>x", "<img", 'href="javascript', "\u202e", "<b>Cart"))
+    assert all("<strong>bold</strong>" in page and "No test file has changed" in page for page in pages[1:])
+    assert ("added the label" in pages[2], "The task</summary>" in pages[3]) == (True, True)
+
+
+async def test_the_pull_requests_of_release_0_3_are_listed_and_counted(database_url):
+    with open_side(database_url) as old:
+        old.connection.execute(VERSIONS)
+        for number, sql in load_migrations(old.dialect, old.marks).items():
+            if number <= 24:
+                old.connection.execute(sql)
+        for number, state in enumerate(("merged", "closed", "open"), 1):
+            old.connection.execute(f"""
+                insert into pull_requests values ('forge', 'Acme/shop', {number}, 'gitea:Acme/shop#{number}', '', '',
+                  'Title', '', '', '', '', '', '', '{state}', 0, 1000, {"null" if state == "open" else 61000}, null)
+            """)
+    db = await connect(database_url)
+    try:
+        page = await Board(SimpleNamespace(db=db)).find(DAEMON, repository="acme/shop")
+    finally:
+        await db.close()
+    assert [(each.merged, each.closed, each.time_to_merge_s) for each in page.totals] == [(1, 1, 60)]
+    assert [each.name for each in page.issues] == ["Acme/shop#2", "Acme/shop#1", "Acme/shop#3"]
