@@ -18,6 +18,7 @@ import postroom.agents.messages.routes
 import postroom.agents.messages.swarm
 import postroom.agents.messages.tools
 import postroom.core.auth.routes
+import postroom.issues.ledger.routes
 import postroom.queue.notifications.routes
 import postroom.queue.plans.routes
 import postroom.queue.plans.tools
@@ -33,6 +34,7 @@ import postroom.runners.routes
 import postroom.server.hooks.routes
 import postroom.server.monitoring.routes
 import postroom.server.pages.agents
+import postroom.server.pages.issues
 import postroom.server.pages.messages
 import postroom.server.pages.overview
 import postroom.server.pages.plans
@@ -85,6 +87,7 @@ ROUTES = (
     postroom.sources.polling.routes,
     postroom.runners.routes,
     postroom.runners.log_routes,
+    postroom.issues.ledger.routes,
     postroom.agents.messages.swarm,
     postroom.server.hooks.routes,
     postroom.queue.reservations.routes,

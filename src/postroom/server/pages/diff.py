@@ -6,6 +6,7 @@ from itertools import groupby
 
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
+from postroom.runners.redaction import Redactor
 
 MAX_DIFF_BYTES = 256 * 1024
 LINE_KINDS = {"+": "added", "-": "removed", "@": "hunk"}
@@ -29,7 +30,7 @@ class Changes:
     error: str = ""
 
 
-def read_changes(run: Run) -> Changes:
+def read_changes(run: Run, redactor: Redactor | None = None) -> Changes:
     """Compare the base with a run's workspace or, after the run, its commit. Blocks while git runs."""
     if run.repository is None:
         return Changes(error="this run was recorded without its commits")
@@ -39,7 +40,8 @@ def read_changes(run: Run) -> Changes:
         return Changes(error=str(error))
     if not diff:
         return Changes()
-    files = [_parse_file(patch) for patch in re.split(r"^diff --git ", diff.patch, flags=re.MULTILINE)[1:]]
+    text = (redactor or Redactor([])).text(diff.patch)
+    files = [_parse_file(patch) for patch in re.split(r"^diff --git ", text, flags=re.MULTILINE)[1:]]
     return Changes(files=files, truncated=diff.truncated)
 
 

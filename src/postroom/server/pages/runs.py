@@ -10,6 +10,7 @@ from fastapi.responses import Response, StreamingResponse
 from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
 from postroom.errors import NotFound
+from postroom.issues.publishing.wording import summary_of
 from postroom.runners.logs import LogChunk, RunLog, readable
 from postroom.runners.model import Run, RunnerView
 from postroom.server.pages.diff import MAX_DIFF_BYTES, read_changes
@@ -82,16 +83,17 @@ async def show_transcript(view: Visit, id: Id, offset: Offset = None, before: Of
     try:
         chunk = await (log.read_before(before) if offset is None else log.read(offset))
     except NotFound as error:
-        return await _show(view, run, "transcript", chunk=None, error=str(error))
+        return await _show(view, run, "transcript", chunk=None, task="", error=str(error))
     is_tail = offset is None and before is None
-    return await _show(view, run, "transcript", chunk=chunk, is_tail=is_tail, limit=MAX_ENTRY_LENGTH)
+    task = view.services.runners.read_task(run)
+    return await _show(view, run, "transcript", chunk=chunk, is_tail=is_tail, limit=MAX_ENTRY_LENGTH, task=task)
 
 
 @router.get("/runs/{id}/diff")
 async def show_diff(view: Visit, id: Id) -> Response:
     """Show the changes against the base. The page is not live, because each diff scans the whole workspace."""
     run = await view.services.runners.get(id)
-    changes = await asyncio.to_thread(read_changes, run)
+    changes = await asyncio.to_thread(read_changes, run, view.services.runners.redactor(run))
     return await _show(view, run, "diff", changes=changes, limit=MAX_DIFF_BYTES, still=True)
 
 
@@ -116,4 +118,7 @@ def find_resumable(agents: Iterable[RunnerView]) -> set[str]:
 
 
 async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:
-    return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, **values)
+    pull, values["note"] = await view.pull_of(run.subject), run.note
+    if run.outcome == "done":  # the agent's last message may be just "Done."
+        values["note"] = summary_of(await view.services.todos.get(view.caller, run.todo_id)) or run.note
+    return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, pull=pull, **values)

@@ -98,7 +98,7 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
             case "done":
                 result = from_json(todo.result or "null")
                 summary = result.get("summary") if isinstance(result, dict) else result
-                moment.text = summary if isinstance(summary, str) else ""
+                moment.text, moment.log = summary if isinstance(summary, str) else "", ""
             case "due":
                 text = f"The lease ends at {clock(step.at)}, unless {moment.who} renews it."
                 moment = Moment(now, "running", moment.who, "works on it", text)

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import Query
 from fastapi.responses import RedirectResponse, Response
@@ -11,6 +11,8 @@ from pydantic_core import from_json
 
 from postroom.core.fields import Id
 from postroom.errors import PostroomError
+from postroom.issues.model import Request
+from postroom.issues.store import IssueStore
 from postroom.queue.todos.model import Search, Text, Todo
 from postroom.server.monitoring.model import Status
 from postroom.server.pages.timeline import describe, draw_strip, fold
@@ -61,6 +63,8 @@ async def show_todo(view: Visit, id: Id) -> Response:
     status = await view.status()
     trace = await services.tracer.trace(caller, todo.id)
     moments = describe(trace.steps, todo, status.now)
+    if moments and (label := await _find_label(view, todo)):
+        moments[0].who, moments[0].what = label.actor, "added the label"
     if rules := await _explain(view, todo):
         moments[0].title, moments[0].more = "What today's rules make of it", rules
     payload = todo.payload or "null"
@@ -76,7 +80,8 @@ async def show_todo(view: Visit, id: Id) -> Response:
         payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{payload[:MAX_SHOWN_JSON]} …",
         is_shortened=len(payload) > MAX_SHOWN_JSON,
         size=len(payload.encode()),
-        result=from_json(todo.result or "null"),
+        result=_beyond_summary(from_json(todo.result or "null")),
+        pull=await view.pull_of(todo.thread) if todo.source else None,
         agents=await services.agents.list_agents(caller),
         runs=await services.runners.list_runs(todo.id),
         plan=todo.linked and await services.plans.plan_of(caller, todo.id),
@@ -120,6 +125,18 @@ async def show_payload(view: Visit, id: Id) -> Response:
     """Show the payload as it is stored."""
     todo = await view.services.todos.get(view.caller, id)
     return Response(todo.payload or "null", media_type="application/json", headers=HEADERS)
+
+
+def _beyond_summary(result: Any) -> Any:
+    """The timeline shows a result's text."""
+    if isinstance(result, dict) and isinstance(result.get("summary"), str):
+        return {name: value for name, value in result.items() if name != "summary"} or None
+    return None if isinstance(result, str) else result
+
+
+async def _find_label(view: Visit, todo: Todo) -> Request | None:
+    requests = await IssueStore(view.services.database, todo.source).requests_of(todo.id) if todo.source else []
+    return next((each for each in requests if (each.kind, each.disposition) == ("label", "started")), None)
 
 
 def _count(status: Status) -> dict[str, int]:

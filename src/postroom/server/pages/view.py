@@ -26,7 +26,10 @@ from postroom.core.http.services import services_of
 from postroom.core.money import dollars
 from postroom.core.text import explain, printable
 from postroom.errors import Forbidden, Invalid
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.pulls import OwnPulls
 from postroom.server.monitoring.model import Status
+from postroom.server.pages import markdown
 from postroom.server.services import Services
 
 FOLDER = Path(__file__).parent
@@ -94,7 +97,7 @@ templates = jinja2.Environment(
     finalize=_show,
 )
 templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
-templates.filters["dollars"] = dollars
+templates.filters |= {"dollars": dollars, "markdown": markdown.render}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": version("postroom"), "started": STARTED}
 
@@ -128,6 +131,10 @@ class View:
         status = status or await self.status()
         known = {"path": self.request.url.path, "link": self.link, "engine": self.services.database.dialect}
         return draw(template, {"title": title, "status": status, **known, **values})
+
+    async def pull_of(self, subject: str | None) -> OwnPull | None:
+        """Return a subject's latest pull request."""
+        return next(reversed(await OwnPulls(self.services.database).of_subject(subject)), None) if subject else None
 
     def link(self, **changes: str | None) -> str:
         """Return the address of this page with other filters. None removes one."""

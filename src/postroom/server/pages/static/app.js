@@ -95,7 +95,7 @@ const close = except => all('.menu[open]').forEach(menu => { if (menu !== except
 document.addEventListener('click', event => close(event.target.closest('.menu')));
 
 // Keys: / searches, j and k go through the titles, g and a letter opens a page.
-const pages = { o: 0, t: 1, p: 2, s: 3, r: 4, m: 5, a: 6, w: 7 };
+const pages = { o: 0, i: 1, t: 2, p: 3, s: 4, r: 5, m: 6, a: 7, w: 8 };
 all('.keys').forEach(keys => { keys.hidden = false; });
 let before = '';
 document.addEventListener('keydown', event => {
@@ -105,6 +105,6 @@ document.addEventListener('keydown', event => {
   if (before === 'g' && event.key in pages) all('.top nav a')[pages[event.key]].click();
   else if (event.key === 'j') titles[Math.min(at + 1, titles.length - 1)]?.focus();
   else if (event.key === 'k') titles[Math.max(at - 1, 0)]?.focus();
-  else if (event.key === '/') { event.preventDefault(); (one('[type=search]') ?? all('.top nav a')[1]).focus(); }
+  else if (event.key === '/') { event.preventDefault(); (one('[type=search]') ?? all('.top nav a')[pages.t]).focus(); }
   before = event.key;
 });

@@ -1,0 +1,44 @@
+"""The Issues page, and the story of one issue."""
+
+from fastapi.responses import Response
+
+from postroom.core.fields import Note
+from postroom.issues.publishing.wording import summary_of
+from postroom.issues.store import IssueStore
+from postroom.queue.todos.model import TodoFilter
+from postroom.server.pages.view import Form, Visit, router
+
+MAX_REQUESTS = 100
+
+
+@router.get("/issues")
+async def list_issues(view: Visit, repository: Note | None = None, cursor: Note | None = None) -> Response:
+    """Show the totals, and a page of issues."""
+    page = await view.services.board.find(view.caller, repository=repository, cursor=cursor)
+    return await view.show("issues.html", "Issues", page=page, repository=repository, cursor=cursor)
+
+
+@router.get("/issues/{name:path}")
+async def show_issue(view: Visit, name: Note) -> Response:
+    """Show what was asked, what each round did, and what became of it."""
+    services = view.services
+    issue = await services.board.get(view.caller, name)
+    listed = await services.todos.find(view.caller, TodoFilter(subject=issue.subject))
+    todos = {each.id: await services.todos.get(view.caller, each.id) for each in listed.todos}
+    requests = await IssueStore(services.database, "").requests(issue.subject)
+    return await view.show(
+        "issue.html",
+        issue.title,
+        issue=issue,
+        todos=todos,
+        summaries={id: summary_of(each) for id, each in todos.items()},
+        requests=requests[-MAX_REQUESTS:],
+        older=len(requests[:-MAX_REQUESTS]),
+    )
+
+
+@router.post("/issues/{name:path}")
+async def release(view: Visit, name: Note, form: Form) -> Response:
+    """Publish work that is held."""
+    await view.services.board.release(view.caller, form["release"])
+    return view.reload()
