@@ -5,12 +5,13 @@ The daemon, the signed webhook, the git repository, the check and the kills are 
 
 import json
 import os
-import shlex
+import re
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
+import textwrap
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -29,18 +30,25 @@ from postroom.errors import TooSlow, Unavailable
 from postroom.runners.workspaces.git import Git
 
 CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
-CHECK = 'from cart import total\n\nassert total([]) == 0, "an empty cart costs 0"\n'
+CHECK = "from cart import total\n\nassert total([2, 3]) == 5\n"
 AGENT = """
-import os, pathlib, sys, time
+import os, pathlib, re, sys, time
+from postroom.core.request import call
 
 task, stage = sys.stdin.read(), pathlib.Path(__file__).parent
-has_feedback = "an empty cart costs 0" in task
+has_feedback = "AssertionError: an empty cart costs 0" in task
 fix = "sum(prices)" if has_feedback else "sum(prices) or None"
 pathlib.Path("cart.py").write_text(f"def total(prices):\\n    return {fix}\\n")
+tests, new = pathlib.Path("test_cart.py"), 'assert total([]) == 0, "an empty cart costs 0"\\n'
+tests.write_text(tests.read_text().removesuffix(new) + new)
+id, lease_id = re.search(r"id (\\S+) and lease_id ([^,]+)", task).groups()
+summary = "`total` read the first price, which an empty cart lacks. It now adds up all prices."
+result = {"title": "Return 0 for an empty cart", "summary": summary}
+if has_feedback:
+    call("POST", f"/v1/todos/{id}/complete", {"lease_id": lease_id, "result": result})
 (stage / "working").write_text(str(os.getpid()))
 while (stage / "working").exists():
     time.sleep(0.1)
-print("An empty cart no longer crashes.")
 """
 """The scripted agent. Its fix is wrong until its task has the check's output. The demo ends each of its turns."""
 
@@ -120,7 +128,9 @@ class Stage:
             "repository": str(self.git.folder),
             "program": sys.executable,
             "arguments": [str(self.folder / "agent.py")],
-            "check": shlex.join([sys.executable, "-B", "-E", "test_cart.py"]),
+            "check": "python3 -B -E test_cart.py",
+            "environment": {"PATH": f"{Path(sys.executable).parent}:{os.environ.get('PATH', '')}"},
+            "evidence": True,
         }
         (self.folder / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
 
@@ -207,6 +217,23 @@ def _play(stage: Stage) -> None:
     click.echo(stage.git("diff", "main", run["branch"]))
     click.echo(click.style(f"\n$ postroom trace {short(id)}", dim=True))
     subprocess.run([*POSTROOM, "trace", id], check=True, timeout=TIMEOUT_S)
+    click.echo(click.style("\nWith a forge, this would be the pull request:\n", dim=True))
+    click.echo(_describe_pull_request(id))
+
+
+def _describe_pull_request(todo_id: str) -> str:
+    from pydantic import TypeAdapter
+
+    from postroom.issues.publishing import evidence
+    from postroom.runners.model import Run
+
+    result = call("GET", f"/v1/todos/{todo_id}")["result"]
+    unused = {"lease_id": "", "started_at": 0, "ended_at": 0}
+    runs = [TypeAdapter(Run).validate_python(each | unused) for each in call("GET", "/v1/runs", todo_id=todo_id)]
+    block = evidence.block(runs, commit=f"{runs[0].commit:.7}", base="main")
+    block = re.sub(r"<!--.*-->\n*|</?details>|</?summary>", "", block).strip()
+    lines = "\n\n".join([result["title"], result["summary"], "Closes #7", block]).split("\n")
+    return "\n".join(textwrap.fill(line, 79, break_on_hyphens=False) for line in lines)
 
 
 def _wait_for(look: Callable[[], T | None]) -> T:

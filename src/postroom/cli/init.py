@@ -1,6 +1,7 @@
 """`postroom init`: connect a repository, so that a labelled issue becomes a pull request."""
 
 import asyncio
+import re
 import sys
 from functools import cache
 from pathlib import Path
@@ -8,7 +9,7 @@ from pathlib import Path
 import click
 
 from postroom.cli import output, service
-from postroom.cli.onboarding import boundary, credentials, forks
+from postroom.cli.onboarding import audience, boundary, credentials, forks
 from postroom.cli.onboarding.checkout import Checkout
 from postroom.cli.onboarding.credentials import Credential
 from postroom.cli.onboarding.dialog import confirm, say
@@ -35,6 +36,9 @@ from postroom.runners.trial.model import Commands, Failure, Outcome
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
 @click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")
+@click.option("--app-id", metavar="ID", help="Log in as this GitHub App, instead of with a token.")
+@click.option("--app-key", metavar="FILE", help="The GitHub App's private key.")
+@click.option("--notify", metavar="URL", help="Send notifications to this Apprise URL, such as ntfys://ntfy.sh/TOPIC.")
 @click.option("--forge", type=click.Choice(list(KINDS), case_sensitive=False), help="Skip detecting the forge.")
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
@@ -52,6 +56,9 @@ def init(
     sandbox: bool | None = None,
     update: bool = False,
     remote: str | None = None,
+    app_id: str | None = None,
+    app_key: str | None = None,
+    notify: str | None = None,
 ) -> None:
     """Connect this repository: labelled issues become pull requests.
 
@@ -61,7 +68,8 @@ def init(
     location = _locate(checkout, KINDS.get(forge or ""), url)
     plan = Plan(file=settings.config, data=settings.data, location=location)
     may_ask = not yes and sys.stdin.isatty()
-    find_credential = cache(lambda: _find_credential(plan, token_file, may_ask=may_ask))
+    app, notify = _name_app(app_id, app_key, location), notify and audience.check_target(notify.strip())
+    find_credential = cache(lambda: _find_credential(plan, token_file, app, may_ask=may_ask))
     checkout, location = forks.choose(checkout, plan, find_credential, is_named=bool(remote), yes=yes, say=say)
     plan = Plan(file=settings.config, data=settings.data, location=location)
     workplace = Workplace(plan=plan, settings=settings, setup=setup, check=check, may_ask=may_ask)
@@ -74,6 +82,8 @@ def init(
         credential = find_credential()
         if not plan.source:
             plan.add_source(credential)
+        elif app:
+            plan.tables["source"] = plan.tables.get("source", {"name": plan.source.name}) | {"token": app}
         proposed_check = workplace.propose(sandbox) if "runner" in plan.tables else ""
         _describe(plan, credential, is_tried=is_tried)
         if plan.tables and not (yes or confirm("Go ahead?", default=False)):
@@ -82,6 +92,7 @@ def init(
         _follow_forge(plan, checkout, access)
         if is_tried:
             outcome = _try(workplace, fetch_variables, credential)
+        audience.offer_notifications(plan, access.account, url=notify, may_ask=may_ask)
         asyncio.run(_create_label(plan, credential))
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
@@ -108,6 +119,8 @@ def _follow_forge(plan: Plan, checkout: Checkout, access: Access) -> None:
         found = {"accounts": [access.account], **forks.trust(access)}
         written = plan.source.model_fields_set if plan.source else ()
         source |= {key: value for key, value in found.items() if key not in written}
+        if plan.source and "token" in source:  # it becomes an app
+            source["accounts"] = [access.account]
     base = f"{checkout.remote}/{access.repository.default_branch}"
     if not plan.has_runner and base != checkout.base:
         plan.tables["runner"]["base"] = base
@@ -151,8 +164,19 @@ def _locate(checkout: Checkout, kind: ForgeKind | None, url: str | None) -> Loca
         raise NotFound(f"the forge of the remote {checkout.remote} was not found: {error}", hint=hint) from None
 
 
-def _find_credential(plan: Plan, token_file: str | None, *, may_ask: bool) -> Credential:
+def _name_app(id: str | None, key: str | None, location: Location) -> str:
+    """Return the token reference for a GitHub App, if the flags name one."""
+    if not (id or key):
+        return ""
+    if not (id and key and location.kind == "github" and re.fullmatch(r"[\w.]+", id.strip())):
+        raise Invalid("an app needs GitHub, its id and its key", hint="postroom init --app-id 1234 --app-key app.pem")
+    return f"app:{id.strip()}:{expand_path(key).absolute()}"
+
+
+def _find_credential(plan: Plan, token_file: str | None, app: str, *, may_ask: bool) -> Credential:
     location = plan.location
+    if app:
+        return credentials.resolve(app, location)
     if plan.source:
         return credentials.resolve(plan.source.token, location)
     if token_file:

@@ -8,6 +8,7 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Group, Id, Name, remember
+from postroom.cli.issues import describe_evidence
 from postroom.cli.output import Column, age, ago, short
 from postroom.core.money import dollars
 from postroom.core.request import call
@@ -81,12 +82,18 @@ def try_runner(name: str) -> int:
 
 @runner.command(cls=click.Command)
 @click.argument("name", type=RUNNER)
-@click.argument("hosts", nargs=-1, required=True)
-def allow(name: str, hosts: tuple[str, ...]) -> None:
+@click.argument("hosts", nargs=-1)
+@click.option("--tool", "tools", metavar="COMMAND", multiple=True, help="Let Claude Code run this outside the sandbox.")
+def allow(name: str, hosts: tuple[str, ...], tools: tuple[str, ...]) -> None:
     """Let a runner's sandbox reach more hosts: NAME, *.NAME or NAME:PORT."""
     from postroom.cli import runner_setup
 
-    runner_setup.allow(name, hosts)
+    if not (hosts or tools):
+        raise click.UsageError("name a host, or a command with --tool")
+    if hosts:
+        runner_setup.allow(name, hosts)
+    if tools:
+        runner_setup.allow_tools(name, tools)
 
 
 @runner.command(cls=click.Command, context_settings={"ignore_unknown_options": True})
@@ -250,6 +257,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "session": run["session"],
     }
     blocks = {"note": run["note"], "warnings": "\n".join(run["warnings"]), "check output": code and run["check_output"]}
+    blocks["evidence"] = describe_evidence(run.get("evidence", []))
     lines = [f"  {click.style(name, dim=True)}\n{output.indent(text)}" for name, text in blocks.items() if text]
     return "\n".join([output.details(f"{short(run['id'])} {run['title']}", fields), *lines])
 

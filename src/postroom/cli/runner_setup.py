@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import subprocess
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -27,6 +28,16 @@ def try_runner(name: str) -> int:
     outcome = proof.prove(runner, settings, proof.read_secrets(settings), fetch_variables=fetch_variables)
     Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
     return int(not outcome.has_passed)
+
+
+def allow_tools(name: str, tools: tuple[str, ...]) -> None:
+    settings, runner = _find(name)
+    if wrong := [each for each in tools if not re.fullmatch(r"[\w./+-]+( [\w./+:-]+)*", each)]:
+        raise Invalid(f"{wrong[0]!r} is not the name of a command", hint=f"postroom runner allow {name} --tool make")
+    if not (arguments := program_for(runner.program, runner.arguments).allowing(tools)):
+        raise Invalid(f"{runner.program} takes no list of commands", hint=f"edit its arguments in {settings.config}")
+    document.store(settings.config, {"runner": {"name": runner.name, "arguments": arguments}})
+    say(f"From its next run on, {runner.name} may run {', '.join(tools)}.")
 
 
 def allow(name: str, hosts: tuple[str, ...]) -> None:

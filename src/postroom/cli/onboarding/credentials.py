@@ -1,13 +1,15 @@
-"""Find a forge token on this machine, without sending it anywhere."""
+"""Find a forge token on this machine."""
 
+import asyncio
 import os
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from postroom.forges.errors import BadToken
+from postroom.forges.github_app import log_in
 from postroom.forges.model import Location
-from postroom.forges.tokens import GH, is_gh, pin_gh, read_token
+from postroom.forges.tokens import GH, is_app, is_gh, pin_gh, read_token
 
 VARIABLES = {
     "github": ("GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"),
@@ -32,7 +34,10 @@ def variables(location: Location) -> tuple[str, ...]:
 
 
 def resolve(reference: str, location: Location) -> Credential:
-    """Read a token reference; raise BadToken."""
+    """Read a token reference; raise ForgeError. Only an app's makes a request."""
+    if is_app(reference):
+        token = asyncio.run(log_in(reference, location))
+        return Credential(token=token, origin=f"the app {token.account}", reference=reference)
     origin = "gh auth token" if is_gh(reference) else reference.removeprefix("file:")
     return Credential(token=read_token(reference, location.url), origin=origin, reference=reference)
 

@@ -1,5 +1,6 @@
 """What `init` writes into the settings: one source, queue and runner for each repository."""
 
+import asyncio
 import re
 import shutil
 from contextlib import suppress
@@ -26,8 +27,14 @@ KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": 
 LABEL = "postroom"
 POLL_INTERVAL_S = 8
 """With the time of the poll itself, a label is seen within ten seconds."""
-NEWER_FOR_SOURCE = {"respond_to": "comments", "poll_interval_s": POLL_INTERVAL_S}
-NEWER_FOR_RUNNER = {"reuse_workspace": True}
+NEWER_FOR_SOURCE = {
+    "respond_to": "comments",
+    "poll_interval_s": POLL_INTERVAL_S,
+    "branch": "postroom/{number}-{topic}",
+    "max_open_pull_requests": 10,
+    "yield_to_pull_requests": True,
+}
+NEWER_FOR_RUNNER = {"reuse_workspace": True, "evidence": True}
 
 
 class Plan:
@@ -47,6 +54,7 @@ class Plan:
         self.queue = self.source.queue if self.source else self.name
         self.label = self.source.trigger_label if self.source else LABEL
         self.runner = next((runner for runner in known.runner if self.queue in runner.queues), None)
+        self.notifies = bool(known.notify)
         self.has_runner = self.runner is not None
         self.token_file = data.absolute() / "tokens" / self.name
         self.tables: dict[str, dict[str, Any]] = {}
@@ -142,7 +150,7 @@ async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:
         for source in load_settings_file(file, resolve_secrets=False).sources.values():
             if source.is_forge and source.token and source.queue in runner.queues:
                 location = await locate(checkout.url, kind=KINDS[source.provider], url=source.base_url)
-                async with connect(location, resolve(source.token, location).token) as forge:
+                async with connect(location, (await asyncio.to_thread(resolve, source.token, location)).token) as forge:
                     return forge.git_environment(instead_of=checkout.url)
     return {}
 
