@@ -62,7 +62,7 @@ def _with_last_line(content: bytes, line: str) -> bytes:
     """Follow the file's style, so that a formatter in the check does not fail before the tests start."""
     code = content.rstrip()
     is_after_block = line.startswith("raise") and code.rpartition(b"\n")[2][:1].isspace()
-    has_semicolons = line.startswith("throw") and re.search(rb"(?m)[)'\"];\r?$", code)
+    has_semicolons = line.startswith("throw") and re.search(rb"(?m);\r?$", code)
     gap = b"\n" * (3 if is_after_block else 2) if code else b""
     return code + gap + line.encode() + (b";\n" if has_semicolons else b"\n")
 
