@@ -69,8 +69,9 @@ def test_a_file_from_windows_reads_like_a_clean_one(encoding):
     assert Project.parse('check = """\r\na\r\nb"""\r\n'.encode(encoding)) == Project(check="a\nb")
 
 
-def test_a_pasted_file_reads_like_a_clean_one():
-    assert Project.parse('\n```toml\ncheck\xa0=\xa0"make\xa0test"\n```\n'.encode()) == Project(check="make test")
+@pytest.mark.parametrize("text", ['\n```toml\ncheck\xa0=\xa0"make test"\n```\n', 'check = "make\xa0test"'])
+def test_a_pasted_file_reads_like_a_clean_one(text):
+    assert Project.parse(text.encode()) == Project(check="make test")
 
 
 @on_sqlite

@@ -44,11 +44,8 @@ class Project:
     def parse(cls, content: bytes) -> Self:
         if len(content) > MAX_BYTES:
             raise ValueError(f"it is larger than {MAX_BYTES // 1024} KiB")
-        text = normalize_newlines(decode(content))
-        try:
-            values = parse_toml(text)
-        except ValueError:  # it may be pasted from a web page or a chat
-            values = parse_toml(_FENCE.sub("", text.replace("\N{NO-BREAK SPACE}", " ")))
+        text = normalize_newlines(decode(content)).replace("\N{NO-BREAK SPACE}", " ")  # pasted from a page or a chat
+        values = parse_toml(_FENCE.sub("", text))
         names = [each.name for each in fields(cls)]
         for name, value in values.items():
             if name not in names:
