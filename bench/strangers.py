@@ -216,9 +216,10 @@ async def run(plan: Plan) -> list[dict[str, float]]:
             await note(plan.seconds, strangers.is_alive)
             assert strangers.exitcode == 0
             deadline = time.monotonic() + 60  # the last connections are accepted when their clients have left
-            while has_more(figures[0], await measure(daemon, folder, 1)) and time.monotonic() < deadline:
+            while has_more(figures[0], at_rest := await measure(daemon, folder, 1)) and time.monotonic() < deadline:
                 pass
             await note(plan.seconds / 4)
+            figures[-1]["tasks"] = min(figures[-1]["tasks"], at_rest["tasks"])  # the worker's requests are no leak
     return figures
 
 
