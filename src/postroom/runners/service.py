@@ -135,7 +135,7 @@ class Runners:
         settings = member.settings.model_dump(include={"author", "sign", "sign_off"}) if member else {}
         scanner = member.settings.secret_scanner if member else ""
         return Manner(
-            message=message,
+            message=self.redactor(run).text(message),  # it may be an issue's title, which no commit had
             authorship=Authorship(program=Path(run.program or "").name, **settings),
             search=Search(secrets=self._secrets(run), scanner=scanner) if searches else None,
         )

@@ -101,6 +101,12 @@ async def test_a_secret_goes_back_to_the_agent_and_leaves_the_history(project, h
 
 
 @one_forge
+async def test_a_secret_in_the_issues_title_stays_out_of_the_commit(project, hosted):
+    await project.work(facts={"title": f"Revoke {TOKEN}"})
+    assert log(project, hosted.pulls()[0].head) == "Revoke [redacted]"
+
+
+@one_forge
 @pytest.mark.parametrize("way", ["release", "remove"])
 async def test_a_secret_that_stays_holds_the_publication(project, hosted, way):
     await project.add(f"echo {TOKEN} | tee .env; touch a")
