@@ -37,6 +37,8 @@ class Followed(Project):
     async def hold(self):
         """Keep follow-ups waiting."""
         await self.change(runner={"queues": ["other"]})
+        if self.settings["poll"]:  # a change starts a poll, which would see half of what the test does next
+            await self.state.polling.poll_now("forge")
 
     async def subscribe(self):
         """Add a notification target. Its URL is unset, so notifications stay in the outbox."""
