@@ -37,6 +37,20 @@ program = "sh"
 arguments = ["{data}/program"]
 repository = "{data}/shop"
 runs_an_hour = 1000
+
+[[runner]]
+name = "limited"
+queues = ["limits"]
+program = "{data}/codex"
+fallback = [{{ program = "sh", arguments = ["{data}/program"] }}]
+repository = "{data}/shop"
+setup = "sleep 1"
+runs_an_hour = 1000
+"""
+LIMITED = """#!/bin/sh
+echo half > cart
+touch "$(dirname "$0")/limited"
+echo '{"type": "turn.failed", "error": {"message": "usage limit"}}'
 """
 
 
@@ -131,16 +145,35 @@ async def time_start(admin: Client, data: Path) -> float:
     return elapsed_ms
 
 
+async def time_handover(admin: Client, data: Path) -> float:
+    """Return the milliseconds from a program's limit error to the start of the next program."""
+    marker = data / "started"
+    (data / "program").write_text(f": > {marker}")
+    await admin.request("POST", "/v1/runners/limited/resume")
+    todo = await admin.create("limits", "Fix it")
+    async with asyncio.timeout(60):
+        while (await admin.get(todo["id"]))["state"] != "done":
+            await asyncio.sleep(0.2)
+    elapsed_ms = (marker.stat().st_mtime_ns - (data / "limited").stat().st_mtime_ns) / 1e6
+    marker.unlink()
+    return elapsed_ms
+
+
 async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
-    """Return a run's start time in ms."""
+    """Return the times in ms for a run's start, and for a change of program."""
     url = create_database(data, server)
     git = ["git", "-C", str(data), "-c", "user.name=bench", "-c", "user.email=bench@localhost"]
     for command in ("init --quiet shop", "-C shop commit --quiet --allow-empty --message=first"):
         await asyncio.to_thread(subprocess.run, [*git, *command.split()], check=True, timeout=10)
     (data / "postroom.toml").write_text(RUNNER.format(data=data))
+    (data / "codex").write_text(LIMITED)
+    (data / "codex").chmod(0o700)
     with serve(data, POSTROOM_DATABASE=url):
         async with client(data, "bench") as admin:
-            return {"start": median([await time_start(admin, data) for _ in range(STARTS)])}
+            return {
+                "start": median([await time_start(admin, data) for _ in range(STARTS)]),
+                "handover": median([await time_handover(admin, data) for _ in range(STARTS)]),
+            }
 
 
 def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
@@ -148,6 +181,7 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
     rows = [["measurement", *found, "target", "met"]]
     for key, name, digits, target, is_met in (
         ("start", "new todo to running program (ms)", 0, "≤ 500", lambda value: value <= 500),
+        ("handover", "usage limit to running fallback (ms)", 0, "≤ 2,000", lambda value: value <= 2000),
         ("plain", "plain claim and complete (todos/s)", 0, "", None),
         ("blocked", f"ratio beside {blocked:,} blocked todos", 2, "≥ 0.9", lambda value: value >= 0.9),
         ("subject", f"ratio beside {blocked // 10:,} todos of a busy subject", 2, "≥ 0.9", lambda value: value >= 0.9),
@@ -157,7 +191,7 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
         rows.append([name, *(f"{value:,.{digits}f}" for value in values), target, met])
     return (
         f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
-        "an empty repository, without fetch or setup. "
+        "an empty repository, without fetch or setup. A fallback's start includes saving the first program's work. "
         f"{CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
         "queue. PostgreSQL is vacuumed once after the set-up. Ratios are medians of interleaved rounds."
     )

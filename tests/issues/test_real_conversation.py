@@ -13,7 +13,7 @@ from processes import client, serve, until
 from runners.test_real_mail import PNG
 from runners.test_real_programs import LEASE
 from standins.agents import Home
-from standins.model import Model
+from standins.model import Model, usage_limit
 
 pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
 
@@ -71,3 +71,45 @@ async def converse(hosted, tmp_path, *flags):
 async def test_the_model_gets_an_earlier_comment_an_image_and_news_and_thanks_posts_nothing(github, tmp_path):
     model = await converse(github, tmp_path, "--check true")
     assert len(model.asked) == 5
+
+
+@pytest.mark.parametrize("hosted", ["gitea"], indirect=True)
+async def test_codex_finishes_what_claude_code_began_and_claude_code_returns_after_its_reset(hosted, tmp_path):
+    model, data = Model(), tmp_path / "data"
+    home = Home(tmp_path / "home", model.url, data)
+    hosted.clone(tmp_path / "clone")
+    home.environment |= {"ANTHROPIC_AUTH_TOKEN": "", "CLAUDE_CODE_OAUTH_TOKEN": "none"}
+    home.environment[VARIABLES[hosted.kind][0]] = hosted.tokens["bot"]
+    print(home.run(f"cd {tmp_path}/clone; postroom init --yes --no-service --sandbox --fallback codex"))
+    done = ("complete", {**LEASE, "result": "Fills the cart."})
+    steps = [("Bash", {"command": "echo plums > cart"})]
+    steps += [("exec_command", {"cmd": "echo pears >> cart"}), done, "Done."]
+    steps += [("Bash", {"command": "echo more > basket"}), done, "Done."]
+    choose, resets_at = model.next_step, []
+
+    def next_step(turns, tools):
+        if tools and not model.asked:
+            resets_at.append(int(time.time()) + 45)
+            model.refusals["/v1/messages"] = usage_limit(resets_at[0])
+        model.script = steps[len(model.asked) :][:1] * (len(turns) + 1)
+        return choose(turns, tools)
+
+    model.next_step = next_step
+    with serve(data, **home.environment):
+        hosted.label(hosted.open_issue())
+        await until(hosted.pulls, 200)
+        [pull] = hosted.pulls()
+        print(pull.body, *(turn.text for turn in model.asked[1][-1:]), home.run("postroom runner list"), sep="\n")
+        assert hosted.read(pull.head, "cart") == "plums\npears\n"
+        assert "Written by `claude`, `codex`" in pull.body
+        assert "interrupted in the middle of this task" in model.asked[1][-1].text
+        await until(lambda: time.time() > resets_at[0] + 1, 60)
+        model.refusals.clear()
+        hosted.label(hosted.open_issue("The basket is empty"))
+        await until(lambda: len(hosted.pulls()) == 2, 200)
+        async with client(data, None) as admin:
+            runs = await admin.request("GET", "/v1/runs")
+            assert (await admin.get(runs[-1]["todo_id"]))["attempt"] == 1
+    assert [(run["program"], run["outcome"]) for run in reversed(runs)] == [
+        *(("claude", "released"), ("codex", "done"), ("claude", "done"))
+    ]

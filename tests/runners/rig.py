@@ -4,6 +4,7 @@ import asyncio
 import json
 import sys
 
+import psutil
 import pytest
 import tomlkit
 
@@ -39,6 +40,11 @@ def say(text):
     """Return the shell code that ends a turn as Claude Code does."""
     usage = {"input_tokens": 100, "output_tokens": 10}
     return emit(type="result", result=text, is_error=False, session_id="s1", usage=usage, total_cost_usd=0.25)
+
+
+def processes_of(run):
+    found = psutil.process_iter(["environ"])
+    return [each for each in found if (each.info["environ"] or {}).get("POSTROOM_RUN") == run]
 
 
 def make_repository(folder):

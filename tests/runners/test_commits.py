@@ -29,7 +29,7 @@ git config user.email tester; git switch -qc work
 def test_checkpoints_are_squashed_and_other_work_stays(tmp_path, script, squash, subjects):
     sh(shop := make_repository(tmp_path), ACTORS + script)
     git = Repository(shop)
-    committer = Committer(git, Authorship(author="Ann <ann@shop>", sign=False, program="claude"))
+    committer = Committer(git, Authorship(author="Ann <ann@shop>", sign=False, programs=["claude"]))
     rewrite = Rewrite(
         git=git, committer=committer, published=["main", "release"], rewritten={}, message="#7: All", issue="#7"
     )

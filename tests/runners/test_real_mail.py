@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from postroom.runners.programs import program_for
-from runners.test_real_programs import COMPLETE, SHELL_TOOLS, Site, only
+from runners.test_real_programs import COMPLETE, SHELL_TOOLS, Site, only, play, send, shown
 
 pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
 
@@ -19,29 +19,6 @@ READ_IMAGE = {"claude": ("Read", "file_path"), "codex": ("view_image", "path"), 
 @pytest.fixture(params=list(SHELL_TOOLS))
 def site(request, tmp_path):
     return Site(tmp_path, request.param)
-
-
-def send(site, body):
-    (site.home.shop / "body").write_text(body)
-    site.home.run("postroom send fixer - < body")
-
-
-def play(site, steps, mail):
-    """Let the model answer its requests in this order, whoever asks. While it thinks about one, `mail` may come."""
-    choose = site.model.next_step
-
-    def next_step(turns, tools):
-        number = len(site.model.asked)
-        if tools and number in mail:
-            send(site, mail[number])
-        site.model.script = steps[number : number + 1] * (len(turns) + 1)
-        return choose(turns, tools)
-
-    site.model.next_step = next_step
-
-
-def shown(site, request):
-    return "\n".join(turn.text for turn in site.model.asked[request])
 
 
 async def states(site):

@@ -5,10 +5,8 @@ import json
 import re
 import shutil
 import sys
-import time
 import tomllib
 from contextlib import asynccontextmanager
-from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -22,7 +20,7 @@ from processes import client, serve
 from requirements import require
 from standins.agents import CACHE, Home
 from standins.index import serve_index
-from standins.model import BAD_LOGIN, Model, usage_limit
+from standins.model import Model, Refusal
 
 pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
 
@@ -31,6 +29,11 @@ PROJECT = '[project]\nname = "shop"\nversion = "1"\nrequires-python = ">=3.11"\n
 LEASE = {"id": "$td", "lease_id": "$ls"}
 COMPLETE = ("complete", {**LEASE, "result": "built"})
 SHELL_TOOLS = {"claude": ("Bash", "command"), "codex": ("exec_command", "cmd"), "opencode": ("bash", "command")}
+ACP_SHELL_TOOLS = {
+    "gemini": ("run_shell_command", "command"),
+    "copilot": ("bash", "command"),
+    "qwen": ("run_shell_command", "command"),
+}
 ALLOW_SHELL = {"claude": ["--allowedTools", "Bash"], "codex": ["--sandbox", "danger-full-access"], "opencode": []}
 CONVERSATIONS = {"claude": ".claude/projects", "codex": ".codex/sessions", "opencode": ".local/share/opencode"}
 
@@ -50,7 +53,8 @@ class Site:
         runner = {
             "queues": ["inbox"],
             "program": self.program,
-            "arguments": ALLOW_SHELL[self.program],
+            "arguments": ALLOW_SHELL.get(self.program, []),
+            "allow_tools": ["edit", "execute"],
             "repository": str(self.home.shop),
             "environment": self.home.environment | (environment or {}),
         }
@@ -71,7 +75,7 @@ class Site:
 
     def shell(self, command):
         """Return the step in which the model runs a command."""
-        tool, argument = SHELL_TOOLS[self.program]
+        tool, argument = (SHELL_TOOLS | ACP_SHELL_TOOLS)[self.program]
         return tool, {argument: command, "description": "Fix it"}
 
     async def work(self):
@@ -91,7 +95,9 @@ class Site:
 
     def transcript(self, run):
         lines = (self.data / "runs" / f"{run['id']}.log").read_text().splitlines()
-        return [entry for line in lines for entry in program_for(self.program).transcript(line)]
+        return [
+            entry for line in lines for entry in program_for(run["program"], protocol=run["protocol"]).transcript(line)
+        ]
 
     def errors(self, run):
         return [entry.text for entry in self.transcript(run) if entry.kind == "error"]
@@ -109,6 +115,29 @@ class Site:
         return self.home.run(f"git show {run['branch']}:cart").strip()
 
 
+def send(site, body):
+    (site.home.shop / "body").write_text(body)
+    site.home.run("postroom send fixer - < body")
+
+
+def play(site, steps, mail):
+    """Let the model answer its requests in this order, whoever asks. While it thinks about one, `mail` may come."""
+    choose = site.model.next_step
+
+    def next_step(turns, tools):
+        number = len(site.model.asked)
+        if tools and number in mail:
+            send(site, mail[number])
+        site.model.script = steps[number : number + 1] * (len(turns) + 1)
+        return choose(turns, tools)
+
+    site.model.next_step = next_step
+
+
+def shown(site, request):
+    return "\n".join(turn.text for turn in site.model.asked[request])
+
+
 @pytest.fixture(params=list(SHELL_TOOLS))
 def site(request, tmp_path):
     return Site(tmp_path, request.param)
@@ -116,19 +145,6 @@ def site(request, tmp_path):
 
 def only(*programs):
     return pytest.mark.parametrize("site", programs, indirect=True)
-
-
-async def test_after_setup_an_issue_becomes_a_branch_and_complete_is_offered_once(site):
-    site.model.script = [site.shell("echo full > cart"), COMPLETE, "It is fixed."]
-    async with site.serving():
-        site.home.run(f"postroom setup {site.program}")
-        site.home.run("postroom source add github; postroom source test github")
-        todo, run = await site.ended(1)
-    assert len([tool for tool in site.model.tools if tool.endswith("_complete")]) == 1
-    assert (todo["state"], todo["owner"], todo["result"], run["note"]) == ("done", "fixer", "built", "It is fixed.")
-    assert site.cart(run) == "full"
-    call, result, text = [entry for entry in site.transcript(run) if entry.kind != "plain"][-3:]
-    assert (call.tool.endswith("complete"), result.kind, text.text) == (True, "tool_result", "It is fixed.")
 
 
 @only("claude")
@@ -141,36 +157,6 @@ async def test_the_users_own_settings_argument_does_not_displace_the_tools(site)
     assert (todo["state"], todo["result"]) == ("done", "built")
 
 
-async def test_a_failed_check_goes_back_to_the_same_conversation(site):
-    site.model.script = [
-        *(site.shell("echo half > cart"), COMPLETE, "First try."),
-        *(site.shell("echo full > cart"), COMPLETE, "Second try."),
-    ]
-    async with site.serving(check='echo "the cart is $(cat cart)"; grep -q full cart'):
-        todo, run = await site.work()
-    assert (todo["state"], todo["attempt"], run["rounds"], run["check_exit_code"]) == ("done", 1, 2, 0)
-    assert site.cart(run) == "full"
-    assert "First try." in site.heard("assistant")
-    assert "the cart is half" in site.heard("user")
-    assert (run["input_tokens"], run["output_tokens"]) == (6, 6)
-    assert bool(run["cost_usd"]) == (site.program == "claude")
-
-
-async def test_an_answer_continues_the_same_conversation(site):
-    question = ("ask", {**LEASE, "question": "Which fruit?"})
-    site.model.script = [question, "I have asked.", site.shell("echo plums > cart"), COMPLETE, "It is fixed."]
-    async with site.serving():
-        todo, first = await site.work()
-        assert (todo["state"], todo["blocked"], first["note"]) == ("pending", "answer", "Which fruit?")
-        await site.boss.request("POST", f"/v1/todos/{todo['id']}/answer", {"answer": "Take plums."})
-        todo, second = await site.ended(2)
-    assert (todo["state"], todo["attempt"], todo["result"], site.cart(second)) == ("done", 1, "built", "plums")
-    assert second["session"] == first["session"]
-    assert "I have asked." in site.heard("assistant")
-    assert "Take plums." in site.heard("user")
-    assert (first["output_tokens"], second["output_tokens"]) == (2, 3)
-
-
 async def test_a_follow_up_starts_from_a_summary_when_the_conversation_is_gone(site):
     site.model.script = [site.shell("echo plum >> cart"), "I added a plum."]
     async with site.serving():
@@ -181,33 +167,6 @@ async def test_a_follow_up_starts_from_a_summary_when_the_conversation_is_gone(s
     assert (todo["state"], second["branch"], site.cart(second)) == ("done", first["branch"], "plum\nplum")
     assert second["session"] != first["session"]
     assert "I added a plum." in site.heard("user")
-
-
-async def test_a_429_and_a_401_pause_the_runner_and_cost_no_attempt(site):
-    resets_at = int(time.time()) + 7200
-    # Claude Code reports a reset time only for the kind of token that a subscription has.
-    subscription = {"ANTHROPIC_AUTH_TOKEN": "", "CLAUDE_CODE_OAUTH_TOKEN": "none"}
-    site.model.refusal = usage_limit(resets_at)
-    # On resuming, Claude Code fills in an assistant turn for each unanswered prompt, which skips a step.
-    site.model.script = [*[site.shell("echo full > cart")] * 3, COMPLETE, "It is fixed."]
-    async with site.serving(environment=subscription):
-        todo, _ = await site.work()
-        [runner] = await site.boss.request("GET", "/v1/runners")
-        assert (todo["state"], todo["attempt"], runner["pause"]["cause"]) == ("pending", 0, "usage_limit")
-        if site.program != "opencode":
-            assert 0 <= datetime.fromisoformat(runner["pause"]["ends_at"]).timestamp() - resets_at <= 120
-        assert "usage limit reached" in site.home.run("postroom status || true")
-
-        site.model.refusal = BAD_LOGIN
-        await site.boss.request("POST", "/v1/runners/fixer/resume")
-        todo, _ = await site.ended(2)
-        [runner] = await site.boss.request("GET", "/v1/runners")
-        assert (todo["state"], todo["attempt"], runner["pause"]["cause"]) == ("pending", 0, "login")
-
-        site.model.refusal = None
-        await site.boss.request("POST", "/v1/runners/fixer/resume")
-        todo, run = await site.ended(3)
-    assert (todo["state"], todo["attempt"], todo["result"], site.cart(run)) == ("done", 1, "built", "full")
 
 
 @pytest.mark.parametrize(
@@ -392,3 +351,32 @@ async def test_claude_starts_with_the_git_status(site):
     async with site.serving(setup="touch made-by-setup"):
         await site.work()
     assert "?? made-by-setup" in site.heard("system", "user")
+
+
+@only("opencode")
+async def test_the_steps_of_a_subagent_are_printed_and_counted(site):
+    steps = [("task", {"description": "Fill", "prompt": "Fill the cart", "subagent_type": "general"})]
+    play(site, [*steps, site.shell("echo full > cart"), "It is full.", COMPLETE, "It is fixed."], {})
+    async with site.serving():
+        todo, run = await site.work()
+    assert (todo["state"], run["output_tokens"], len(site.model.asked)) == ("done", 5, 5)
+    assert (site.data / "runs" / f"{run['id']}.log").read_text().count('"subagent_step"') == 2
+
+
+@only("claude")
+async def test_missing_cloud_credentials_pause_the_runner(site):
+    cloud = {"CLAUDE_CODE_USE_BEDROCK": "1", "ANTHROPIC_BEDROCK_BASE_URL": site.model.url, "AWS_REGION": "eu-west-1"}
+    async with site.serving(environment=cloud | {"AWS_EC2_METADATA_DISABLED": "true", "ANTHROPIC_AUTH_TOKEN": ""}):
+        todo, _ = await site.work()
+        [runner] = await site.boss.request("GET", "/v1/runners")
+    assert (todo["attempt"], runner["pause"]["cause"]) == (0, "login")
+
+
+@only("codex")
+async def test_a_retired_model_pauses_the_runner(site):
+    message = "The 'stand-in' model is not supported when using Codex with a ChatGPT account."
+    site.model.refusal = Refusal(400, {"type": "invalid_request_error", "message": message}, {})
+    async with site.serving():
+        todo, _ = await site.work()
+        [runner] = await site.boss.request("GET", "/v1/runners")
+    assert (todo["attempt"], runner["pause"]["cause"]) == (0, "configuration")

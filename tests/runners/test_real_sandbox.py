@@ -17,8 +17,8 @@ from postroom.runners.programs import program_for
 from postroom.runners.sandbox import SHARED_SOCKET
 from postroom.runners.sandbox.boundary import Sandbox
 from requirements import require
-from runners.test_real_mail import PNG, READ_IMAGE, play, shown
-from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only
+from runners.test_real_mail import PNG, READ_IMAGE
+from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only, play, shown
 from standins.index import serve_index
 from standins.model import BAD_LOGIN
 
@@ -45,7 +45,7 @@ class Boxed(Site):
         self.home.environment = self.daemon_variables | {"POSTROOM_DATA": str(self.data)}
 
     def serving(self, **settings):
-        return super().serving(**{"sandbox": True, "arguments": STRICT[self.program]} | settings)
+        return super().serving(**{"sandbox": True, "arguments": STRICT.get(self.program, [])} | settings)
 
     def use_gateway(self):
         """Choose a model, and a provider with a key and a header, in the program's own settings."""

@@ -139,7 +139,7 @@ async def test_the_hook_vetoes_defers_or_supplies_revisions(rig):
 async def test_a_pause_stops_a_start_that_is_under_way(rig):
     async def pause(runner, todo):
         await rig.runners.db.run(
-            "runners.pause", runner="fixer", cause="failures", reason="x", ends_at=0, default_ms=10**6
+            "runners.pause", holder="fixer", cause="failures", reason="x", ends_at=0, default_ms=10**6
         )
         return StartDecision()
 

@@ -65,6 +65,12 @@ class Home:
             "OPENAI_API_KEY": "none",
             "OPENAI_BASE_URL": f"{model}/v1",
             "OPENAI_MODEL": "stand-in",
+            "GEMINI_API_KEY": "none",
+            "GEMINI_MODEL": "gemini-2.5-flash",
+            "GOOGLE_GEMINI_BASE_URL": model,
+            "COPILOT_PROVIDER_BASE_URL": f"{model}/v1",
+            "COPILOT_MODEL": "here",
+            "COPILOT_OFFLINE": "true",
             "OPENCODE_MODELS_PATH": str(folder / "models.json"),
             "npm_config_registry": "http://127.0.0.1:9/",  # opencode waits for the real one for more than a minute
             "npm_config_fetch_retries": "0",

@@ -48,7 +48,7 @@ BAD_REQUEST = Refusal(400, {"type": "invalid_request_error", "message": "The ima
 
 
 class Model:
-    """Speaks as Anthropic's messages, OpenAI's responses and chat completions do."""
+    """Speaks as Anthropic's messages, OpenAI's responses and chat completions, and Gemini's API do."""
 
     def __init__(self) -> None:
         self.script: list[Step] = []
@@ -62,6 +62,8 @@ class Model:
         """The tools that the last request offered."""
         self.refusal: Refusal | None = None
         """While set, every request gets this error."""
+        self.refusals: dict[str, Refusal] = {}
+        """The same for the requests to one path."""
         self.requests: list[tuple[str, dict[str, str]]] = []
         """The host and path of each request for an answer, and its headers together with the model's name."""
         self.tls: ssl.SSLContext | None = None
@@ -94,15 +96,18 @@ class Model:
                 path = self.path.partition("?")[0]
                 speak = next((each for end, each in DIALECTS.items() if path.endswith(end)), None)
                 if speak is None:  # Claude Code also asks how many tokens a text has
-                    return self.answer(b'{"input_tokens": 1}', "application/json")
+                    return self.answer(b'{"input_tokens": 1, "totalTokens": 1}', "application/json")
                 headers = {name.lower(): value for name, value in self.headers.items()}
                 model.requests.append((headers["host"] + path, headers | {"model": wanted.get("model")}))
-                if refusal := model.refusal:
-                    body = json.dumps({"type": "error", "error": refusal.error}).encode()
+                if refusal := model.refusals.get(path, model.refusal):
+                    body = json.dumps({"type": "error", "error": {"code": refusal.status} | refusal.error}).encode()
                     return self.answer(body, "application/json", refusal.status, **refusal.headers)
                 turns, tools, as_events = speak(wanted)
                 events = as_events(model.next_step(turns, tools), f"{time.time_ns()}", wanted.get("model"))
-                lines = [f"event: {event.get('type', 'message')}\ndata: {json.dumps(event)}\n\n" for event in events]
+                lines = [
+                    f"event: {event.get('type')}\n" * ("type" in event) + f"data: {json.dumps(event)}\n\n"
+                    for event in events
+                ]
                 return self.answer("".join(lines).encode(), "text/event-stream")
 
             def answer(self, body: bytes, kind: str, status: int = 200, **headers: str) -> None:
@@ -226,4 +231,28 @@ def _as_completions(step: Step, id: str, model: str) -> list[Event]:
     return [{**head, "choices": [{"index": 0, "delta": delta, "finish_reason": why}]} for delta, why in parts]
 
 
-DIALECTS = {"messages": _messages, "responses": _responses, "chat/completions": _completions}
+def _contents(wanted: dict[str, Any]) -> tuple[list[Turn], list[str], Any]:
+    def text(part: Event) -> str:
+        return part.get("text") or (f"<image {part['inlineData']}>" if "inlineData" in part else json.dumps(part))
+
+    turns = [
+        Turn("assistant" if turn["role"] == "model" else "user", "\n".join(map(text, turn["parts"])))
+        for turn in wanted["contents"]
+    ]
+    tools = [each["name"] for tool in wanted.get("tools", ()) for each in tool.get("functionDeclarations", ())]
+    return turns, tools, _as_contents
+
+
+def _as_contents(step: Step, id: str, model: str) -> list[Event]:
+    part = {"text": step} if isinstance(step, str) else {"functionCall": {"name": step[0], "args": step[1]}}
+    usage = {"promptTokenCount": 1, "candidatesTokenCount": 1, "totalTokenCount": 2}
+    candidate = {"content": {"role": "model", "parts": [part]}, "finishReason": "STOP"}
+    return [{"candidates": [candidate], "usageMetadata": usage}]
+
+
+DIALECTS = {
+    "messages": _messages,
+    "responses": _responses,
+    "chat/completions": _completions,
+    ":streamGenerateContent": _contents,
+}

@@ -89,6 +89,18 @@ def runners() -> Iterator[Finding]:
         yield Finding("runners", True, f"{runner['name']} may do without asking: {runner['permissions']}")
 
 
+def accounts() -> Iterator[Finding]:
+    """Say who pays for each program. Only the daemon knows its own variables."""
+    for runner in call("GET", "/v1/runners"):
+        for each in runner.get("programs", ()) if runner["name"] == runner["runner"] else ():
+            what = f"{runner['name']}: {each['program']} uses {each['account']}"
+            if variable := each["unasked_key"]:
+                fix = f'postroom init --update # or set environment = {{ {variable} = "" }}; "env:{variable}" keeps it'
+                yield Finding("accounts", False, f"{what}, although there is a subscription", fix)
+            else:
+                yield Finding("accounts", True, what)
+
+
 def disk() -> Iterator[Finding]:
     """Look for room for the database."""
     folder = data_folder()
@@ -233,7 +245,7 @@ def diagnose() -> tuple[list[Finding], int]:
     """Run all checks, and return their findings and the exit code."""
     findings = examine(daemon)
     is_up = findings[0].ok
-    checks = [status, sources, runners, mcp] * is_up + [disk, privacy] * data_folder().exists()
+    checks = [status, sources, runners, accounts, mcp] * is_up + [disk, privacy] * data_folder().exists()
     findings += examine(*checks, agents, tmux, sandbox)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import click
 
-from postroom.cli import output, service
-from postroom.cli.onboarding import audience, boundary, credentials, forks
+from postroom.cli import output, service, service_environment
+from postroom.cli.onboarding import accounts, audience, boundary, credentials, forks, programs
 from postroom.cli.onboarding.checkout import Checkout
 from postroom.cli.onboarding.credentials import Credential
 from postroom.cli.onboarding.dialog import confirm, say
@@ -23,13 +23,15 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomErro
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Access, ForgeKind, Location
+from postroom.runners.lineup import variants
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.trial.model import Commands, Failure, Outcome
 
 
 @click.command()
 @click.option("-y", "--yes", is_flag=True, help="Ask no questions, for scripts.")
-@click.option("--program", help="Agent program. By default the first installed of claude, codex and opencode.")
+@click.option("--program", help="Agent program. By default the first installed of claude, codex, opencode and others.")
+@click.option("--fallback", metavar="PROGRAM", multiple=True, help="Go on with this program at a usage limit.")
 @click.option("--setup", metavar="COMMAND", help='Shell command that prepares a workspace; "" for none.')
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
 @click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
@@ -43,6 +45,7 @@ from postroom.runners.trial.model import Commands, Failure, Outcome
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
 @click.option("--no-service", is_flag=True, help="Do not install and start the service.")
+@click.option("--env", metavar="NAME", multiple=True, help="Also give the service this exported variable.")
 def init(
     yes: bool,
     program: str | None,
@@ -59,12 +62,15 @@ def init(
     app_id: str | None = None,
     app_key: str | None = None,
     notify: str | None = None,
+    fallback: tuple[str, ...] = (),
+    env: tuple[str, ...] = (),
 ) -> None:
     """Connect this repository: labelled issues become pull requests.
 
     Shows the settings and the agent's permissions, and asks before it changes anything. Idempotent.
     """
     settings, checkout = load_settings({}), Checkout.find(Path.cwd(), remote)
+    service_environment.select(settings, extra=env)  # a wrong name is refused before any change
     location = _locate(checkout, KINDS.get(forge or ""), url)
     plan = Plan(file=settings.config, data=settings.data, location=location)
     may_ask = not yes and sys.stdin.isatty()
@@ -84,8 +90,15 @@ def init(
             plan.add_source(credential)
         elif app:
             plan.tables["source"] = plan.tables.get("source", {"name": plan.source.name}) | {"token": app}
-        proposed_check = workplace.propose(sandbox) if "runner" in plan.tables else ""
+        proposed_check = ""
+        if "runner" in plan.tables:
+            programs.offer_fallbacks(plan, fallback, data=settings.data, may_ask=may_ask)
+            programs.protect_subscriptions(plan, data=settings.data, may_ask=may_ask)
+            proposed_check = workplace.propose(sandbox)
         _describe(plan, credential, is_tried=is_tried)
+        if "runner" in plan.tables:
+            say(" ".join(accounts.describe(plan.planned_runner, settings.data)))
+            click.echo()
         if plan.tables and not (yes or confirm("Go ahead?", default=False)):
             raise Conflict("not confirmed, so nothing was changed", hint="postroom init --yes")
         access, fetch_variables = asyncio.run(_verify_access(plan, credential, checkout))
@@ -102,14 +115,13 @@ def init(
         say(f"Wrote {plan.file}.")
     if outcome:
         Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
-    is_running = _is_running() or (not no_service and _start_service(yes))
+    is_running = _is_running() or (not no_service and _start_service(yes, env))
     click.echo()
     if "runner" in plan.tables:
         _warn(runner, outcome, check=outcome.check or runner.check if outcome else proposed_check)
     say(f'Add the label "{plan.label}" to an issue at {access.repository.url}')
-    must_log_in = runner.sandbox and boundary.needs_login(runner.program, runner=runner.name, data=settings.data)
     output.next_steps(
-        *[f"postroom runner login {runner.name}  # the sandbox cannot use your own login"] * must_log_in,
+        *(f"{each}  # the sandbox cannot use your own login" for each in boundary.list_logins(runner, settings.data)),
         "postroom open" if is_running else "postroom serve  # nothing happens until the daemon runs",
     )
 
@@ -215,6 +227,8 @@ def _describe(plan: Plan, credential: Credential, *, is_tried: bool) -> None:
     if "runner" in plan.tables:
         runner = plan.planned_runner
         say(f"The agent is allowed: {describe_permissions(runner)}.")
+        for each in () if runner.sandbox else variants(runner)[1:]:
+            say(f"{each.program} is allowed: {describe_permissions(each)}.")
         if not (runner.sandbox or runner.wrapper):
             say("Without a sandbox, the agent's code runs with all your rights.")
         if is_tried:
@@ -250,11 +264,11 @@ def _is_running() -> bool:
     return True
 
 
-def _start_service(yes: bool) -> bool:
+def _start_service(yes: bool, env: tuple[str, ...]) -> bool:
     if not (yes or confirm("Start Postroom now, and at each login?", default=True)):
         return False
     try:
-        click.get_current_context().invoke(service.install, env=())
+        click.get_current_context().invoke(service.install, env=env)
     except Unavailable as error:
         output.warn(f"the service was not started: {error}")
         return False

@@ -22,7 +22,7 @@ RUNNER = Name("/v1/runners")
 
 RUNNERS = [
     Column("RUNNER", lambda runner: runner["name"]),
-    Column("PROGRAM", lambda runner: runner["program"], rank=1),
+    Column("PROGRAM", lambda runner: ", ".join(each["program"] for each in runner.get("programs") or [runner]), rank=1),
     Column("QUEUES", lambda runner: ", ".join(runner["queues"]), rank=2),
     Column("STATE", lambda runner: runner["state"], text=True),
 ]
@@ -42,6 +42,11 @@ COSTS = [
     Column("CACHED", lambda cost: f"{cost['cached_tokens']:,}", rank=2),
     Column("OUTPUT", lambda cost: f"{cost['output_tokens']:,}"),
     Column("COST", lambda cost: dollars(cost["cost_usd"])),
+]
+OUTCOMES = [
+    Column("PROGRAM", lambda cost: cost["program"]),
+    Column("DONE", lambda cost: cost["done"], rank=1),
+    Column("FAILED", lambda cost: cost["failed"], rank=1),
 ]
 
 run_argument = click.argument("run", type=Id("run"))
@@ -83,7 +88,7 @@ def try_runner(name: str) -> int:
 @runner.command(cls=click.Command)
 @click.argument("name", type=RUNNER)
 @click.argument("hosts", nargs=-1)
-@click.option("--tool", "tools", metavar="COMMAND", multiple=True, help="Let Claude Code run this outside the sandbox.")
+@click.option("--tool", "tools", metavar="COMMAND", multiple=True, help="Let the agent run this outside the sandbox.")
 def allow(name: str, hosts: tuple[str, ...], tools: tuple[str, ...]) -> None:
     """Let a runner's sandbox reach more hosts: NAME, *.NAME or NAME:PORT."""
     from postroom.cli import runner_setup
@@ -99,14 +104,15 @@ def allow(name: str, hosts: tuple[str, ...], tools: tuple[str, ...]) -> None:
 @runner.command(cls=click.Command, context_settings={"ignore_unknown_options": True})
 @click.argument("name", type=RUNNER)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
-def login(name: str, arguments: tuple[str, ...]) -> int:
+@click.option("--program", help="One of the runner's fallbacks, instead of its own program.")
+def login(name: str, arguments: tuple[str, ...], program: str | None = None) -> int:
     """Log a sandboxed runner's program in to a subscription.
 
     ARGUMENTS go to the program's own login command. Setup and check cannot read the login.
     """
     from postroom.cli import runner_setup
 
-    return runner_setup.log_in(name, arguments)
+    return runner_setup.log_in(name, arguments, program)
 
 
 @runner.command()
@@ -170,14 +176,20 @@ def stop(run: str) -> None:
 @runner.command()
 @click.argument("name", type=RUNNER)
 def resume(name: str) -> None:
-    """End a runner's pause, for example after logging in again."""
+    """End the pauses of a runner and its programs, for example after logging in again."""
     output.table(call("POST", f"/v1/runners/{name}/resume"), RUNNERS, "")
 
 
 @runner.command()
 @click.option("--days", type=click.IntRange(1, 366), default=30, show_default=True, help="Days to include.")
-def costs(days: int) -> None:
+@click.option("--by-program", is_flag=True, help="One row for each program, with its done and failed runs.")
+def costs(days: int, by_program: bool = False) -> None:
     """List tokens and cost by runner and UTC day, with the daily budget."""
+    if by_program:
+        days_listed = call("GET", "/v1/runners/costs", days=days)
+        rows = [{"day": day["day"], "runner": day["runner"]} | each for day in days_listed for each in day["programs"]]
+        output.table(rows, [*COSTS[:2], OUTCOMES[0], COSTS[2], *OUTCOMES[1:], *COSTS[3:]], "No runs in this period.")
+        return
     budgets = {each["runner"]: _describe_budget(each) for each in call("GET", "/v1/runners")}
     columns = [*COSTS, Column("BUDGET", lambda cost: budgets.get(cost["runner"]))]
     output.table(call("GET", "/v1/runners/costs", days=days), columns, "No runs in this period.")
@@ -245,6 +257,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "stopped by": run["stopped_by"],
         "todo": short(run["todo_id"]),
         "agent": run["agent"],
+        "program": run.get("program"),
         "started": ago(run["started_at"]),
         "ended": ago(run["ended_at"]),
         "branch": run["branch"],

@@ -14,7 +14,8 @@ from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
 from postroom.runners.job import folders_of
-from postroom.runners.programs import program_for
+from postroom.runners.lineup import name_of, program_of, variants
+from postroom.runners.programs.acp.rules import rules_for
 from postroom.runners.programs.outfit import CREDENTIALS
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 from postroom.runners.trial.model import Commands, Failure
@@ -34,9 +35,19 @@ def allow_tools(name: str, tools: tuple[str, ...]) -> None:
     settings, runner = _find(name)
     if wrong := [each for each in tools if not re.fullmatch(r"[\w./+-]+( [\w./+:-]+)*", each)]:
         raise Invalid(f"{wrong[0]!r} is not the name of a command", hint=f"postroom runner allow {name} --tool make")
-    if not (arguments := program_for(runner.program, runner.arguments).allowing(tools)):
+    programs = [program_of(each) for each in variants(runner)]
+    first, *others = (each.allowing(tools) for each in programs)
+    changes: dict[str, object] = {"arguments": first} if first else {}
+    if any(others):
+        changes["fallback"] = [
+            each.model_dump(exclude_unset=True) | ({"arguments": arguments} if arguments else {})
+            for each, arguments in zip(runner.fallback, others, strict=True)
+        ]
+    if any(each.protocol == "acp" for each in programs):
+        changes["allow_tools"] = list(dict.fromkeys([*runner.allow_tools, *rules_for(tools)]))
+    if not changes:
         raise Invalid(f"{runner.program} takes no list of commands", hint=f"edit its arguments in {settings.config}")
-    document.store(settings.config, {"runner": {"name": runner.name, "arguments": arguments}})
+    document.store(settings.config, {"runner": {"name": runner.name, **changes}})
     say(f"From its next run on, {runner.name} may run {', '.join(tools)}.")
 
 
@@ -52,7 +63,7 @@ def allow(name: str, hosts: tuple[str, ...]) -> None:
     say(f"From its next run on, the sandbox of {runner.name} admits {', '.join(allowed)}.")
 
 
-def log_in(name: str, arguments: tuple[str, ...]) -> int:
+def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> int:
     """Run the program's own login on this terminal, and move the result to where the sandbox has it.
 
     A browser must reach the login, so it runs outside: in an empty folder, since an agent may have left hooks.
@@ -60,8 +71,11 @@ def log_in(name: str, arguments: tuple[str, ...]) -> int:
     settings, runner = _find(name)
     if not runner.sandbox:
         raise Invalid(f"{runner.name} has no sandbox, so it uses your own login")
-    if not (login := program_for(runner.program).login):
-        raise Invalid(f"{runner.program} has no login that Postroom knows", hint="give it a key in `environment`")
+    if not (found := [each for each in variants(runner) if not wanted or name_of(each.program) == name_of(wanted)]):
+        raise NotFound(f"{runner.name} has no program {wanted}", hint="postroom runner list")
+    runner, program = found[0], program_of(found[0])
+    if not (login := program.login):
+        raise Invalid(f"{runner.program} has no login that Postroom knows", hint=f"give it {program.key}")
     logins = folders_of(settings.data.resolve(), runner.name).login
     (logins / login.folder).mkdir(0o700, parents=True, exist_ok=True)
     with TemporaryDirectory(dir=logins) as empty:
@@ -75,7 +89,7 @@ def log_in(name: str, arguments: tuple[str, ...]) -> int:
             raise NotFound(f"{runner.program} cannot be started: {error.strerror}") from None
         files = [Path(empty, login.subfolder, each) for each in login.files]
         if not files[0].is_file():
-            raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {login.key}")
+            raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {program.key}")
         for file in filter(Path.exists, files):
             file.replace(logins / login.folder / file.name)
     say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")

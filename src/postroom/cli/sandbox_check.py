@@ -7,10 +7,9 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.cli.onboarding import boundary
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
-from postroom.runners.job import folders_of
-from postroom.runners.programs import program_for
 from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
 
@@ -53,8 +52,12 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
         return False, f"the sandbox of {runner.name} does not start: {done.stderr[-300:]}", fix
     if leaks := done.stdout.strip().splitlines():
         return False, f"the sandbox of {runner.name} can reach {', '.join(leaks)}", "postroom config"
-    program, login = program_for(runner.program), folders_of(settings.data, runner.name).login
-    hint = ""
-    if program.is_known and not program.has_login({**os.environ, **runner.environment}, login):
-        hint = f"; unless the daemon has an API key, run `postroom runner login {runner.name}`"
+    hint = _advise(runner, settings.data)
     return True, f"{runner.name} was started, and cannot reach your files, the daemon's or other hosts{hint}", ""
+
+
+def _advise(runner: Runner, data: Path) -> str:
+    remedies = boundary.list_logins(runner, data)
+    return (
+        f"; unless the daemon has an API key, run {' and '.join(f'`{each}`' for each in remedies)}" if remedies else ""
+    )

@@ -4,8 +4,9 @@ import os
 import shlex
 import subprocess
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -14,6 +15,9 @@ from postroom.cli.command import Group
 from postroom.cli.serve import load_settings
 from postroom.core.request import call, call_until
 from postroom.errors import Unavailable
+
+if TYPE_CHECKING:
+    from postroom.core.settings import Settings
 
 if sys.platform == "darwin":
     SERVICE = Path.home() / "Library/LaunchAgents/postroom.plist"
@@ -47,6 +51,7 @@ def install(env: tuple[str, ...]) -> None:
     settings = load_settings({})
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
     environment = service_environment.select(settings, extra=env)
+    _confirm_keys(settings, environment.carried, named=env)
     is_new = not SERVICE.exists()
     write(SERVICE, _describe_service(command, environment.carried))
     try:
@@ -95,3 +100,19 @@ def _describe_service(command: list[str], environment: dict[str, str]) -> str:
     words = quote(command).replace("$", "$$")
     variables = quote(f"{name}={value}" for name, value in environment.items())
     return Path(__file__).with_name("postroom.service").read_text().format(command=words, variables=variables)
+
+
+def _confirm_keys(settings: "Settings", carried: dict[str, str], *, named: Sequence[str]) -> None:
+    """Leave out each API key that would replace a subscription, unless a person wants it."""
+    from postroom.cli.onboarding import accounts, dialog
+
+    keys = {
+        each.variable: (program, each)
+        for runner in settings.runner
+        for program, each in accounts.list_unasked_keys(runner, settings.data)
+    }
+    for variable in keys.keys() & carried.keys() - {*named, *settings.environment()}:
+        output.warn(accounts.describe_replacement(*keys[variable]))
+        if not (sys.stdin.isatty() and dialog.confirm(f"Give the service {variable}?", default=False)):
+            output.warn(f"{variable} is left out; --env {variable} carries it")
+            del carried[variable]

@@ -20,8 +20,18 @@ CARRIED = (
     "npm_config_registry", "GOPROXY",
     # The agent programs that runners start
     "*_API_KEY", "ANTHROPIC_*", "OPENAI_*", "CLAUDE_CONFIG_DIR", "CLAUDE_CODE_OAUTH_TOKEN", "CLAUDE_CODE_USE_*",
-    "CODEX_HOME", "OPENCODE_CONFIG*",
+    "CLAUDE_CODE_CLIENT_*", "CODEX_HOME", "CODEX_CA_CERTIFICATE", "OPENCODE_CONFIG*", "GEMINI_CLI_HOME", "GEMINI_MODEL",
+    "GOOGLE_GEMINI_BASE_URL", "GOOGLE_GENAI_*", "GOOGLE_CLOUD_PROJECT*", "COPILOT_HOME", "COPILOT_MODEL",
+    "COPILOT_OFFLINE", "COPILOT_PROVIDER_*", "QWEN_HOME",
 )  # fmt: skip
+_GOOGLE = ("GOOGLE_APPLICATION_CREDENTIALS", "GOOGLE_CLOUD_*", "GCLOUD_PROJECT", "CLOUDSDK_*")
+CLOUDS = {
+    "CLAUDE_CODE_USE_BEDROCK": ("AWS_*", "CLAUDE_CODE_SKIP_BEDROCK_AUTH"),
+    "CLAUDE_CODE_USE_VERTEX": (*_GOOGLE, "CLOUD_ML_REGION", "VERTEX_REGION_*", "CLAUDE_CODE_SKIP_VERTEX_AUTH"),
+    "CLAUDE_CODE_USE_FOUNDRY": ("AZURE_*", "CLAUDE_CODE_SKIP_FOUNDRY_AUTH"),
+    "GOOGLE_GENAI_USE_VERTEXAI": (*_GOOGLE, "GOOGLE_VERTEX_BASE_URL"),
+}
+"""A provider's variables, which are carried only where its switch is set."""
 UNREPORTED = (
     "_", "HOME", "USER", "LOGNAME", "SHELL", "SHLVL", "PWD", "OLDPWD", "HOSTNAME", "PS1", "TERM*", "COLORTERM",
     "LS_COLORS", "LESS*", "TMUX", "TMUX_PANE", "XDG_*", "DBUS_*", "SSH_CLIENT", "SSH_CONNECTION", "SSH_TTY",
@@ -45,10 +55,23 @@ def select(settings: "Settings", extra: Collection[str]) -> Environment:
         if not any(fnmatchcase(name, pattern) for name in os.environ):
             name = pattern.partition("=")[0]
             raise Invalid(f"--env {name}: give the name of an exported variable", hint=f"export {name}=…")
-    carried = {name: value for name, value in os.environ.items() if _matches(name, [*CARRIED, *extra])}
+    patterns = [*CARRIED, *extra, *_list_cloud_variables(settings)]
+    carried = {name: value for name, value in os.environ.items() if _matches(name, patterns)}
     carried |= settings.environment()
     dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
     return Environment(carried=carried, dropped=dropped)
+
+
+def _list_cloud_variables(settings: "Settings") -> list[str]:
+    """A switch may be exported, or stand in Claude Code's settings or a runner's."""
+    from postroom.runners.lineup import variants
+    from postroom.runners.programs.claude_settings import read_user_settings
+    from postroom.runners.programs.outfit import Outfit
+
+    places = [os.environ, read_user_settings(Outfit(given=os.environ, is_logged_in=False))[1]]
+    places += [each.environment for runner in settings.runner for each in variants(runner)]
+    switches = {name for place in places for name in CLOUDS if place.get(name, "") not in ("", "0", "false")}
+    return [pattern for name in switches for pattern in CLOUDS[name]]
 
 
 def _matches(name: str, patterns: Iterable[str]) -> bool:

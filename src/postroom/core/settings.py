@@ -7,7 +7,16 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Annotated, Any, Literal, NamedTuple, Self, TypeVar, get_args
 
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, model_validator
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    ValidationError,
+    ValidationInfo,
+    model_validator,
+)
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
 from postroom.core.files import expand_path, parse_toml, read_text
@@ -106,6 +115,32 @@ class WebhookReceiver(Table):
     """Queues for which the agent is notified of waiting todos."""
 
 
+def _check_rule(rule: str) -> str:
+    if not re.fullmatch(r"(read|edit|execute|fetch|other)(\(.+\))?", rule.strip(), re.DOTALL):
+        raise ValueError("write read, edit, execute, fetch or other, with or without a pattern: execute(make *)")
+    return rule.strip()
+
+
+def _name_program(entry: object) -> object:
+    return {"program": entry} if isinstance(entry, str) else entry
+
+
+Protocol = Literal["acp", "stdin"]
+
+
+class Fallback(Table):
+    """`[[runner.fallback]]`: a program that goes on when those before it are paused. Its name alone is enough."""
+
+    program: Annotated[str, Field(min_length=1)]
+    """As the runner's `program`."""
+    arguments: list[str] = []
+    """Its command-line arguments. The runner's do not apply."""
+    protocol: Protocol | None = None
+    """`acp` for the Agent Client Protocol, or `stdin` for a script. By default, the program's name decides."""
+    environment: dict[str, str] = {}
+    """Variables that are added to the runner's in this program's runs."""
+
+
 class Runner(Table):
     """`[[runner]]`: an agent program that is started for each todo of some queues."""
 
@@ -114,9 +149,15 @@ class Runner(Table):
     queues: Annotated[list[QueueName], Field(min_length=1)]
     """Queues to claim todos from."""
     program: str
-    """`claude`, `codex`, `opencode`, or any executable that reads the task from stdin."""
+    """`claude`, `codex`, `opencode`, `gemini`, `copilot`, `qwen`, or any executable that reads the task from stdin."""
     arguments: list[str] = []
     """Extra command-line arguments, such as permission flags."""
+    protocol: Protocol | None = None
+    """`acp` for the Agent Client Protocol, or `stdin`. With `arguments`, `gemini`, `copilot` and `qwen` need it too."""
+    allow_tools: list[Annotated[str, AfterValidator(_check_rule)]] = []
+    """What an ACP program is granted outside the sandbox, such as `edit` and `execute(make *)`."""
+    fallback: Annotated[list[Annotated[Fallback, BeforeValidator(_name_program)]], Field(max_length=10)] = []
+    """Programs that go on, in this order, at a usage limit, an expired login or an outage."""
     environment: dict[str, str] = {}
     """Extra environment variables for setup, program and check. `env:NAME` is the daemon's variable NAME."""
     instructions: str = ""

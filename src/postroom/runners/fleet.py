@@ -1,17 +1,24 @@
 """The configured runners: their agents, the repositories that they serve, and what they lack on this machine."""
 
+import hashlib
+import json
 import os
 import re
 import shutil
-from collections.abc import Iterable, Sequence
+import time
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from postroom.core.machine import machine_id
 from postroom.core.settings import Runner
 from postroom.runners import sandbox
-from postroom.runners.environment import find_unset
+from postroom.runners.environment import Secrets, find_unset
 from postroom.runners.job import MIN_FREE_BYTES
+from postroom.runners.lineup import find_account, name_of, variants
+from postroom.runners.model import Pause
+from postroom.runners.programs import Account
 from postroom.runners.sandbox import bubblewrap
 from postroom.runners.trial.model import Commands, Failure
 from postroom.runners.workspaces import disk
@@ -19,8 +26,38 @@ from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import list_remotes
 from postroom.runners.workspaces.workspace import check_copy_paths
 
+ACCOUNTS_EVERY_S = 60.0
 _HOST = re.compile(r"^(\w+://[^/]+/|[\w.-]+@[\w.-]+:)")
 _REPOSITORY = re.compile(r"[\w.~-]+(/[\w.~-]+)+")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Choice:
+    """One program of a runner, as found on this machine."""
+
+    position: int
+    settings: Runner
+    account: Account
+    fault: str | None = None
+
+    @property
+    def name(self) -> str:
+        return name_of(self.settings.program)
+
+    @property
+    def account_holder(self) -> str:
+        """Names the pause that all runners with this program and account share. It reveals no key."""
+        identity = [*self.account.identity, machine_id() if self.account.is_login else ""]
+        return f"{self.name} account {hashlib.sha256(json.dumps(identity).encode()).hexdigest()[:16]}"
+
+    @property
+    def own_holder(self) -> str:
+        """Names the pause for a mistake in this program's settings."""
+        return f"{self.settings.name} program {self.position}"
+
+    def pause(self, pauses: Mapping[str, Pause]) -> Pause | None:
+        found = [pauses[each] for each in (self.account_holder, self.own_holder) if each in pauses]
+        return max(found, key=lambda pause: pause.ends_at, default=None)
 
 
 @dataclass
@@ -33,6 +70,9 @@ class Member:
     failed_trial: str | None = None
     remotes: list[str] = field(default_factory=list)
     kept: disk.Usage = field(default_factory=disk.Usage)
+    choices: list[Choice] = field(default_factory=list)
+    """Empty until the first inspection."""
+    _accounts_due_at: float = 0.0
     _git_config: tuple[Path, int] | None = None
     """The file that `remotes` came from, and its modification time."""
 
@@ -45,15 +85,52 @@ class Member:
     def serves(self) -> set[str]:
         return {_normalize(name) for name in self.settings.serves or self.remotes}
 
-    def inspect(self, data: Path) -> None:
+    @property
+    def holders(self) -> list[str]:
+        """Names all pauses that concern the runner."""
+        return [self.settings.name, *(name for each in self.choices for name in (each.account_holder, each.own_holder))]
+
+    def choose(self, pauses: Mapping[str, Pause]) -> Choice | None:
+        """Return the first program that can work."""
+        return next((each for each in self.choices if not (each.fault or each.pause(pauses))), None)
+
+    def pause(self, pauses: Mapping[str, Pause]) -> Pause | None:
+        """Return the runner's own pause or, if no program can work, that of the first one to come back."""
+        own = pauses.get(self.settings.name)
+        paused = [(each, pause) for each in self.choices if (pause := each.pause(pauses))]
+        if self.choose(pauses) or not paused:
+            return own
+        first = min((pause for _, pause in paused), key=lambda pause: pause.ends_at)
+        if self.settings.fallback:
+            first = replace(first, reason="; ".join(f"{each.name}: {pause.reason}" for each, pause in paused))
+        return own if own and own.ends_at > first.ends_at else first
+
+    def inspect(self, data: Path, secrets: Secrets) -> None:
         """Update what is found out. This blocks."""
         runner = self.settings
         self.failed_trial = Failure(data, runner.name).reason(Commands(runner.setup, runner.check))
         try:
+            self._inspect_programs(data, secrets)
             self.kept = disk.usage(data, self.settings.name)
             self.fault = self._find_fault(data)
         except OSError as error:
             self.fault = str(error)
+
+    def _inspect_programs(self, data: Path, secrets: Secrets) -> None:
+        """Accounts are read less often, since a program's state file can have megabytes."""
+        if time.monotonic() < self._accounts_due_at:
+            self.choices = [replace(each, fault=_find_missing(each.settings)) for each in self.choices]
+            return
+        self.choices = [
+            Choice(
+                position=position,
+                settings=each,
+                account=find_account(each, secrets.environment(each.environment).variables, data),
+                fault=_find_missing(each),
+            )
+            for position, each in enumerate(variants(self.settings))
+        ]
+        self._accounts_due_at = time.monotonic() + ACCOUNTS_EVERY_S
 
     def _find_fault(self, data: Path) -> str | None:
         runner, git_error = self.settings, None
@@ -61,14 +138,8 @@ class Member:
             self._read_remotes()
         except OSError as error:
             git_error = error
-        if unset := find_unset(runner.environment):
-            return f"the daemon's environment has no variable {unset[0]}"
-        executable = runner.wrapper[0] if runner.wrapper else runner.program
-        path = runner.environment.get("PATH", "env:PATH")
-        path = os.environ.get(path.removeprefix("env:"), os.defpath) if path.startswith("env:") else path
-        is_in_workspace = "/" in executable and not executable.startswith("/")
-        if not is_in_workspace and not shutil.which(executable, path=path):
-            return f"there is no program {executable} on its PATH"
+        if missing := self.choices[0].fault:
+            return missing
         if git_error:
             return f"{runner.repository} is no git repository ({git_error})"
         check_copy_paths(runner.repository, runner.copy_paths)
@@ -103,9 +174,9 @@ class Fleet:
     def on(self, queue: str) -> Sequence[Member]:
         return [member for member in self.members.values() if queue in member.settings.queues]
 
-    def inspect(self, data: Path) -> None:
+    def inspect(self, data: Path, secrets: Secrets) -> None:
         for member in self.members.values():
-            member.inspect(data)
+            member.inspect(data, secrets)
 
     def takes(self, member: Member, *, queue: str, repository: str) -> bool:
         """Say whether a runner may work on a todo whose payload has this `repository`."""
@@ -118,6 +189,18 @@ class Fleet:
             return False
         # Other providers put a channel, team or project there.
         return not member.serves or not _REPOSITORY.fullmatch(name)
+
+
+def _find_missing(runner: Runner) -> str | None:
+    if unset := find_unset(runner.environment):
+        return f"the daemon's environment has no variable {unset[0]}"
+    executable = runner.wrapper[0] if runner.wrapper else runner.program
+    path = runner.environment.get("PATH", "env:PATH")
+    path = os.environ.get(path.removeprefix("env:"), os.defpath) if path.startswith("env:") else path
+    is_in_workspace = "/" in executable and not executable.startswith("/")
+    if not is_in_workspace and not shutil.which(executable, path=path):
+        return f"there is no program {executable} on its PATH"
+    return None
 
 
 def _normalize(repository: str) -> str:

@@ -51,6 +51,14 @@ class Job:
     """The fields of `Usage`, summed over the earlier runs of `session`."""
     program: str = ""
     arguments: list[str] = field(default_factory=list)
+    protocol: str | None = None
+    allow_tools: list[str] = field(default_factory=list)
+    position: int = 0
+    """Of the program among the runner's: 0, or the number of its fallback."""
+    has_fallback: bool = False
+    account_holder: str = ""
+    own_holder: str = ""
+    """For these two, see `Choice`."""
     wrapper: list[str] = field(default_factory=list)
     sandbox: bool = False
     allow_hosts: list[str] = field(default_factory=list)

@@ -62,7 +62,7 @@ class RunLog:
     def __init__(self, run: Run, file: Path) -> None:
         self._run = run
         self._file = file
-        self._program = program_for(run.program or "")
+        self._program = program_for(run.program or "", protocol=run.protocol)
 
     async def read(self, offset: int, *, raw: bool = False) -> LogChunk:
         """Return the chunk that starts at `offset`."""

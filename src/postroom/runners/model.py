@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from pathlib import PurePath
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -80,6 +81,8 @@ class Run:
     """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
     evidence: Sequence[Finding] = ()
     """What the check and the files' paths show about `commit`, with `evidence = true` or a reviewer."""
+    protocol: str | None = None
+    """`acp` or `stdin`, unless the program has an adapter of its own."""
     title: str = ""
     """Not a column: the title of its todo."""
 
@@ -90,6 +93,12 @@ class Run:
             for stored in (self.other_branches, self.warnings, self.refusals)
         )
         self.evidence = read_findings(self.evidence)
+
+
+def list_authors(runs: Sequence[Run]) -> list[str]:
+    """Name the programs that have changed or finished something, oldest first. `runs` are newest first."""
+    worked = [each for each in reversed(runs) if each.changed or each.outcome == "done" or each is runs[0]]
+    return list(dict.fromkeys(PurePath(each.program or "").name for each in worked))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,6 +113,20 @@ class Pause:
     @property
     def until(self) -> str:
         return f"{to_datetime(self.ends_at):%Y-%m-%d %H:%M} UTC"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProgramView:
+    """A runner's program, or one of its fallbacks."""
+
+    program: str
+    account: str
+    """Who pays, in words."""
+    permissions: str
+    pause: Pause | None
+    fault: str | None
+    unasked_key: str | None
+    """An exported variable that the settings do not name, and whose API key replaces a subscription."""
 
 
 @dataclass
@@ -130,6 +153,22 @@ class RunnerView:
     disk_bytes: int = 0
     """The size of the runner's idle workspaces and package caches, as measured after its last run."""
     disk_limit_bytes: int = 0
+    programs: Sequence[ProgramView] = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProgramCost:
+    """A program's share of a day. The runs that are neither done nor failed were released, stopped or asked."""
+
+    program: str
+    """Empty for the days before release 0.4."""
+    runs: int
+    done: int
+    failed: int
+    input_tokens: int
+    cached_tokens: int
+    output_tokens: int
+    cost_usd: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -143,6 +182,7 @@ class DailyCost:
     cached_tokens: int
     output_tokens: int
     cost_usd: float | None
+    programs: Sequence[ProgramCost] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -214,6 +254,8 @@ class PauseRequest(Input):
     cause: PauseCause
     reason: Note
     resets_at: float | None = None
+    holder: Annotated[str, Field(max_length=400)] = ""
+    """What is paused, if not the whole runner."""
 
 
 class Report(Progress):

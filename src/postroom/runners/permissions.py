@@ -1,7 +1,7 @@
 """What a runner allows, in words for the agent and for people."""
 
 from postroom.core.settings import Runner
-from postroom.runners.programs import program_for
+from postroom.runners.lineup import program_of, variants
 
 
 def describe_permissions(runner: Runner) -> str:
@@ -9,5 +9,5 @@ def describe_permissions(runner: Runner) -> str:
     if runner.sandbox:
         hosts = ", ".join(["its model", *runner.allow_hosts])
         return f"everything inside the sandbox, which shows the workspace and reaches only {hosts}"
-    permissions = program_for(runner.program, runner.arguments).permissions()
+    permissions = program_of(variants(runner)[0]).permissions()
     return f"{permissions}, inside {runner.wrapper[0]}" if runner.wrapper else permissions

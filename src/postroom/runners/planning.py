@@ -7,23 +7,25 @@ from pathlib import Path
 
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
-from postroom.core.settings import Runner
 from postroom.queue.todos.model import Todo
+from postroom.runners.fleet import Choice
 from postroom.runners.job import Job, RunFiles
+from postroom.runners.lineup import program_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
 from postroom.runners.prompt import summarize, write_prompt
 
 
 def build_job(
-    *, todo: Todo, runner: Runner, agent: str, data: Path, earlier: Sequence[Run], start: StartDecision
+    *, todo: Todo, choice: Choice, agent: str, data: Path, earlier: Sequence[Run], start: StartDecision
 ) -> Job:
     """Return the job. `earlier` has the subject's runs, oldest first."""
+    runner = choice.settings
     repository, name = str(runner.repository.resolve()), _name(todo.thread)
     workspace = data / "worktrees" / name  # where release 0.2 may have left unsaved work
     if not workspace.exists():
         workspace = data / "worktrees" / _digest(repository) / name
-    runs = [run for run in earlier if run.program == runner.program and run.workspace == str(workspace)]
+    runs = [run for run in _since_handover(earlier, runner.program) if run.workspace == str(workspace)]
     session = _choose_session(runs)
     assert todo.lease_s
     id, branch = new_id("run"), start.branch or f"postroom/{name}"
@@ -51,9 +53,15 @@ def build_job(
         prompt=write_prompt(todo, runner, start, branch=branch, images=images),
         history=summarize(earlier),
         session=session,
-        spent=vars(sum((_usage(run) for run in runs if session and run.session == session), Usage())),
+        spent=vars(sum((Usage.of(run) for run in runs if session and run.session == session), Usage())),
         program=runner.program,
         arguments=runner.arguments,
+        protocol=program_of(runner).protocol,
+        allow_tools=runner.allow_tools,
+        position=choice.position,
+        has_fallback=bool(runner.fallback),
+        account_holder=choice.account_holder,
+        own_holder=choice.own_holder,
         wrapper=runner.wrapper,
         sandbox=runner.sandbox,
         allow_hosts=runner.allow_hosts,
@@ -90,17 +98,19 @@ def _digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
+def _since_handover(earlier: Sequence[Run], program: str) -> list[Run]:
+    """Return a program's runs since another one has worked. An older conversation would not know of that work."""
+    runs: list[Run] = []
+    for run in earlier:
+        if run.program == program:
+            runs.append(run)
+        elif run.changed or run.outcome in ("done", "asked"):
+            runs = []
+    return runs
+
+
 def _choose_session(runs: Sequence[Run]) -> str | None:
     """Resume the last conversation, unless it has failed twice in a row: it may be the cause."""
     session = next((run.session for run in reversed(runs) if run.session), None)
     outcomes = [run.outcome for run in runs if run.session in (session, None)]
     return None if outcomes[-2:] == ["failed", "failed"] else session
-
-
-def _usage(run: Run) -> Usage:
-    return Usage(
-        input_tokens=run.input_tokens,
-        cached_tokens=run.cached_tokens,
-        output_tokens=run.output_tokens,
-        cost_usd=run.cost_usd,
-    )

@@ -8,10 +8,10 @@ from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
 from postroom.queue.todos.model import Todo
 from postroom.runners.job import TASK_FOLLOWS
+from postroom.runners.lineup import program_of
 from postroom.runners.markdown import fenced, quoted
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.permissions import describe_permissions
-from postroom.runners.programs import program_for
 
 PROMPT = """\
 Work on one todo from Postroom's queue {todo.queue}. Nobody watches this session.
@@ -42,7 +42,7 @@ def write_prompt(todo: Todo, runner: Runner, start: StartDecision, *, branch: st
         for each in todo.questions
         if each.answer
     ]
-    program, payload = program_for(runner.program, runner.arguments), json.loads(todo.payload or "null")
+    program, payload = program_of(runner), json.loads(todo.payload or "null")
     task, rules = start.task + _describe_images(start.images, images), [runner.instructions]
     if program.is_known:
         task = task or _describe_payload(payload)
@@ -106,11 +106,22 @@ def _describe_predecessors(todo: Todo) -> str:
 
 def summarize(earlier: Sequence[Run]) -> str:
     """Quote the last run of the first todo, which states the task, and of the most recent ones."""
-    by_todo = {
-        run.todo_id: f"- {run.title} ({run.todo_id}, {run.outcome}): {(run.summary or run.note)[:MAX_QUOTE]}\n"
-        for run in earlier
-        if run.summary or run.branch
-    }
+    by_todo: dict[str, str] = {}
+    for run in earlier:
+        if run.summary or (run.branch and (run.outcome != "released" or run.todo_id not in by_todo)):
+            said = (run.summary or run.note)[:MAX_QUOTE]
+            by_todo[run.todo_id] = f"- {run.title} ({run.todo_id}, {run.outcome}): {said}\n"
     lines = list(by_todo.values())
     heading = "\n# Earlier work on this subject\n\n`git log` shows its commits, and the tool `get_todo` its todos.\n"
-    return heading + "".join(lines[:1] + lines[1:][-RECENT:]) if lines else ""
+    return heading + "".join(lines[:1] + lines[1:][-RECENT:]) + _describe_handover(earlier) if lines else ""
+
+
+def _describe_handover(earlier: Sequence[Run]) -> str:
+    """Say how far an agent got before it was cut off."""
+    last = next((run for run in reversed(earlier) if run.changed or run.outcome != "released"), None)
+    if not (last and last.outcome == "released" and last.base_commit):
+        return ""
+    return (
+        "\nAn agent was interrupted in the middle of this task. Its unfinished work is saved on your branch: "
+        f"read `git diff {last.base_commit[:12]}`, and go on from there.\n"
+    )

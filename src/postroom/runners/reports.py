@@ -36,7 +36,7 @@ class Reports:
                 runner=run.runner,
                 todo_id=run.todo_id,
                 delegate_to=delegate_to,
-                has_mail_hook=program_for(run.program or "").is_known,
+                has_mail_hook=program_for(run.program or "", protocol=run.protocol).has_mail_hook,
             )
             return Caller(name=run.agent, role="agent", token=f"run:{run.agent}", run=scope, trusted_only=True)
         return None

@@ -1,9 +1,9 @@
 -- name: start
 -- Unique indexes allow one unfinished run for each agent, todo and subject.
 insert into runs (id, runner, agent, todo_id, lease_id, started_at, subject, program, repository, workspace, base,
-                  check_command, phase)
+                  check_command, protocol, phase)
 values (:id, :runner, :agent, :todo_id, :lease_id, {now}, :subject, :program, :repository, :workspace, :base,
-        :check_command, 'prepare')
+        :check_command, :protocol, 'prepare')
 on conflict do nothing
 returning id;
 
@@ -109,33 +109,34 @@ select proposals, proposal from run_tokens
 where run_id = :id and proposal is not null;
 
 -- name: add_cost
-insert into runner_costs (runner, day, runs, input_tokens, cached_tokens, output_tokens, cost_usd)
-values (:runner, {now} / 86400000, :runs, :input_tokens, :cached_tokens, :output_tokens, :cost_usd)
-on conflict (runner, day) do update
-set runs = runner_costs.runs + excluded.runs, input_tokens = runner_costs.input_tokens + excluded.input_tokens,
-    cached_tokens = runner_costs.cached_tokens + excluded.cached_tokens,
-    output_tokens = runner_costs.output_tokens + excluded.output_tokens,
-    cost_usd = coalesce(runner_costs.cost_usd + excluded.cost_usd, runner_costs.cost_usd, excluded.cost_usd);
+insert into program_costs (runner, day, program, runs, done, failed, input_tokens, cached_tokens, output_tokens, cost_usd)
+values (:runner, {now} / 86400000, :program, :runs, :done, :failed, :input_tokens, :cached_tokens, :output_tokens, :cost_usd)
+on conflict (runner, day, program) do update
+set runs = program_costs.runs + excluded.runs, done = program_costs.done + excluded.done,
+    failed = program_costs.failed + excluded.failed, input_tokens = program_costs.input_tokens + excluded.input_tokens,
+    cached_tokens = program_costs.cached_tokens + excluded.cached_tokens,
+    output_tokens = program_costs.output_tokens + excluded.output_tokens,
+    cost_usd = coalesce(program_costs.cost_usd + excluded.cost_usd, program_costs.cost_usd, excluded.cost_usd);
 
 -- name: costs
-select * from runner_costs
+select * from program_costs
 where day > {now} / 86400000 - :days
-order by day desc, runner;
+order by day desc, runner, program;
 
 -- name: total_costs
 select runner, cast(sum(runs) as bigint), cast(sum(input_tokens) as bigint), cast(sum(cached_tokens) as bigint),
        cast(sum(output_tokens) as bigint), coalesce(sum(cost_usd), 0)
-from runner_costs
+from program_costs
 group by runner;
 
 -- name: pause
 -- A reset time in the past or over 32 days away is ignored. A longer pause stays. If the same trouble
 -- comes back within five minutes, the pause keeps its start.
-insert into runner_pauses (runner, cause, reason, started_at, ends_at)
-values (:runner, :cause, :reason, {now}, case
+insert into runner_pauses (holder, cause, reason, started_at, ends_at)
+values (:holder, :cause, :reason, {now}, case
   when cast(:ends_at as bigint) between {now} and {now} + 2764800000 then cast(:ends_at as bigint) else {now} + :default_ms
 end)
-on conflict (runner) do update
+on conflict (holder) do update
 set cause = excluded.cause, reason = excluded.reason, ends_at = excluded.ends_at,
     started_at = case when runner_pauses.cause = excluded.cause and runner_pauses.ends_at > {now} - 300000
                  then runner_pauses.started_at else excluded.started_at end
@@ -143,7 +144,7 @@ where excluded.ends_at > runner_pauses.ends_at;
 
 -- name: resume
 delete from runner_pauses
-where runner = :runner;
+where holder {in holders};
 
 -- name: last_outcomes
 select outcome from runs
@@ -153,7 +154,7 @@ limit :limit;
 
 -- name: pauses
 -- Stored pauses, and those that follow from each runner's limits. The one that ends last comes last.
-select runner, cause, reason, started_at, ends_at from runner_pauses
+select holder, cause, reason, started_at, ends_at from runner_pauses
 where ends_at > {now}
 union all
 select runner, 'rate_limit', 'it had all its runs for this hour', max(started_at), min(started_at) + 3600000
@@ -164,8 +165,9 @@ having count(*) >= runs_an_hour
 union all
 select runner, 'budget', 'its daily budget is used up', null, (day + 1) * 86400000
 from {rows: name text, daily_budget_usd float, daily_budget_tokens bigint}
-join runner_costs on runner = name and day = {now} / 86400000
-where cost_usd >= daily_budget_usd or input_tokens + output_tokens >= daily_budget_tokens
+join program_costs on runner = name and day = {now} / 86400000
+group by runner, day, daily_budget_usd, daily_budget_tokens
+having sum(cost_usd) >= daily_budget_usd or sum(input_tokens + output_tokens) >= daily_budget_tokens
 order by 5;
 
 -- name: queues_with_work

@@ -20,8 +20,9 @@ from postroom.queue.todos.model import Outcome, Todo
 from postroom.queue.todos.service import Todos
 from postroom.runners import launch, sandbox
 from postroom.runners.environment import Secrets
-from postroom.runners.fleet import Fleet, Member
-from postroom.runners.job import Environment, RunFiles
+from postroom.runners.fleet import Choice, Fleet, Member
+from postroom.runners.job import Environment, Job, RunFiles
+from postroom.runners.lineup import variants
 from postroom.runners.model import Pause, Run, StartDecision
 from postroom.runners.planning import build_job
 from postroom.runners.prompt import save_images
@@ -79,9 +80,16 @@ class Scheduler:
         running = {run.agent: run for run in await self.store.find("unfinished")}
         self.running, self.pauses = running, await self.store.pauses(runners) if runners else {}
 
-    def environment(self, runner: str) -> Environment:
+    def environment(self, runner: str, position: int = 0) -> Environment:
+        """Return what one of a runner's programs gets. The secrets of all are redacted."""
         member = self.fleet.members.get(runner)
-        return self.secrets.environment(member.settings.environment if member else {})
+        configured = [each.environment for each in variants(member.settings)] if member else [{}]
+        found = [self.secrets.environment(each) for each in configured]
+        secrets = sorted({secret for each in found for secret in each.secrets})
+        return replace(found[min(position, len(found) - 1)], secrets=secrets)
+
+    def _environment_of(self, run: Run) -> Environment:
+        return self.environment(run.runner, Job.read(RunFiles(self.data, run.id).job).position)
 
     def announce(self, runner: str, state: str = "", run_id: str = "") -> None:
         """Wake the schedulers and the open pages. `postroom tail` prints only changes with a state."""
@@ -92,20 +100,18 @@ class Scheduler:
         self._starting = {name: task for name, task in self._starting.items() if not task.done()}
         if fleet.members and time.monotonic() > self._inspect_at:
             self._inspect_at = time.monotonic() + INSPECT_EVERY_S
-            await asyncio.to_thread(fleet.inspect, self.data)
+            await asyncio.to_thread(fleet.inspect, self.data, self.secrets)
         await self.refresh()
         for run in self.running.values():
             if not RunFiles(self.data, run.id).job.exists():
                 await self.db.run("runners.forget", id=run.id)
             elif run.runner not in self._starting:
-                await asyncio.to_thread(
-                    launch.ensure_supervisor, self.data, run.id, partial(self.environment, run.runner)
-                )
+                await asyncio.to_thread(launch.ensure_supervisor, self.data, run.id, partial(self._environment_of, run))
         idle = {
             agent: member
-            for name, member in fleet.members.items()
+            for member in fleet.members.values()
             for agent in member.agents
-            if not (member.fault or name in self.pauses or agent in self.running)
+            if not (member.fault or member.pause(self.pauses) or agent in self.running)
         }
         if not idle:
             return
@@ -121,7 +127,7 @@ class Scheduler:
                     self.todos.get(caller, held[agent]) if agent in held else self._claim(caller, member, queues)
                 )
                 if todo and todo.lease_id:
-                    self._starting[runner.name] = tasks.create_task(_survive(self._start(caller, runner, todo)))
+                    self._starting[runner.name] = tasks.create_task(_survive(self._start(caller, member, todo)))
 
     async def _claim(self, agent: Caller, member: Member, queues: set[str]) -> Todo | None:
         candidates = []
@@ -144,10 +150,12 @@ class Scheduler:
                     return todo
         return None
 
-    async def _start(self, agent: Caller, runner: Runner, todo: Todo) -> None:
+    async def _start(self, agent: Caller, member: Member, todo: Todo) -> None:
+        choice = member.choose(self.pauses) or member.choices[0]  # then the store refuses the start
+        runner = choice.settings
         decision = await self._ask_hook(runner, todo)
         if decision.veto is None:
-            await self._launch(agent, runner, todo, decision)
+            await self._launch(agent, choice, todo, decision)
         elif decision.retry_in_s is None:
             with suppress(Conflict):
                 await self.todos.cancel(Caller(agent.name, "admin"), todo.id, decision.veto)
@@ -163,10 +171,11 @@ class Scheduler:
             logger.exception("the start of %s could not be confirmed", todo.id)
             return StartDecision(veto="its start could not be confirmed; see the daemon's log", retry_in_s=HOOK_RETRY_S)
 
-    async def _launch(self, agent: Caller, runner: Runner, todo: Todo, decision: StartDecision) -> None:
+    async def _launch(self, agent: Caller, choice: Choice, todo: Todo, decision: StartDecision) -> None:
+        runner = choice.settings
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
-        job = build_job(todo=todo, runner=runner, agent=agent.name, data=self.data, earlier=earlier, start=decision)
+        job = build_job(todo=todo, choice=choice, agent=agent.name, data=self.data, earlier=earlier, start=decision)
         job = replace(job, inherited=inherited, private=sorted(self.secrets.files))
         await asyncio.to_thread(job.files.write_job, job)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
@@ -174,8 +183,11 @@ class Scheduler:
             job.files.job.unlink()
             await self._release(agent, todo, note=refusal, delay_s=0)
             return
+        secrets = self.environment(runner.name).secrets  # the settings may have changed meanwhile
         environment = self.secrets.environment(runner.environment)
-        environment = replace(environment, fetch_variables=decision.fetch_variables)
+        environment = replace(
+            environment, secrets=[*environment.secrets, *secrets], fetch_variables=decision.fetch_variables
+        )
         await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
         await asyncio.to_thread(launch.delete_old_files, self.data)
 

@@ -1,7 +1,7 @@
 """Runners as the rest of the daemon sees them: their state, runs and costs, and what a person can do with them."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -14,7 +14,17 @@ from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
-from postroom.runners.model import DailyCost, Run, RunnerStatus, RunnerView, StartDecision, Unroutable
+from postroom.runners.lineup import find_unasked_key, name_of
+from postroom.runners.model import (
+    DailyCost,
+    ProgramView,
+    Run,
+    RunnerStatus,
+    RunnerView,
+    StartDecision,
+    Unroutable,
+    list_authors,
+)
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.redaction import Redactor
 from postroom.runners.reports import Reports
@@ -84,11 +94,11 @@ class Runners:
         return found
 
     async def resume(self, name: str) -> list[RunnerView]:
-        """End a runner's pause early; raise Conflict if a limit in its settings still holds it."""
+        """End the pauses of a runner and its programs; raise Conflict if a limit in its settings still holds it."""
         runner = next((view.runner for view in self.list_runners() if view.name == name), None)
         if runner is None:
             raise NotFound(f"there is no runner {name}", hint="postroom runner list")
-        await self.db.run("runners.resume", runner=runner)
+        await self._store.resume(self._scheduler.fleet.members[runner].holders)
         await self._scheduler.refresh()
         self._scheduler.announce(runner, "resumed")
         if pause := self._scheduler.pauses.get(runner):
@@ -129,14 +139,15 @@ class Runners:
         self._scheduler.announce(run.runner, "stopping", id)
         return run
 
-    def manner_of(self, run: Run, *, message: str, searches: bool) -> Manner:
-        """Return how the present settings of a run's runner want its commits published."""
+    def manner_of(self, runs: Sequence[Run], *, message: str, searches: bool) -> Manner:
+        """Return how the present settings want the commits of a todo's runs published. The newest comes first."""
+        run = runs[0]
         member = self._scheduler.fleet.members.get(run.runner)
         settings = member.settings.model_dump(include={"author", "sign", "sign_off"}) if member else {}
         scanner = member.settings.secret_scanner if member else ""
         return Manner(
             message=self.redactor(run).text(message),  # it may be an issue's title, which no commit had
-            authorship=Authorship(program=Path(run.program or "").name, **settings),
+            authorship=Authorship(programs=list_authors(runs), **settings),
             search=Search(secrets=self._secrets(run), scanner=scanner) if searches else None,
         )
 
@@ -178,16 +189,17 @@ class Runners:
     async def configure(self, runners: list[Runner]) -> None:
         """Use these settings for the next runs. A changed runner gets a new chance at once."""
         scheduler, fleet = self._scheduler, Fleet(runners)
-        await asyncio.to_thread(fleet.inspect, self.data)
+        await asyncio.to_thread(fleet.inspect, self.data, scheduler.secrets)
         before, scheduler.fleet = scheduler.fleet.members, fleet
         for name, member in fleet.members.items():
             if name in before and before[name].settings != member.settings:
-                await self.db.run("runners.resume", runner=name)
+                await self._store.resume(member.holders)
             scheduler.announce(name, "configured")
 
     def _view(self, agent: str, member: Member) -> RunnerView:
         runner = member.settings
-        run, pause = self._scheduler.running.get(agent), self._scheduler.pauses.get(runner.name)
+        run, pauses = self._scheduler.running.get(agent), self._scheduler.pauses
+        pause, chosen = member.pause(pauses), member.choose(pauses)
         status: RunnerStatus
         if run:
             status, state = "running", "is at work"
@@ -197,6 +209,9 @@ class Runners:
             status, state = "paused", f"is paused until {pause.until}: {pause.reason}"
         else:
             status, state = "idle", "waits for work"
+        if chosen and chosen.position and not (member.fault or pause) and (first := member.choices[0].pause(pauses)):
+            state += f" with {name_of(run.program) if run else chosen.name}; "
+            state += f"{name_of(runner.program)} is paused until {first.until}: {first.reason}"
         return RunnerView(
             name=agent,
             runner=runner.name,
@@ -214,4 +229,15 @@ class Runners:
             idle_workspaces=member.kept.workspaces,
             disk_bytes=member.kept.bytes,
             disk_limit_bytes=runner.disk_limit_bytes,
+            programs=[
+                ProgramView(
+                    program=each.settings.program,
+                    account=each.account.description,
+                    permissions=describe_permissions(each.settings),
+                    pause=each.pause(pauses),
+                    fault=each.fault,
+                    unasked_key=find_unasked_key(each.settings, each.account),
+                )
+                for each in member.choices
+            ],
         )

@@ -1,5 +1,6 @@
 """Runs, their tokens, pauses and costs in the database."""
 
+from collections import defaultdict
 from collections.abc import Collection
 from datetime import date, timedelta
 
@@ -7,7 +8,8 @@ from postroom.core.db import Database, Transaction
 from postroom.core.settings import Runner
 from postroom.queue.todos.model import Outcome, Todo
 from postroom.runners.job import Inherited, Job
-from postroom.runners.model import DailyCost, Pause, PauseRequest, Progress, Run
+from postroom.runners.lineup import name_of
+from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
 from postroom.runners.programs import Usage
 
 PAUSE_MS = 900_000
@@ -28,7 +30,7 @@ class RunStore:
 
         async def start(tx: Transaction) -> str | None:
             pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
-            if any(name == runner.name for name, *_ in pauses):
+            if any(holder in (runner.name, job.account_holder, job.own_holder) for holder, *_ in pauses):
                 return "its runner is paused"
             started = await tx.run(
                 "runners.start",
@@ -43,11 +45,12 @@ class RunStore:
                 workspace=job.workspace,
                 base=job.base,
                 check_command=job.check or None,
+                protocol=job.protocol,
             )
             if not started:
                 return "another run has not ended yet"
             await tx.run("runners.add_token", id=job.id, digest=digest)
-            await tx.run("runners.add_cost", runner=job.runner, runs=1, **vars(Usage()))
+            await _count(tx, job.runner, job.program, runs=1)
             return None
 
         return await self.db.transaction(start)
@@ -64,7 +67,7 @@ class RunStore:
                 added = {key: values[key] - getattr(run, key) for key in _TOKENS}
                 added["cost_usd"] = cost and cost - (run.cost_usd or 0)
                 if any(added.values()):
-                    await tx.run("runners.add_cost", runner=run.runner, runs=0, **added)
+                    await _count(tx, run.runner, run.program, **added)
                 if pause:
                     await _pause(tx, run.runner, pause)
 
@@ -76,6 +79,8 @@ class RunStore:
         async def finish(tx: Transaction) -> None:
             ended = await tx.run("runners.finish", id=run.id, outcome=outcome, note=note)
             await tx.run("runners.remove_token", id=run.id)
+            if ended and (stored := ended[0][0]) in ("done", "failed"):
+                await _count(tx, run.runner, run.program, **{stored: 1})
             latest = await tx.run("runners.last_outcomes", runner=run.runner, limit=MAX_FAILURES)
             if ended and [outcome for (outcome,) in latest] == ["failed"] * MAX_FAILURES:
                 await _pause(tx, run.runner, PauseRequest(cause="failures", reason="its last three runs failed"))
@@ -117,6 +122,7 @@ class RunStore:
         return found
 
     async def pauses(self, runners: Collection[Runner]) -> dict[str, Pause]:
+        """Return the pauses by their holders."""
         limits = [runner.model_dump(include=_LIMITS) for runner in runners]
         return {
             runner: Pause(cause=cause, reason=reason, started_at=started_at, ends_at=ends_at)
@@ -124,24 +130,33 @@ class RunStore:
         }
 
     async def costs(self, days: int) -> list[DailyCost]:
+        shares = defaultdict[tuple[str, int], list[ProgramCost]](list)
+        for runner, day, *values in await self.db.run("runners.costs", days=days):
+            shares[runner, day].append(ProgramCost(**dict(zip(ProgramCost.__annotations__, values, strict=True))))
         return [
             DailyCost(
                 runner=runner,
                 day=date(1970, 1, 1) + timedelta(days=day),
-                runs=runs,
-                input_tokens=input,
-                cached_tokens=cached,
-                output_tokens=output,
-                cost_usd=cost,
+                runs=sum(each.runs for each in programs),
+                programs=programs,
+                **vars(sum(map(Usage.of, programs), Usage())),
             )
-            for runner, day, runs, input, cached, output, cost in await self.db.run("runners.costs", days=days)
+            for (runner, day), programs in shares.items()
         ]
+
+    async def resume(self, holders: Collection[str]) -> None:
+        await self.db.run("runners.resume", holders=holders)
+
+
+async def _count(tx: Transaction, runner: str, program: str | None, **added: float | None) -> None:
+    counts = {"runs": 0, "done": 0, "failed": 0, **vars(Usage())} | added
+    await tx.run("runners.add_cost", runner=runner, program=name_of(program), **counts)
 
 
 async def _pause(tx: Transaction, runner: str, pause: PauseRequest) -> None:
     await tx.run(
         "runners.pause",
-        runner=runner,
+        holder=pause.holder or runner,
         cause=pause.cause,
         reason=" ".join(pause.reason.split()),
         ends_at=int(1000 * min(max(pause.resets_at or 0, 0), 1e12)),

@@ -36,7 +36,7 @@ def main(run_id: str, *, was_killed: bool) -> None:
         with suppress(OSError):  # a full disk must not hold up the report
             files.write_report(report)
     if not steps.has_unsaved_work:  # otherwise the next attempt saves it
-        steps.warn(disk.release(steps.job, steps.workspace))
+        steps.warn(disk.release(steps.job, steps.workspace, is_handed_over=bool(report.get("pause"))))
     steps.heartbeat.report(report | {"warnings": steps.seen.warnings})
     try:
         for warning in disk.trim(steps.job):  # after the report, since nobody should wait for it

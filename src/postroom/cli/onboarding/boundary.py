@@ -1,16 +1,17 @@
 """Decide whether a new runner gets the sandbox."""
 
-import os
 from pathlib import Path
 
+from postroom.cli.onboarding.accounts import variables_of
 from postroom.cli.onboarding.dialog import confirm, say
+from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.runners.job import folders_of
-from postroom.runners.programs import program_for
+from postroom.runners.lineup import name_of, program_of, variants
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 
 
-def choose_sandbox(wanted: bool | None, *, program: str, runner: str, data: Path, may_ask: bool) -> bool:
+def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, may_ask: bool) -> bool:
     """Without a flag or a person, it is on only where the program can reach its model from inside."""
     if wanted is False:
         return False
@@ -21,7 +22,8 @@ def choose_sandbox(wanted: bool | None, *, program: str, runner: str, data: Path
         return False
     if wanted:
         return True
-    is_known, works = program_for(program).is_known, not needs_login(program, runner=runner, data=data)
+    first, program = variants(runner)[0], runner.program
+    is_known, works = program_of(first).is_known, not needs_login(first, data)
     if may_ask:
         say("In a sandbox the agent may run anything, but sees none of your files, and reaches only listed hosts.")
         if not works:
@@ -33,6 +35,15 @@ def choose_sandbox(wanted: bool | None, *, program: str, runner: str, data: Path
     return is_known and works
 
 
-def needs_login(program: str, *, runner: str, data: Path) -> bool:
-    known = program_for(program)
-    return known.is_known and not known.has_login(os.environ, folders_of(data, runner).login)
+def needs_login(variant: Runner, data: Path) -> bool:
+    program = program_of(variant)
+    return program.is_known and not program.has_login(variables_of(variant), folders_of(data, variant.name).login)
+
+
+def list_logins(runner: Runner, data: Path) -> list[str]:
+    """Return the commands that give the runner's programs the logins that they lack in its sandbox."""
+    return [
+        f"postroom runner login {runner.name}" + f" --program {name_of(each.program)}" * bool(position)
+        for position, each in enumerate(variants(runner))
+        if runner.sandbox and program_of(each).login and needs_login(each, data)
+    ]

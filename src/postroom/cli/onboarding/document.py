@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import tomlkit
-from tomlkit.items import AoT
+from tomlkit.items import AoT, Table
 
 from postroom.core import settings
 from postroom.core.files import read_text
@@ -39,7 +39,9 @@ def store(file: Path, tables: Tables) -> None:
             if value is None:
                 table.pop(key, None)
             elif table.get(key) != value:
-                table[key] = value
+                if isinstance(table.get(key), AoT | Table):
+                    del table[key]
+                table[key] = _inline(value)
     settings.write(file, tomlkit.dumps(document))
 
 
@@ -48,7 +50,8 @@ def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any]
     if not document.get(kind):
         document.pop(kind, None)
         document[kind] = tomlkit.aot()
-    table = tomlkit.item(present)
+    table = tomlkit.table()
+    table.update({key: _inline(value) for key, value in present.items()})
     for line in SUGGESTED if new and kind == "runner" else ():
         table.add(tomlkit.comment(line))
     tables = document[kind]
@@ -56,3 +59,16 @@ def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any]
         table.add(tomlkit.nl())
         table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
     tables.append(table if isinstance(tables, AoT) else present)
+
+
+def _inline(value: Any) -> Any:
+    """Keep a nested table on its key's line. One with a header would swallow the settings that follow."""
+    if isinstance(value, dict):
+        table = tomlkit.inline_table()
+        table.update({key: _inline(each) for key, each in value.items()})
+        return table
+    if isinstance(value, list) and any(isinstance(each, dict) for each in value):
+        array = tomlkit.array()
+        array.extend(map(_inline, value))
+        return array.multiline(len(value) > 1)
+    return value

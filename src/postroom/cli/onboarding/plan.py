@@ -3,6 +3,7 @@
 import asyncio
 import re
 import shutil
+from collections.abc import Sequence
 from contextlib import suppress
 from itertools import chain, count
 from pathlib import Path
@@ -18,7 +19,8 @@ from postroom.errors import Invalid, NotFound
 from postroom.forges.connect import connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import ForgeKind, Location
-from postroom.runners.programs import KNOWN, program_for
+from postroom.runners.lineup import program_of, variants
+from postroom.runners.programs import KNOWN, Program, program_for
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import find_upstream
 from postroom.sources.settings import SettingsFile, load_settings_file
@@ -59,6 +61,8 @@ class Plan:
         self.token_file = data.absolute() / "tokens" / self.name
         self.tables: dict[str, dict[str, Any]] = {}
         """The new tables, or the changes to those that exist. A value of None removes a setting."""
+        self._suggested: list[list[str]] = []
+        """The arguments that this plan has chosen, and so may replace."""
 
     def add_source(self, credential: Credential) -> None:
         self.tables["source"] = {
@@ -101,23 +105,46 @@ class Plan:
     def set_permissions(self, check: str, setup: str) -> None:
         """Allow what these commands need, unless the user has chosen the arguments."""
         runner, before = self.planned_runner, self.runner
-        program = program_for(runner.program)
-        if not (before and before.arguments) or program.is_suggested(before.arguments, before.check, before.setup):
-            self.set_runner(arguments=(not runner.sandbox and program.suggest_arguments(check, setup)) or None)
+        programs, old = (
+            [program_of(each) for each in variants(runner)],
+            (before.check, before.setup) if before else ("", ""),
+        )
+
+        def suggest(program: Program) -> list[str]:
+            is_chosen = (
+                before
+                and program.arguments
+                and not (program.is_suggested(program.arguments, *old) or program.arguments in self._suggested)
+            )
+            arguments = (
+                program.arguments if is_chosen else [] if runner.sandbox else program.suggest_arguments(check, setup)
+            )
+            self._suggested += [arguments] * (not is_chosen)
+            return arguments
+
+        self.set_runner(arguments=suggest(programs[0]) or None)
+        if runner.fallback:
+            entries = [
+                each.model_dump(exclude_unset=True, exclude={"arguments"})
+                | ({"arguments": arguments} if arguments else {})
+                for each, arguments in zip(runner.fallback, map(suggest, programs[1:]), strict=True)
+            ]
+            self.set_runner(fallback=entries)
+        if not (before and before.allow_tools) or before.allow_tools in [each.suggest_tools(*old) for each in programs]:
+            tools = [] if runner.sandbox else max((each.suggest_tools(check, setup) for each in programs), key=len)
+            self.set_runner(allow_tools=tools or None)
 
     def add_runner(self, checkout: Checkout, *, program: str | None, commands: Commands) -> None:
         """Without `program`, take the first known one that is installed."""
-        names = [program] if program else list(KNOWN)
-        if not (found := next(filter(shutil.which, names), None)):
-            hint = "install an agent program, or name one: postroom init --program PATH"
-            raise NotFound(f"there is no {' or '.join(names)} on the PATH", hint=hint)
+        found = find_program([program] if program else list(KNOWN))
         table = {
             "name": self.name,
             "queues": [self.queue],
             "repository": str(checkout.root),
             "serves": [self.location.repository],
             "base": checkout.base,
-            "program": str(Path(found).absolute()) if "/" in found else found,
+            "program": found,
+            "protocol": program_for(found).protocol == "acp" and "acp",  # so that it stays with `arguments`
             "arguments": program_for(found).suggest_arguments(commands.check, commands.setup),
             "directory": checkout.directory,
             **NEWER_FOR_RUNNER,
@@ -140,6 +167,14 @@ class Plan:
         if not credential.reference:
             settings.write(self.token_file, f"{credential.token}\n")
         document.store(self.file, self.changes)
+
+
+def find_program(names: Sequence[str]) -> str:
+    """Return the first of these that is installed."""
+    if not (found := next(filter(shutil.which, names), None)):
+        hint = "install an agent program, or name one: postroom init --program PATH"
+        raise NotFound(f"there is no {' or '.join(names)} on the PATH", hint=hint)
+    return str(Path(found).absolute()) if "/" in found else found
 
 
 async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:

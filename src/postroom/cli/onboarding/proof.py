@@ -11,6 +11,7 @@ from postroom.cli import output
 from postroom.cli.onboarding.dialog import say
 from postroom.core.settings import Runner, Settings, read
 from postroom.runners.environment import Secrets
+from postroom.runners.lineup import variants
 from postroom.runners.supervision.shell import describe_refusal
 from postroom.runners.trial.model import Outcome, Request
 from postroom.runners.trial.process import run_trial
@@ -42,6 +43,7 @@ def prove(
         check=written.get("check"),
         program=runner.program,
         arguments=runner.arguments,
+        protocol=variants(runner)[0].protocol,
         wrapper=runner.wrapper,
         sandbox=runner.sandbox,
         allow_hosts=runner.allow_hosts,

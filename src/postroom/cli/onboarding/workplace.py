@@ -10,6 +10,7 @@ from postroom.cli.onboarding import boundary, commands, proof
 from postroom.cli.onboarding.dialog import confirm, say
 from postroom.cli.onboarding.plan import Plan
 from postroom.core.settings import Settings
+from postroom.runners.lineup import variants
 from postroom.runners.project import Project
 from postroom.runners.trial.model import Commands, Outcome
 from postroom.runners.workspaces.git import Git
@@ -29,9 +30,7 @@ class Workplace:
         """Plan what can be said without running anything. Return the check."""
         plan, runner = self.plan, self.plan.planned_runner
         if sandbox is not None or not (runner.wrapper or "sandbox" in runner.model_fields_set):
-            is_on = boundary.choose_sandbox(
-                sandbox, program=runner.program, runner=runner.name, data=self.settings.data, may_ask=self.may_ask
-            )
+            is_on = boundary.choose_sandbox(sandbox, runner=runner, data=self.settings.data, may_ask=self.may_ask)
             plan.set_runner(sandbox=is_on or sandbox, **{"wrapper": None} if is_on else {})
         project = Project()
         with suppress(OSError):  # the trial names the mistake
@@ -72,7 +71,7 @@ class Workplace:
 
     def _may_ask_agent(self) -> bool:
         runner = self.plan.planned_runner
-        if runner.sandbox and boundary.needs_login(runner.program, runner=runner.name, data=self.settings.data):
+        if runner.sandbox and boundary.needs_login(variants(runner)[0], self.settings.data):
             say("After `postroom runner login`, `postroom init --update` can let the agent find the commands.")
             return False
         return self.may_ask and confirm(f"Let {runner.program} find the commands? That uses its model.", default=True)

@@ -79,16 +79,16 @@ where todo_id = :todo_id
 order by id;
 
 -- name: cost_so_far
-select cost_usd from ledger_rounds where todo_id = :todo_id;
+select counted from ledger_rounds where todo_id = :todo_id;
 
 -- name: save_round
 insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code,
-                           evidence, created_at)
+                           evidence, created_at, counted)
 values (:todo_id, :subject, :title, :state, :program, :runs, :tokens, :cost_usd, :check_command, :check_exit_code,
-        :evidence, :created_at)
+        :evidence, :created_at, :counted)
 on conflict (todo_id) do update
 set title = :title, state = :state, program = :program, runs = :runs, tokens = :tokens, cost_usd = :cost_usd,
-    check_command = :check_command, check_exit_code = :check_exit_code, evidence = :evidence;
+    check_command = :check_command, check_exit_code = :check_exit_code, evidence = :evidence, counted = :counted;
 
 -- name: add_totals
 insert into ledger_totals (repository, program, merged, closed, merge_ms, cost_usd)
@@ -101,7 +101,8 @@ set merged = ledger_totals.merged + excluded.merged, closed = ledger_totals.clos
 select * from ledger_totals order by repository, program;
 
 -- name: rounds
-select * from ledger_rounds where subject {in subjects}
+select todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code, evidence, created_at
+from ledger_rounds where subject {in subjects}
 order by created_at, todo_id;
 
 -- name: pulls

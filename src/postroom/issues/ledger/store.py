@@ -1,5 +1,7 @@
 """Write the ledger, in the transaction of what it records."""
 
+import json
+from collections import defaultdict
 from pathlib import PurePath
 
 from postroom.core.db import Database, Transaction
@@ -36,10 +38,12 @@ class Ledger:
         await self.touch(origin, todo)
         runs = await self._db.run("ledger.runs", todo_id=todo.id)
         path, _, _, command, code, evidence = runs[-1] if runs else ("", 0, None, None, None, "[]")
-        program, costs = PurePath(path or "").name, [cost for _, _, cost, *_ in runs if cost is not None]
-        counted = (
-            sum(cost or 0 for (cost,) in await self._db.run("ledger.cost_so_far", todo_id=todo.id)) if costs else 0
-        )
+        program, costs = PurePath(path or "").name, defaultdict[str, float](float)
+        for path, _, cost, *_ in runs:
+            if cost is not None:
+                costs[PurePath(path or "").name] += cost
+        stored = await self._db.run("ledger.cost_so_far", todo_id=todo.id) if costs else []
+        counted = json.loads(stored[0][0]) if stored else {}
         await self._db.run(
             "ledger.save_round",
             todo_id=todo.id,
@@ -49,14 +53,16 @@ class Ledger:
             program=program,
             runs=len(runs),
             tokens=sum(tokens for _, tokens, *_ in runs),
-            cost_usd=sum(costs) if costs else None,
+            cost_usd=sum(costs.values()) if costs else None,
+            counted=json.dumps(costs),
             check_command=command,
             check_exit_code=code,
             evidence=evidence,
             created_at=todo.created_at,
         )
-        if added := sum(costs) - counted:
-            await self._add_totals(origin.repository, program, cost_usd=added)
+        for name, cost in sorted(costs.items()):
+            if added := cost - counted.get(name, 0):
+                await self._add_totals(origin.repository, name, cost_usd=added)
 
     async def note_pull(self, pull: OwnPull, state: PullState, *, at: int) -> None:
         """Count the change of a pull request from its stored state to a new one."""

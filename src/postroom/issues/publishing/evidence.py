@@ -1,11 +1,10 @@
 """Postroom's own part of a pull request's description. The rest belongs to the agent, and then to people."""
 
 from collections.abc import Sequence
-from pathlib import PurePath
 
 from postroom.forges.markup import MAX_BODY, code_block, code_span, quote
 from postroom.runners.evidence.model import Finding
-from postroom.runners.model import Run
+from postroom.runners.model import Run, list_authors
 
 START, END = "<!-- postroom evidence -->", "<!-- /postroom evidence -->"
 MARKS = {"good": "✅", "warning": "⚠️", "note": "▫️"}
@@ -26,7 +25,7 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
         for each in run.evidence
         if each.output
     ]
-    programs = ", ".join(dict.fromkeys(code_span(PurePath(each.program or "").name) for each in reversed(runs)))
+    programs = ", ".join(map(code_span, list_authors(runs)))
     details.append(f"Written by {programs}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     items = "\n".join(f"- {each}" for each in lines)
     return "\n\n".join([START, f"### Checked by Postroom at {commit}", items, fold("Details", *details), END])

@@ -6,14 +6,29 @@ The package imports only the standard library, because every run loads it before
 from collections.abc import Sequence
 from pathlib import PurePath
 
+from postroom.runners.programs.acp.program import AcpProgram
 from postroom.runners.programs.base import Parser, Program
 from postroom.runners.programs.claude import ClaudeCode
 from postroom.runners.programs.codex import Codex
+from postroom.runners.programs.copilot import Copilot
 from postroom.runners.programs.custom import CustomProgram
-from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Result, Trouble, TroubleKind, Usage
+from postroom.runners.programs.gemini import Gemini
+from postroom.runners.programs.model import (
+    Account,
+    Denial,
+    Entry,
+    EntryKind,
+    Invocation,
+    Result,
+    Trouble,
+    TroubleKind,
+    Usage,
+)
 from postroom.runners.programs.opencode import Opencode
+from postroom.runners.programs.qwen import Qwen
 
 __all__ = [
+    "Account",
     "Denial",
     "Entry",
     "EntryKind",
@@ -27,24 +42,37 @@ __all__ = [
     "program_for",
 ]
 
-KNOWN: dict[str, type[Program]] = {"claude": ClaudeCode, "codex": Codex, "opencode": Opencode}
+KNOWN: dict[str, type[Program]] = {
+    "claude": ClaudeCode,
+    "codex": Codex,
+    "opencode": Opencode,
+    "gemini": Gemini,
+    "copilot": Copilot,
+    "qwen": Qwen,
+}
 
 
 def program_for(
     executable: str,
     arguments: Sequence[str] = (),
     *,
+    protocol: str | None = None,
     repository: str | None = None,
     workspace: str = "",
     attachments: str = "",
     is_sandboxed: bool = False,
+    allow_tools: Sequence[str] = (),
 ) -> Program:
-    """Return the adapter for a runner's `program` setting, chosen by the executable's file name."""
-    return KNOWN.get(PurePath(executable).name, CustomProgram)(
+    """Return the adapter for a runner's `program` setting, chosen by the executable's file name and the `protocol`."""
+    adapter = KNOWN.get(PurePath(executable).name, CustomProgram)
+    if protocol and protocol != adapter.protocol:
+        adapter = AcpProgram if protocol == "acp" else CustomProgram
+    return adapter(
         executable,
         arguments,
         repository=repository,
         workspace=workspace,
         attachments=attachments,
         is_sandboxed=is_sandboxed,
+        allow_tools=allow_tools,
     )

@@ -4,13 +4,15 @@ import re
 import shlex
 import sys
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import ClassVar
 
 from postroom.runners.programs.events import Event
 from postroom.runners.programs.model import (
     NO_USAGE,
+    Account,
     Denial,
     Entry,
     EntryKind,
@@ -44,6 +46,8 @@ class Parser:
         """Set as soon as it is pointless to wait for the program."""
         self.usage = NO_USAGE
         """The usage of this invocation so far."""
+        self.awaits_model = False
+        """Whether the program is known to run no tool, so that only the model can keep it silent."""
         self._spent = spent
         self._suspected: Trouble | None = None
         """Trouble that the program may overcome by retrying. It counts if no answer from the model follows."""
@@ -77,6 +81,7 @@ class Parser:
             trouble=None if succeeded or session_lost else self.trouble or self._suspected,
             denials=tuple(self._denials),
             advice=f"permission denied for {denied}. {ADVICE} {self._allowing_setting()}" if denied else "",
+            last_message=self._message,
         )
 
     def _read_event(self, event: Event) -> bool:
@@ -119,9 +124,16 @@ class Program(ABC):
     """An agent program with a runner's arguments."""
 
     is_known: ClassVar[bool] = True
-    """Whether the program gets Postroom's MCP tools and mail hook, reports its progress and can resume."""
+    """Whether the program gets Postroom's MCP tools, reports its progress and can resume."""
+    has_mail_hook: ClassVar[bool] = True
+    protocol: ClassVar[str | None] = None
+    """As in a runner's settings. None for a program that has an adapter of its own."""
     parser_class: ClassVar[type[Parser]]
     login: ClassVar[Login | None] = None
+    conversations: ClassVar[str] = ""
+    """Without a `login`, the folder in the home that setup and check must not see."""
+    key: ClassVar[str] = "ANTHROPIC_API_KEY or OPENAI_API_KEY"
+    """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
     """What keeps a reviewer from writing."""
 
@@ -134,6 +146,7 @@ class Program(ABC):
         workspace: str = "",
         attachments: str = "",
         is_sandboxed: bool = False,
+        allow_tools: Sequence[str] = (),
     ) -> None:
         self.executable = executable
         self.arguments = list(arguments)
@@ -145,6 +158,7 @@ class Program(ABC):
         """A folder outside the workspace that the agent must be able to read, or ""."""
         self.is_sandboxed = is_sandboxed
         """Whether it runs in Postroom's sandbox, where it may do everything."""
+        self.allow_tools = list(allow_tools)
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -159,6 +173,10 @@ class Program(ABC):
 
     def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
         """Return the arguments that let the program work without a sandbox: edit files, and use the project's tools."""
+        return []
+
+    def suggest_tools(self, check: str, setup: str = "") -> list[str]:
+        """Return the same as entries of `allow_tools`, if the program follows these."""
         return []
 
     def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
@@ -182,9 +200,36 @@ class Program(ABC):
 
         `logins` is the runner's folder that has `login.folder`. The agent writes there, so no file of it is read.
         """
-        is_logged_in = bool(self.login and (logins / self.login.folder / self.login.files[0]).is_file())
-        self._equip(outfit := Outfit(given=variables, is_logged_in=is_logged_in))
+        self._equip(outfit := Outfit(given=variables, is_logged_in=self._is_logged_in(logins)))
         return outfit
+
+    def _is_logged_in(self, logins: Path) -> bool:
+        return bool(self.login and (logins / self.login.folder / self.login.files[0]).is_file())
+
+    def account(self, variables: Mapping[str, str], logins: Path) -> Account:
+        """Return who pays if the program gets these variables. `logins` counts only in the sandbox."""
+        try:
+            first, *others = self._find_accounts(Outfit(given=variables, is_logged_in=False))
+            if first.is_login and self.is_sandboxed:
+                return self._find_account_inside(self.outfit(variables, logins), logins)
+        except (OSError, ValueError) as error:
+            return Account(description=f"an unknown account, since {error}", is_found=False)
+        replaced = (each.description for each in others if each.is_subscription and first.variable)
+        return replace(first, replaces=next(replaced, ""))
+
+    def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
+        """Yield at least one account, in the order in which the program prefers them."""
+        identity = (self.executable, *self.arguments)
+        yield Account(description="whatever account it is set up with", identity=identity, is_found=False)
+
+    def _find_account_inside(self, outfit: Outfit, logins: Path) -> Account:
+        """The sandbox lacks the user's login."""
+        for relay in () if outfit.is_logged_in else outfit.relays.values():
+            return Account.of_key(
+                "your settings or variables", "".join(relay.keys.values()), relay.url, is_exported=False
+            )
+        description = "the sandbox's own login" + ", which is still missing" * (not outfit.is_logged_in)
+        return Account(description=description, identity=(str(logins),), is_login=True, is_found=outfit.is_logged_in)
 
     def has_login(self, variables: Mapping[str, str], logins: Path) -> bool:
         """Return whether the program can reach its model from the sandbox."""

@@ -3,7 +3,7 @@
 import json
 import re
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from postroom.runners.programs import claude_settings, mail
@@ -20,6 +20,7 @@ from postroom.runners.programs.claude_rules import describe_suggested, narrowest
 from postroom.runners.programs.events import Event, describe_call, describe_content
 from postroom.runners.programs.model import (
     NO_USAGE,
+    Account,
     Denial,
     Entry,
     EntryKind,
@@ -140,8 +141,8 @@ class ClaudeCode(Program):
         folder=".claude",
         files=(".credentials.json", ".claude.json"),
         variable="CLAUDE_CONFIG_DIR",
-        key="ANTHROPIC_API_KEY",
     )
+    key = "ANTHROPIC_API_KEY"
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
@@ -188,6 +189,9 @@ class ClaudeCode(Program):
 
     def _equip(self, outfit: Outfit) -> None:
         claude_settings.equip(outfit, self.repository)
+
+    def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
+        return claude_settings.find_accounts(outside)
 
     def permissions(self) -> str:
         """Describe the permission mode."""
@@ -253,7 +257,7 @@ def _block_entry(block: Event) -> Entry:
 
 def _describe_retry(event: Event) -> str:
     status = event["error_status"].count
-    return f"HTTP {status} ({event['error'].text})" if status else "connection error"
+    return f"{f'HTTP {status}' if status else 'connection error'} ({event['error'].text})"
 
 
 def _api_usage(usage: Event) -> Usage:

@@ -2,13 +2,15 @@
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from postroom.runners.programs.events import Event, read_json
-from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, Outfit
+from postroom.runners.programs.model import Account
+from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, Outfit, parse_headers
 
 REJECTED = "disabledMcpjsonServers"
 SUBSCRIPTION = "CLAUDE_CODE_OAUTH_TOKEN"
@@ -21,7 +23,12 @@ _MODEL_VARIABLE = re.compile(
     r"(ANTHROPIC|CLAUDE_CODE)_(\w*(MODEL|BASE_URL|PROJECT_ID|TOKENS|EFFORT_LEVEL)|(USE|DISABLE)_\w+)"
     r"|API_TIMEOUT_MS|MAX_THINKING_TOKENS|(AWS|CLOUD_ML)_REGION"
 )
-_CLOUDS = ("CLAUDE_CODE_USE_BEDROCK", "CLAUDE_CODE_USE_VERTEX", "CLAUDE_CODE_USE_FOUNDRY")
+_CLOUDS = {
+    "CLAUDE_CODE_USE_BEDROCK": ("Amazon Bedrock", "AWS_PROFILE"),
+    "CLAUDE_CODE_USE_VERTEX": ("Google Vertex AI", "ANTHROPIC_VERTEX_PROJECT_ID"),
+    "CLAUDE_CODE_USE_FOUNDRY": ("Microsoft Foundry", "ANTHROPIC_FOUNDRY_RESOURCE"),
+}
+"""By its switch, each provider's name and the variable that chooses an account there."""
 _PATH_RULE = re.compile(r"(Read|Edit|Write)\((~?/.*)\)")
 
 
@@ -92,11 +99,38 @@ def local_instructions(places: Places) -> str:
     return "\n".join(texts)
 
 
+def read_user_settings(outside: Outfit) -> tuple[Event, dict[str, str]]:
+    """Also return the variables in them, which replace those of the environment."""
+    user = read_json(outside.place("CLAUDE_CONFIG_DIR", ".claude") / "settings.json")
+    return user, {name: str(value.value) for name, value in user["env"].members.items()}
+
+
+def find_accounts(outside: Outfit) -> Iterator[Account]:
+    """With `-p`, a key beats the subscription even if the user has declined it in the terminal."""
+    user, own = read_user_settings(outside)
+    given = {**outside.given, **own}
+    for switch, (provider, variable) in _CLOUDS.items():
+        if given.get(switch, "") not in ("", "0"):
+            which = f" ({variable}={given[variable]})" if given.get(variable) else ""
+            yield Account(description=f"{provider}{which}, billed by use", identity=(provider, which))
+    for name in reversed(ANTHROPIC_KEYS):
+        if given.get(name):
+            place = f"Claude Code's settings.json ({name})" if name in own else name
+            yield Account.of_key(place, given[name], given.get("ANTHROPIC_BASE_URL", ""), is_exported=name not in own)
+    if helper := user["apiKeyHelper"].text:
+        yield Account.of_key("the output of its apiKeyHelper", helper, is_exported=False)
+    if token := given.get(SUBSCRIPTION):
+        yield Account(description=f"the Claude subscription in {SUBSCRIPTION}", identity=(token,), is_subscription=True)
+    state = read_json(file := outside.place("CLAUDE_CONFIG_DIR", "") / ".claude.json")
+    kind = "Console account, billed by use," if state["primaryApiKey"] else "Claude subscription"
+    login = Account.of_login(file, kind, state["oauthAccount"]["emailAddress"].text)
+    yield replace(login, is_subscription=False) if state["primaryApiKey"] else login
+
+
 def equip(outfit: Outfit, repository: str | None) -> None:
     """Pass on the model, the provider and what the user forbids."""
-    user = read_json(outfit.place("CLAUDE_CONFIG_DIR", ".claude") / "settings.json")
+    user, own = read_user_settings(outfit)
     project = read_json(outfit.place("CLAUDE_CONFIG_DIR", "") / ".claude.json")["projects"][repository or ""]
-    own = {name: str(value.value) for name, value in user["env"].members.items()}
     given = outfit.given = {**outfit.given, **own}
     outfit.variables |= {name: value for name, value in own.items() if _MODEL_VARIABLE.fullmatch(name)}
     outfit.variables["CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC"] = "1"
@@ -106,8 +140,7 @@ def equip(outfit: Outfit, repository: str | None) -> None:
         "skipWebFetchPreflight": True,  # it asks Anthropic, whereas here the proxy decides
     }
     outfit.files[".claude/settings.json"] = json.dumps(settings)
-    lines = (line.partition(":") for line in given.get(HEADERS, "").splitlines())
-    headers = {name.strip(): value.strip() for name, colon, value in lines if colon}
+    headers = parse_headers(given.get(HEADERS, ""))
     if not outfit.relay_variables("anthropic", "ANTHROPIC_BASE_URL", ANTHROPIC_URL, ANTHROPIC_KEYS, headers):
         outfit.variables |= {name: given[name] for name in (SUBSCRIPTION, HEADERS) if given.get(name)}
         outfit.needs_login = not (outfit.is_logged_in or given.get(SUBSCRIPTION))

@@ -3,7 +3,7 @@
 import json
 import re
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
@@ -11,7 +11,7 @@ from pathlib import Path
 from postroom.runners.programs import codex_settings, mail
 from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value, without_options
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
-from postroom.runners.programs.model import Entry, EntryKind, Invocation, Login, Usage
+from postroom.runners.programs.model import Account, Entry, EntryKind, Invocation, Login, Usage
 from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
@@ -49,6 +49,7 @@ class CodexParser(Parser):
             case "turn.failed":
                 self._turn_ended, self._error = False, event["error"]["message"].text
                 self._suspected = self.trouble = classify(self._error, resets_at=_reset_time(self._error))
+                self._session_lost |= "ran out of room in the model's context window" in self._error
             case "turn.completed":
                 self._turn_ended = True
                 self._read_usage(event["usage"])
@@ -80,8 +81,8 @@ class Codex(Program):
         folder=".codex",
         files=("auth.json",),
         variable="CODEX_HOME",
-        key="CODEX_API_KEY",
     )
+    key = "CODEX_API_KEY"
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hook, and disable the user's own entry and the plugin from `postroom setup`.
@@ -115,6 +116,9 @@ class Codex(Program):
 
     def _equip(self, outfit: Outfit) -> None:
         codex_settings.equip(outfit, self.arguments)
+
+    def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
+        return codex_settings.find_accounts(outside, self.arguments)
 
     def permissions(self) -> str:
         """Describe the sandbox. By default Codex writes in a trusted repository, but not in a clone of it."""
@@ -174,6 +178,8 @@ def _started_entries(item: Event) -> list[Entry]:
         case "mcp_tool_call":
             tool = f"{item['server'].text}.{item['tool'].text}"
             return [Entry(EntryKind.TOOL_CALL, describe_arguments(item["arguments"]), tool=tool)]
+        case "collab_tool_call":
+            return [Entry(EntryKind.TOOL_CALL, item["prompt"].text, tool=item["tool"].text)]
     return []
 
 
@@ -184,9 +190,12 @@ def _completed_entries(item: Event) -> list[Entry] | None:
             return [Entry(EntryKind.TEXT, item["text"].text)]
         case "command_execution":
             status = f"\nexit code {item['exit_code'].count}" if item["exit_code"].count else ""
+            status = "the command was not allowed" if item["status"].text == "declined" else status
             return [Entry(outcome, (item["aggregated_output"].text.rstrip() + status).lstrip("\n"))]
         case "mcp_tool_call":
             return [Entry(outcome, item["error"]["message"].text or describe_content(item["result"]["content"]))]
+        case "collab_tool_call":
+            return [Entry(outcome, agent["message"].text) for agent in item["agents_states"].items]
         case "file_change":
             changes = "\n".join(f"{change['kind'].text} {change['path'].text}" for change in item["changes"].items)
             failure = [Entry(outcome, "the patch was not applied")] if outcome is EntryKind.ERROR else []

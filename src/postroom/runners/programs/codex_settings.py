@@ -1,13 +1,17 @@
 """Codex's settings in the sandbox: the user's model and provider, without keys, hooks or MCP servers."""
 
+import base64
 import json
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from postroom.runners.programs.base import option_value, option_values
 from postroom.runners.programs.events import Event, merged, read_json
+from postroom.runners.programs.model import Account
 from postroom.runners.programs.outfit import CHATGPT_URLS, OPENAI_URL, Outfit, placeholder
 
 PREFERENCES = (
@@ -29,13 +33,43 @@ FIXED = {
 KEY = "POSTROOM_MODEL_KEY"
 
 
-def equip(outfit: Outfit, arguments: Sequence[str]) -> None:
-    home = outfit.place("CODEX_HOME", ".codex")
+def _read_settings(home: Path, arguments: Sequence[str]) -> Event:
     layers = [] if "--ignore-user-config" in arguments else [_read(home / "config.toml")]
     if profile := option_value(arguments, "--profile", "-p"):
         layers.append(_read(home / f"{profile}.config.toml"))
+    return merged(*layers, *map(_read_override, option_values(arguments, "-c", "--config")))
+
+
+def find_accounts(outside: Outfit, arguments: Sequence[str]) -> Iterator[Account]:
+    """`codex exec` prefers CODEX_API_KEY to the login, and ignores OPENAI_API_KEY."""
+    home = outside.place("CODEX_HOME", ".codex")
+    user = _read_settings(home, arguments)
+    name = "oss" if "--oss" in arguments else user["model_provider"].text or "openai"
+    if name != "openai" and not (provider := user["model_providers"][name])["requires_openai_auth"]:
+        variable = provider["env_key"].text
+        identity = (name, provider["base_url"].text, outside.given.get(variable, ""))
+        yield Account(
+            description=f"its provider {name}" + f", with the key in {variable}" * bool(variable), identity=identity
+        )
+    yield from outside.keys("CODEX_API_KEY")
+    login = read_json(file := home / "auth.json")
+    if (key := login["OPENAI_API_KEY"].text) and not login["tokens"]:
+        yield replace(Account.of_key(str(file), key, is_exported=False), is_login=True)
+    yield Account.of_login(file, "ChatGPT subscription", _name_user(login["tokens"]))
+
+
+def _name_user(tokens: Event) -> str:
+    with suppress(ValueError, IndexError):
+        claims = base64.urlsafe_b64decode(tokens["id_token"].text.split(".")[1] + "==")
+        return Event(json.loads(claims))["email"].text or "its user"
+    return "its user" if tokens else ""
+
+
+def equip(outfit: Outfit, arguments: Sequence[str]) -> None:
+    home = outfit.place("CODEX_HOME", ".codex")
+    user = _read_settings(home, arguments)
+    if profile := option_value(arguments, "--profile", "-p"):
         outfit.files[f".codex/{profile}.config.toml"] = ""
-    user = merged(*layers, *map(_read_override, option_values(arguments, "-c", "--config")))
     settings = user.pick(*PREFERENCES) | FIXED
     name = user["model_provider"].text or "openai"
     if provider := user["model_providers"][name]:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from postroom.runners.programs.base import Parser, Program
 from postroom.runners.programs.model import Invocation
-from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, OPENAI_KEYS, OPENAI_URL, Outfit
+from postroom.runners.programs.outfit import Outfit
 
 
 class CustomParser(Parser):
@@ -23,7 +23,8 @@ class CustomParser(Parser):
 class CustomProgram(Program):
     """Any executable that Postroom has no adapter for."""
 
-    is_known = False
+    is_known = has_mail_hook = False
+    protocol = "stdin"
     parser_class = CustomParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -35,6 +36,4 @@ class CustomProgram(Program):
         return "all that you may do"
 
     def _equip(self, outfit: Outfit) -> None:
-        """Serve the variables that the providers' SDKs read."""
-        outfit.relay_variables("anthropic", "ANTHROPIC_BASE_URL", ANTHROPIC_URL, ANTHROPIC_KEYS)
-        outfit.relay_variables("openai", "OPENAI_BASE_URL", OPENAI_URL, OPENAI_KEYS)
+        outfit.relay_sdk_variables()

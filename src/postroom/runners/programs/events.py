@@ -2,6 +2,7 @@
 
 import difflib
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +11,7 @@ from postroom.runners.programs.model import Entry, EntryKind
 MAX_COMPARED_LINES = 500
 MAX_NUMBER = 10**12
 MAIN_ARGUMENTS = ("command", "pattern", "file_path", "filePath", "url", "query")
+_COMMENT_OR_COMMA = (r"//[^\n]*|/\*.*?\*/", r",(?=\s*[\]}])")
 
 
 class Event:
@@ -85,6 +87,21 @@ def read_json(file: Path) -> Event:
         return Event(None)
 
 
+def read_jsonc(file: Path) -> Event:
+    """Read settings that a person writes; raise ValueError if they are broken."""
+    return parse_jsonc(file.read_text("utf-8-sig").strip() or "{}", str(file)) if file.is_file() else Event(None)
+
+
+def parse_jsonc(text: str, name: str) -> Event:
+    """Parse JSON with comments and trailing commas."""
+    for pattern in _COMMENT_OR_COMMA:
+        text = re.sub(rf'("(?:[^"\\]|\\.)*")|{pattern}', lambda found: found[1] or "", text, flags=re.DOTALL)
+    try:
+        return Event(json.loads(text))
+    except ValueError as error:
+        raise ValueError(f"{name} must be a JSON object: {error}") from None
+
+
 def describe_arguments(arguments: Event) -> str:
     """Return a tool call's main argument, such as the command or file, or else all arguments as JSON."""
     for name in MAIN_ARGUMENTS:
@@ -99,12 +116,12 @@ def describe_call(tool: str, arguments: Event) -> Entry:
     for edit in arguments["edits"].items or [arguments]:
         old = edit["old_string"].text or edit["oldString"].text
         new = edit["new_string"].text or edit["newString"].text or edit["content"].text
-        lines += _compare(old.splitlines(), new.splitlines())
+        lines += compare(old.splitlines(), new.splitlines())
     is_edit = arguments["file_path"] or arguments["filePath"]
     return Entry(EntryKind.TOOL_CALL, describe_arguments(arguments), tool, "\n".join(lines) if is_edit else "")
 
 
-def _compare(old: list[str], new: list[str]) -> list[str]:
+def compare(old: list[str], new: list[str]) -> list[str]:
     if len(old) + len(new) > MAX_COMPARED_LINES:  # matching takes quadratic time
         return [*(f"-{line}" for line in old), *(f"+{line}" for line in new)]
     return list(difflib.unified_diff(old, new, n=MAX_COMPARED_LINES, lineterm=""))[3:]

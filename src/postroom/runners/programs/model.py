@@ -1,6 +1,6 @@
 """The values that program adapters return."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 
@@ -24,6 +24,11 @@ class Usage:
     """All output tokens, including reasoning."""
     cost_usd: float | None = None
     """None if the program reported no cost."""
+
+    @classmethod
+    def of(cls, record: object) -> "Usage":
+        """Return the usage of something that has the same fields."""
+        return cls(**{name: getattr(record, name) for name in vars(NO_USAGE)})
 
     def __add__(self, other: "Usage") -> "Usage":
         """Return the sum, whose cost is None only if both costs are."""
@@ -100,11 +105,47 @@ class Result:
     usage: Usage
     """Of this invocation alone, also in a resumed conversation."""
     session_lost: bool
-    """Whether the conversation to resume no longer exists, so that the program did nothing."""
+    """Whether the conversation no longer exists, or cannot be continued."""
     trouble: Trouble | None
     denials: tuple[Denial, ...]
     advice: str
     """Names the denials and the narrowest setting that allows them. Empty without denials."""
+    last_message: str = ""
+    """What the agent said last, also if its turn then broke off."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Account:
+    """Who pays for a program's model."""
+
+    description: str
+    identity: tuple[str, ...] = field(default=(), repr=False)
+    """Equal for the same account. It may hold a key."""
+    variable: str = ""
+    """The exported variable with its API key."""
+    is_login: bool = False
+    """Whether the program has it stored in the user's home."""
+    is_subscription: bool = False
+    is_found: bool = True
+    """False for a login of which there is no sign."""
+    replaces: str = ""
+    """Describes the subscription that would pay without `variable`."""
+
+    @classmethod
+    def of_login(cls, folder: object, subscription: str, user: str) -> "Account":
+        """`user` is empty if nobody is logged in, or if the login is only in the system's keyring."""
+        return cls(
+            description=f"the {subscription} of {user}" if user else "its own login, if it has one",
+            identity=(str(folder), user),
+            is_login=True,
+            is_subscription=bool(user),
+            is_found=bool(user),
+        )
+
+    @classmethod
+    def of_key(cls, place: str, key: str, url: str = "", *, is_exported: bool = True) -> "Account":
+        description = f"the API key in {place}, billed by use"
+        return cls(description=description, identity=(url, key), variable=place if is_exported else "")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,8 +161,6 @@ class Login:
     """Moves the folder."""
     subfolder: str = ""
     """Where the folder is then, below the variable's value."""
-    key: str
-    """A variable whose key makes the login unnecessary."""
 
 
 class EntryKind(StrEnum):

@@ -2,13 +2,23 @@
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from postroom.runners.programs import mail, opencode_settings
 from postroom.runners.programs.base import MAX_TAIL, MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value
 from postroom.runners.programs.events import Event, describe_call
-from postroom.runners.programs.model import Denial, Entry, EntryKind, Invocation, Login, Trouble, TroubleKind, Usage
+from postroom.runners.programs.model import (
+    Account,
+    Denial,
+    Entry,
+    EntryKind,
+    Invocation,
+    Login,
+    Trouble,
+    TroubleKind,
+    Usage,
+)
 from postroom.runners.programs.opencode_settings import CONFIG
 from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
@@ -47,6 +57,10 @@ class OpencodeParser(Parser):
                 logged = self._error if event["error"]["data"]["ref"] else ""
                 self._turn_ended, self._error = False, logged or _describe_error(event["error"])
                 self._suspected = self.trouble = classify(self._error)
+            case "subagent_step":  # from Postroom's plugin
+                self.usage += _step_usage(part)
+                self._retries = 0
+                return True
             case "tool_use" | "reasoning":
                 pass
             case _:
@@ -100,8 +114,8 @@ class Opencode(Program):
         files=("auth.json",),
         variable="XDG_DATA_HOME",
         subfolder="opencode",
-        key="the provider's API key",
     )
+    key = "the provider's API key"
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""
@@ -138,6 +152,9 @@ class Opencode(Program):
     def _equip(self, outfit: Outfit) -> None:
         opencode_settings.equip(outfit, self.repository, option_value(self.arguments, "--model", "-m"))
 
+    def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
+        return opencode_settings.find_accounts(outside, self.repository, option_value(self.arguments, "--model", "-m"))
+
     def permissions(self) -> str:
         """Report that opencode allows every tool by default."""
         return self._with_arguments("all that its own settings do not refuse")
@@ -164,7 +181,7 @@ class Opencode(Program):
                 ]
             case "error":
                 return [Entry(EntryKind.ERROR, _describe_error(event["error"]))]
-            case "step_start" | "step_finish" | "reasoning":
+            case "step_start" | "step_finish" | "subagent_step" | "reasoning":
                 return []
         return None
 

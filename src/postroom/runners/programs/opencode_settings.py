@@ -2,10 +2,13 @@
 
 import json
 import re
+from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from postroom.runners.programs.events import Event, merged, read_json
+from postroom.runners.programs.events import Event, merged, parse_jsonc, read_json, read_jsonc
+from postroom.runners.programs.model import Account
 from postroom.runners.programs.outfit import ANTHROPIC_URL, CHATGPT_URLS, OPENAI_URL, Outfit, placeholder
 
 CONFIG = "OPENCODE_CONFIG_CONTENT"
@@ -32,24 +35,52 @@ INSTALLED = {
 }
 """Keeps opencode from asking npm for a package that Postroom's plugin does not use."""
 _SECRET = re.compile(r"headers|.*(key|token|secret|password|credentials?)", re.IGNORECASE)
-_COMMENT_OR_COMMA = (r"//[^\n]*|/\*.*?\*/", r",(?=\s*[\]}])")
+
+
+def _read_settings(outside: Outfit) -> tuple[Path, Event, Event]:
+    """Return the user's folder, all their settings, and the part that comes from the variable."""
+    folder, given = outside.place("XDG_CONFIG_HOME", ".config") / "opencode", outside.given
+    files = [folder / name for name in ("config.json", "opencode.json", "opencode.jsonc")]
+    files += [Path(given["OPENCODE_CONFIG"])] if given.get("OPENCODE_CONFIG") else []
+    inline = parse_jsonc(given.get(CONFIG) or "{}", CONFIG)
+    recent = read_json(outside.place("XDG_STATE_HOME", ".local/state") / "opencode/model.json")["recent"].items
+    last = [Event({"model": f"{each['providerID'].text}/{each['modelID'].text}"}) for each in recent[:1]]
+    return folder, merged(*last, *map(read_jsonc, files), inline), inline
+
+
+def _read_projects(repository: str | None) -> list[Event]:
+    return [read_jsonc(Path(repository, name)) for name in ("opencode.json", "opencode.jsonc") if repository]
+
+
+def find_accounts(outside: Outfit, repository: str | None, model: str | None) -> Iterator[Account]:
+    """The model's provider counts. A stored login beats the provider's variable."""
+    folder, user, _ = _read_settings(outside)
+    user = merged(user, *_read_projects(repository))
+    name = (model or user["model"].text).partition("/")[0]
+    options = user["provider"][name]["options"]
+    url = _expand(options["baseURL"].text, outside, folder)
+    if key := _expand(options["apiKey"].text, outside, folder):
+        yield Account.of_key(f"its settings for {name}", key, url, is_exported=False)
+    stored = read_json(file := outside.place("XDG_DATA_HOME", ".local/share") / "opencode/auth.json")
+    if stored[name]["type"].text == "oauth":
+        yield Account.of_login(file, "subscription", name)
+    elif key := stored[name]["key"].text:
+        yield replace(Account.of_key(f"{file} for {name}", key, url, is_exported=False), is_login=True)
+    yield from outside.keys(*PROVIDERS.get(name, ())[1:])
+    description = f"its provider {name}" if name else "the provider that it chooses"
+    yield Account(
+        description=description, identity=(str(file), name, url), is_login=True, is_found=bool(name or stored)
+    )
 
 
 def equip(outfit: Outfit, repository: str | None, model: str | None) -> None:
     """`model` is the one in the runner's arguments."""
-    folder, given = outfit.place("XDG_CONFIG_HOME", ".config") / "opencode", outfit.given
-    files = [folder / name for name in ("config.json", "opencode.json", "opencode.jsonc")]
-    files += [Path(given["OPENCODE_CONFIG"])] if given.get("OPENCODE_CONFIG") else []
-    inline = _parse(given.get(CONFIG) or "{}", CONFIG)
-    user = merged(*map(_read, files), inline)
+    folder, user, inline = _read_settings(outfit)
     settings = user.pick(*PREFERENCES)
     for name, agent in user["agent"].members.items():
         prompt = {"prompt": _expand(agent["prompt"].text, outfit, folder)} if agent["prompt"] else {}
         settings.setdefault("agent", {})[name] = agent.pick(*AGENT_PREFERENCES) | prompt
-    if recent := read_json(outfit.place("XDG_STATE_HOME", ".local/state") / "opencode/model.json")["recent"].items:
-        settings.setdefault("model", f"{recent[0]['providerID'].text}/{recent[0]['modelID'].text}")
-    projects = [_read(Path(repository, name)) for name in ("opencode.json", "opencode.jsonc") if repository]
-    choices = [Event(settings), *projects]
+    choices = [Event(settings), *_read_projects(repository)]
     choices += [agent for each in choices for agent in each["agent"].items]
     models = [model or "", *(each[key].text for each in choices for key in ("model", "small_model"))]
     settings["provider"] = _connect(
@@ -113,17 +144,3 @@ def _expand(text: str, outfit: Outfit, folder: Path) -> str:
             raise ValueError(f"opencode's settings name {file}: {error.strerror}") from None
 
     return re.sub(r"\{(env|file):([^}]+)\}", read, text)
-
-
-def _read(file: Path) -> Event:
-    return _parse(file.read_text("utf-8-sig").strip() or "{}", str(file)) if file.is_file() else Event(None)
-
-
-def _parse(text: str, name: str) -> Event:
-    """Parse JSON with comments and trailing commas."""
-    for pattern in _COMMENT_OR_COMMA:
-        text = re.sub(rf'("(?:[^"\\]|\\.)*")|{pattern}', lambda found: found[1] or "", text, flags=re.DOTALL)
-    try:
-        return Event(json.loads(text))
-    except ValueError as error:
-        raise ValueError(f"{name} must be a JSON object: {error}") from None

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from postroom.runners.programs.model import Account
+
 PROXY_PORT = 31280
 """Where the proxy and its relays listen inside."""
 ANTHROPIC_KEYS = ("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN")
@@ -12,6 +14,7 @@ OPENAI_KEYS = ("OPENAI_API_KEY", "CODEX_API_KEY")
 CREDENTIALS = (
     *(*ANTHROPIC_KEYS, *OPENAI_KEYS),
     *("CLAUDE_CODE_OAUTH_TOKEN", "ANTHROPIC_CUSTOM_HEADERS", "OPENCODE_AUTH_CONTENT", "OPENCODE_CONFIG_CONTENT"),
+    *("COPILOT_GITHUB_TOKEN", "COPILOT_PROVIDER_HEADERS"),
 )
 """Variables that reach the sandbox only through an outfit, even if the runner's `environment` has them."""
 ANTHROPIC_URL = "https://api.anthropic.com"
@@ -53,6 +56,14 @@ class Outfit:
         """Return the place outside that a variable names, or else `default` in the user's home."""
         return Path(self.given.get(variable) or Path(self.given.get("HOME") or Path.home(), default))
 
+    def keys(self, *variables: str, url: str = "") -> list[Account]:
+        """Return the accounts of those variables that are set. `url` is the variable with their base URL."""
+        return [
+            Account.of_key(each, self.given[each], self.given.get(url, ""))
+            for each in variables
+            if self.given.get(each)
+        ]
+
     def relay(self, name: str, url: str, keys: Iterable[str], headers: Mapping[str, str] | None = None) -> str:
         """Return the URL inside at which the `placeholder` of each key stands for it."""
         real = {placeholder(number): key.strip() for number, key in enumerate(keys)}
@@ -74,6 +85,16 @@ class Outfit:
 
     def admit(self, name: str, *urls: str) -> None:
         self.urls += [_checked(name, each) for each in urls]
+
+    def relay_sdk_variables(self) -> None:
+        """Serve the variables that the providers' SDKs read."""
+        self.relay_variables("anthropic", "ANTHROPIC_BASE_URL", ANTHROPIC_URL, ANTHROPIC_KEYS)
+        self.relay_variables("openai", "OPENAI_BASE_URL", OPENAI_URL, OPENAI_KEYS)
+
+
+def parse_headers(text: str) -> dict[str, str]:
+    lines = (line.partition(":") for line in text.splitlines())
+    return {name.strip(): value.strip() for name, colon, value in lines if colon}
 
 
 def placeholder(number: int = 0) -> str:

@@ -31,7 +31,8 @@ _SECRET = re.compile(
 )
 _OUTSIDE = re.compile(
     r"(HTTPS?|ALL|NO|FTP|NPM_CONFIG(_HTTPS)?)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY|DBUS_.*"
-    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX)_HOME|CLAUDE_CONFIG_DIR|OPENCODE_CONFIG(_DIR)?"
+    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX|GEMINI_CLI|COPILOT|QWEN)_HOME"
+    r"|CLAUDE_CONFIG_DIR|OPENCODE_CONFIG(_DIR)?"
     r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR|UV_PROJECT_ENVIRONMENT|CONDA_PREFIX",
     re.IGNORECASE,
 )
@@ -92,6 +93,8 @@ class Sandbox:
         if program and (login := program.login):
             links[login.folder] = str(self.login / login.folder)
             variables |= {} if login.subfolder else {login.variable: str(self.home / login.folder)}
+        elif program and program.conversations:
+            links[program.conversations] = str(self.login / program.conversations)
         read_only = [*self._files_of(program), *outfit.read_only, *read_only]
         for each in (self.home, *map(Path, links.values())):
             each.mkdir(0o700, parents=True, exist_ok=True)

@@ -28,6 +28,8 @@ MAX_NAMED = 5
 OVERRIDABLE = ("setup", "check", "directory", "tests")
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
+MODEL_PATIENCE_S = 120.0
+"""At the time limit, a model that has been silent for so long is to blame."""
 EXIT_TIMEOUT_S = 60.0
 """How long a program may go on after the agent has reported an outcome."""
 
@@ -41,7 +43,7 @@ class Turn(NamedTuple):
     cutoff: str | None
     """The limit that ended the program, in words."""
     unanswered: bool
-    """Whether the program fell silent before the model had said anything."""
+    """Whether the program was cut off while it waited for its model."""
 
 
 class Steps:
@@ -55,6 +57,8 @@ class Steps:
         self.program = program_for(
             job.program,
             job.arguments,
+            protocol=job.protocol,
+            allow_tools=job.allow_tools,
             repository=job.repository,
             workspace=os.path.realpath(job.workspace),
             attachments=self._attachments,
@@ -70,7 +74,7 @@ class Steps:
             copy=job.copy,
             fetch=job.fetch,
             fetch_variables=environment.fetch_variables,
-            reuse=job.reuse_workspace,
+            reuse=job.reuse_workspace or job.has_fallback,
             settings=git_settings(job.sandbox, job.wrapper),
             committer=job.agent if job.publishes else "",
         )
@@ -263,17 +267,20 @@ class Steps:
         parser = program.parser(spent=self._session_usage)
         proposals, exit_by, answered = heartbeat.directive.proposals, math.inf, not program.is_known
 
+        started_at = heard_at = time.monotonic()
+
         def build(variables: dict[str, str]) -> Invocation:
             variables |= {"POSTROOM_PROPOSALS": str(proposals)}  # after one more, hooks bring no mail
             return program.invocation(environment=variables, session=self._session)
 
         def receive(text: str) -> None:
-            nonlocal answered
+            nonlocal answered, heard_at
             for line in text.removesuffix("\n").split("\n") if program.is_known else [text]:
                 parser.feed(line)
                 answered = answered or any(
                     entry.kind in (EntryKind.TEXT, EntryKind.TOOL_CALL) for entry in program.transcript(line)
                 )
+            heard_at = time.monotonic()
             self._observe(parser.session, self._usage + parser.usage)
 
         def must_end() -> bool:
@@ -284,13 +291,12 @@ class Steps:
 
         silence_s = self.job.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None)
         limits = Limits(time_s=self._time_left_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_s)
-        started_at = time.monotonic()
         with self._watching(must_end) as is_interrupted:
             exit = self._shell.execute(
                 build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
             )
         result = self._with_remedy(parser.finish(exit.code))
-        result = replace(result, note=self.for_others(result.note))
+        result = replace(result, note=self.for_others(result.note), last_message=self.for_others(result.last_message))
         self._note_refusals(map(str, result.denials))
         self._time_left_s -= time.monotonic() - started_at
         self._usage += result.usage
@@ -298,10 +304,13 @@ class Steps:
         self._observe(result.session, self._usage)
         if result.succeeded:
             self.seen.summary = result.note
+        is_silent = exit.cutoff == "silence" or (
+            exit.cutoff == "time" and time.monotonic() > heard_at + MODEL_PATIENCE_S
+        )
         return Turn(
             result=result,
             cutoff=exit.cutoff and describe_cutoff(exit.cutoff, limits, self.job.time_limit_s),
-            unanswered=exit.cutoff == "silence" and not answered,
+            unanswered=is_silent and (parser.awaits_model or not answered),
         )
 
     def _note_refusals(self, refusals: Iterable[str]) -> None:
@@ -315,12 +324,15 @@ class Steps:
             )
             denied = ", ".join(map(str, result.denials))
             result = replace(result, advice=f"permission denied for {denied}. To allow it, run: {command}")
-        box, login, trouble = self._shell.sandbox, self.program.login, result.trouble
-        if not (box and login and trouble):
+        box, program, trouble = self._shell.sandbox, self.program, result.trouble
+        if not (box and trouble) or (
+            trouble.kind is not TroubleKind.LOGIN and program.has_login(box.variables, box.login)
+        ):
             return result
-        if trouble.kind is not TroubleKind.LOGIN and self.program.has_login(box.variables, box.login):
-            return result
-        remedy = f"The sandbox needs {login.key} or a login of its own: postroom runner login {self.job.runner}"
+        command = f"postroom runner login {self.job.runner}" + f" --program {Path(self.job.program).name}" * bool(
+            self.job.position
+        )
+        remedy = f"The sandbox needs {program.key}" + f" or a login of its own: {command}" * bool(program.login)
         return replace(result, trouble=replace(trouble, detail=f"{remedy} ({trouble.detail})"))
 
     def _observe(self, session: str | None, usage: Usage) -> None:

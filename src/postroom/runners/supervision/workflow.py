@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from postroom.runners.job import TASK_FOLLOWS, Directive, Ending
+from postroom.runners.job import TASK_FOLLOWS, Directive, Ending, Job
 from postroom.runners.programs import Trouble, TroubleKind
 from postroom.runners.project import BrokenProject
 from postroom.runners.supervision.inspection import Inspector
@@ -38,15 +38,19 @@ _COMMAND_NAME = re.compile(r"\s*([\w.-]+)(\s(?!\s*\()|$)")
 
 @dataclass(frozen=True, kw_only=True)
 class Obstacle:
-    """Trouble that would hit any todo, and so pauses the runner."""
+    """Trouble that would hit any todo, and so pauses the runner, or one of its programs."""
 
     cause: TroubleKind
     reason: str
     resets_at: float | None = None
+    holder: str = ""
 
     @classmethod
-    def of(cls, trouble: Trouble) -> "Obstacle":
-        return cls(cause=trouble.kind, reason=trouble.reason, resets_at=trouble.resets_at)
+    def of(cls, trouble: Trouble, job: Job) -> "Obstacle":
+        """Only a full disk would stop the next program too."""
+        holders = {TroubleKind.DISK_FULL: "", TroubleKind.CONFIGURATION: job.own_holder}
+        holder = holders.get(trouble.kind, job.account_holder)
+        return cls(cause=trouble.kind, reason=trouble.reason, resets_at=trouble.resets_at, holder=holder)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,10 +61,12 @@ class Verdict:
     pause: Obstacle | None = None
 
 
-def obstructed(reason: str, cause: TroubleKind = TroubleKind.CONFIGURATION, *, output: str = "") -> Verdict:
-    """Release the todo without using an attempt, and pause the runner."""
+def obstructed(
+    reason: str, cause: TroubleKind = TroubleKind.CONFIGURATION, *, output: str = "", holder: str = ""
+) -> Verdict:
+    """Release the todo without using an attempt, and pause the runner, or only the `holder`."""
     last_line = output.rpartition("\n")[2][:300]
-    pause = Obstacle(cause=cause, reason=f"{reason}: {last_line}" if output else reason)
+    pause = Obstacle(cause=cause, reason=f"{reason}: {last_line}" if output else reason, holder=holder)
     return Verdict(outcome="released", note=f"{reason}\n{output}".strip(), pause=pause)
 
 
@@ -108,9 +114,13 @@ def _find_missing_command(steps: Steps) -> Verdict | None:
     """Find out before any tokens are spent that the wrapper is broken, or that the check can never pass."""
     job = steps.job
     if job.sandbox and "/" not in job.program and steps.look_up(job.program).failure:
-        return obstructed(f"the sandbox lacks {job.program}: it is in the repository or the data folder")
+        return obstructed(
+            f"the sandbox lacks {job.program}: it is in the repository or the data folder", holder=job.own_holder
+        )
     if job.wrapper and (found := steps.look_up(job.program)).failure:
-        return obstructed(f"{job.program} cannot be started inside the wrapper", output=found.tail)
+        return obstructed(
+            f"{job.program} cannot be started inside the wrapper", output=found.tail, holder=job.own_holder
+        )
     if (name := _COMMAND_NAME.match(job.check)) and steps.look_up(name[1]).failure:
         return obstructed(f"check `{job.check}` cannot run: there is no command {name[1]}")
     return None
@@ -126,7 +136,7 @@ def _take_turns(steps: Steps, prompt: str) -> Verdict | None:
         try:
             turn = steps.converse(resumed=feedback or prompt, fresh=f"{prompt}{job.history}\n{feedback}")
         except (OSError, ValueError) as error:
-            return obstructed(f"{job.program} cannot run: {error}")
+            return obstructed(f"{job.program} cannot run: {error}", holder=job.own_holder)
         saved = steps.save()
         directive = steps.heartbeat.synchronize()
         if directive.claim == "lost":
@@ -136,7 +146,7 @@ def _take_turns(steps: Steps, prompt: str) -> Verdict | None:
         if passed and passed[0] == saved.commit and not has_proposed and verdict.outcome != "done":
             verdict = passed[1]  # the turn for the remarks broke off, and what had passed still stands
         if turn.result.trouble:
-            verdict = replace(verdict, pause=Obstacle.of(turn.result.trouble))
+            verdict = replace(verdict, pause=Obstacle.of(turn.result.trouble, job))
         if verdict.outcome != "done":
             gives_up = knows_red_base and has_proposed and verdict.outcome == "failed"
             return replace(verdict, retry=False) if gives_up else verdict
@@ -179,10 +189,13 @@ def _judge(steps: Steps, turn: Turn, saved: Saved, said: Directive, *, has_propo
         return Verdict(outcome="done", note=steps.seen.summary)
     if has_proposed and said.outcome:
         return Verdict(outcome=said.outcome, note=said.note, retry=said.retry)
+    if result.trouble or turn.unanswered:
+        steps.seen.summary = result.last_message or steps.seen.summary  # for the program that goes on
     if result.trouble:
         return Verdict(outcome="released", note=result.trouble.reason)
     if turn.unanswered:
-        return obstructed(f"{steps.job.program} got no answer from its model: {turn.cutoff}", TroubleKind.OUTAGE)
+        reason = f"{steps.job.program} got no answer from its model: {turn.cutoff}"
+        return obstructed(reason, TroubleKind.OUTAGE, holder=steps.job.account_holder)
     if turn.cutoff:
         return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = said.outcome == "done"  # in an earlier round

@@ -63,7 +63,9 @@ class Bench:
                 private=[Path(each) for each in (request.repository, *request.private)],
                 allow_hosts=request.allow_hosts,
                 home=scratch / "home",  # a warm cache would hide a host
-                agent=program_for(request.program, request.arguments, repository=request.repository),
+                agent=program_for(
+                    request.program, request.arguments, protocol=request.protocol, repository=request.repository
+                ),
                 is_learning=request.learns_hosts,
             )
         self.git = Git(request.repository)
@@ -100,7 +102,12 @@ class Bench:
         """Return what the agent program proposes; raise BrokenProject if that is nothing."""
         request, shell = self.request, self._shell()
         program = program_for(
-            request.program, request.arguments, repository=request.repository, is_sandboxed=request.sandbox
+            request.program,
+            request.arguments,
+            protocol=request.protocol,
+            repository=request.repository,
+            is_sandboxed=request.sandbox,
+            allow_tools=["edit"],
         )
         self._tell("step", f"asking {request.program}")
         self._is_fresh, parser, file = False, program.parser(), shell.folder / FILE

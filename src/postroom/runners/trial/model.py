@@ -40,6 +40,7 @@ class Request:
     search: Literal["none", "files", "agent"]
     """What may supply the commands that are still open: the project's files, or the agent program."""
     learns_hosts: bool
+    protocol: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,5 +1,6 @@
 """Make a commit as the user's git would: under their name, signed, and signed off."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -24,7 +25,7 @@ class Authorship:
     author: str = ""
     sign: bool | None = None
     sign_off: bool | None = None
-    program: str = ""
+    programs: Sequence[str] = ()
 
 
 class Committer:
@@ -40,7 +41,7 @@ class Committer:
     def commit(self, tree: str, parents: list[str], message: str, *, author: Person | None, date: str) -> str:
         """`author` is somebody else, as after a cherry-pick."""
         person, settings = self.person, self._settings
-        trailers = [f"Assisted-by: {settings.program} (Postroom)"]
+        trailers = [f"Assisted-by: {each} (Postroom)" for each in settings.programs]
         if self._git.is_set("format.signoff") if settings.sign_off is None else settings.sign_off:
             trailers.append(f"Signed-off-by: {person.name} <{person.email}>")
         options = ["--no-divider", "--if-exists=addIfDifferent", *(f"--trailer={each}" for each in trailers)]

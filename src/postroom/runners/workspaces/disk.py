@@ -19,6 +19,8 @@ from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspa
 
 MAX_IDLE_S = 30 * 86_400
 """Also ends the workspaces of runners that were renamed or removed."""
+HANDOVER_S = 3600
+"""Without `reuse_workspace`, how long a workspace waits for the next program."""
 
 
 class Usage(NamedTuple):
@@ -93,10 +95,10 @@ def recipe(job: Job) -> Recipe:
     return Recipe(job.setup, json.dumps([job.directory, job.wrapper, caches]))
 
 
-def release(job: Job, workspace: Workspace) -> list[str]:
-    """Keep a finished run's workspace for the subject's next run, or else remove it. Return warnings."""
+def release(job: Job, workspace: Workspace, *, is_handed_over: bool = False) -> list[str]:
+    """Keep a finished run's workspace for the subject's next run or program, or else remove it. Return warnings."""
     with suppress(OSError, ValueError):  # a full disk, or a damaged state
-        if workspace.keep():
+        if (job.reuse_workspace or is_handed_over) and workspace.keep():
             folder = str(workspace.folder)
             Idle(
                 runner=job.runner, repository=job.repository, folder=folder, branch=job.branch, since=time.time()
@@ -116,7 +118,8 @@ def trim(job: Job) -> list[str]:
         except OSError as error:
             warnings.append(f"The work is saved, but {trash} could not be deleted: {error}")
     for idle in _list_idle(data):
-        if idle.since < time.time() - MAX_IDLE_S or (idle.runner == job.runner and not job.reuse_workspace):
+        is_unwanted = idle.runner == job.runner and not job.reuse_workspace
+        if time.time() - idle.since >= (HANDOVER_S * job.has_fallback if is_unwanted else MAX_IDLE_S):
             warnings += idle.workspace.remove(if_idle=True)
         elif not idle.bytes:
             _measure(idle)

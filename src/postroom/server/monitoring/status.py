@@ -15,6 +15,7 @@ from postroom.queue.outbox.model import Stuck
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.service import Todos, may_see
+from postroom.runners.model import ProgramView
 from postroom.runners.service import Runners
 from postroom.server.monitoring.background import Background
 from postroom.server.monitoring.health import Ticker
@@ -99,6 +100,10 @@ class Monitor:
             elif pause := runner.pause:
                 what, why, since = f"{name} is paused", f"{pause.reason} (until {pause.until})", pause.started_at
                 fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
+            elif stuck := next(filter(_needs_a_person, runner.programs), None):
+                what, since = f"{name} cannot use {stuck.program}", stuck.pause.started_at if stuck.pause else None
+                why = stuck.fault or (stuck.pause.reason if stuck.pause else "")
+                fix = "postroom config" if stuck.fault else f"postroom runner resume {name}"
             elif runner.failed_trial:
                 what, why, since, fix = (
                     f"{name} failed its trial",
@@ -234,3 +239,8 @@ def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:
 
 def _count(number: int, what: str) -> str:
     return f"{number} {what}{'s' if number != 1 else ''}"
+
+
+def _needs_a_person(program: ProgramView) -> bool:
+    """A limit or an outage ends by itself, and another program works meanwhile."""
+    return bool(program.fault or (program.pause and program.pause.cause in ("login", "configuration")))

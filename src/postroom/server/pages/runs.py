@@ -114,7 +114,12 @@ async def stop(view: Visit, id: Id) -> Response:
 def find_resumable(agents: Iterable[RunnerView]) -> set[str]:
     """Return the runners that Resume would start. The others need a change of their settings."""
     limits = ("budget", "rate_limit")
-    return {agent.runner for agent in agents if agent.pause and agent.pause.cause not in limits and not agent.fault}
+    return {
+        agent.runner
+        for agent in agents
+        if not agent.fault
+        and (agent.pause.cause not in limits if agent.pause else any(each.pause for each in agent.programs))
+    }
 
 
 async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:

@@ -1,10 +1,11 @@
-// Appends a run's mail to the result of each tool call.
+// Appends a run's mail to the result of each tool call, and prints the steps of subagents, which opencode leaves out.
 // It imports no package, because opencode would have to install that.
 
 import http from "node:http"
 
 const ROOM = 200_000
 const TIMEOUT_MS = 30_000
+const subagents = new Set()
 
 async function fetchMail(call) {
   const { POSTROOM_URL, POSTROOM_TOKEN, POSTROOM_PROPOSALS } = process.env
@@ -31,6 +32,13 @@ async function fetchMail(call) {
 }
 
 export const PostroomMail = async ({ client }) => ({
+  event: async ({ event: { type, properties } }) => {
+    if (process.env.POSTROOM_NESTED) return
+    if (type.startsWith("session.") && properties.info?.parentID) subagents.add(properties.info.id)
+    const { part } = properties
+    if (type === "message.part.updated" && part.type === "step-finish" && subagents.has(part.sessionID))
+      process.stdout.write(`${JSON.stringify({ type: "subagent_step", part })}\n`)
+  },
   "tool.execute.after": async ({ sessionID, callID }, result) => {
     // The result of an MCP tool has no `output` yet, and is truncated after this hook.
     if (process.env.POSTROOM_NESTED || typeof result?.output !== "string") return

@@ -1,0 +1,43 @@
+"""Plan a runner's further programs, and settle who pays for each."""
+
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+
+from postroom.cli.onboarding import accounts
+from postroom.cli.onboarding.dialog import confirm, say
+from postroom.cli.onboarding.plan import Plan, find_program
+from postroom.core.settings import Fallback
+from postroom.runners.lineup import name_of, variants
+from postroom.runners.programs import KNOWN
+
+
+def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, may_ask: bool) -> None:
+    """Each program costs money or quota, so none is added without a flag or an answer."""
+    runner = plan.planned_runner
+    present = [name_of(each.program) for each in variants(runner)]
+    added = [find_program([each]) for each in dict.fromkeys(named) if name_of(each) not in present]
+    is_open = not named and "fallback" not in runner.model_fields_set
+    for name in (each for each in KNOWN if is_open and each not in present and shutil.which(each)):
+        outside = runner.model_copy(update={"fallback": [Fallback(program=name)], "sandbox": False})
+        if not (account := accounts.account_of(variants(outside)[1], data)).is_found:
+            continue
+        offer = f"{name} could go on when {present[0]} is at its limit. It would use {account.description}."
+        say(offer if may_ask else f"{offer} To add it: postroom init --update --fallback {name}")
+        if may_ask and confirm(f"Add {name} as a fallback?", default=False):
+            added.append(name)
+    if added:
+        before = [each.model_dump(exclude_unset=True) for each in runner.fallback]
+        plan.set_runner(fallback=[*before, *({"program": each} for each in added)])
+
+
+def protect_subscriptions(plan: Plan, *, data: Path, may_ask: bool) -> None:
+    """Write down whether an exported key may replace a subscription. Without an answer it may not."""
+    while keys := accounts.list_unasked_keys(plan.planned_runner, data):
+        program, account = keys[0]
+        say(f"{accounts.describe_replacement(program, account)}.")
+        is_wanted = may_ask and confirm(f"Let runs use {account.variable}?", default=False)
+        if not is_wanted:
+            say(f"The runner's `environment` will withhold {account.variable}.")
+        value = f"env:{account.variable}" if is_wanted else ""
+        plan.set_runner(environment=plan.planned_runner.environment | {account.variable: value})

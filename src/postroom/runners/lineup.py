@@ -1,0 +1,51 @@
+"""A runner's programs in their order, each with the account that pays for it."""
+
+from collections.abc import Mapping
+from pathlib import Path, PurePath
+
+from postroom.core.settings import Runner
+from postroom.runners.job import folders_of
+from postroom.runners.programs import Account, Program, program_for
+
+
+def variants(runner: Runner) -> list[Runner]:
+    """Return the runner's settings as they apply with its `program`, and with each fallback.
+
+    Release 0.3 ran `gemini`, `copilot` and `qwen` as scripts, so `arguments` without a `protocol` are meant for that.
+    """
+    is_script = runner.arguments and not runner.protocol and _protocol(runner.program) == "acp"
+    others = [
+        dict(each, environment=runner.environment | each.environment, protocol=each.protocol or _protocol(each.program))
+        for each in runner.fallback
+    ]
+    return [runner.model_copy(update=each) for each in ({"protocol": "stdin"} if is_script else {}, *others)]
+
+
+def _protocol(program: str) -> str | None:
+    return program_for(program).protocol
+
+
+def program_of(variant: Runner) -> Program:
+    """Return the adapter for one of `variants`."""
+    return program_for(
+        variant.program,
+        variant.arguments,
+        protocol=variant.protocol,
+        repository=str(variant.repository),
+        is_sandboxed=variant.sandbox,
+        allow_tools=variant.allow_tools,
+    )
+
+
+def name_of(program: str | None) -> str:
+    return PurePath(program or "").name
+
+
+def find_account(variant: Runner, variables: Mapping[str, str], data: Path) -> Account:
+    """This blocks. `variables` are those of a run."""
+    return program_of(variant).account(variables, folders_of(data.resolve(), variant.name).login)
+
+
+def find_unasked_key(variant: Runner, account: Account) -> str | None:
+    """Return the variable whose key replaces a subscription, unless the settings ask for that."""
+    return account.variable if account.replaces and account.variable not in variant.environment else None

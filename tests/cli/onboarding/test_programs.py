@@ -1,0 +1,84 @@
+"""`init`, `doctor` and `service install` say who pays, and add no program and no key unasked."""
+
+import json
+import tomllib
+
+import pytest
+
+from postroom.cli.onboarding import programs
+from postroom.cli.onboarding.plan import Plan
+from postroom.forges.model import Location
+from processes import serve
+
+FLAGS = ("--yes", "--no-trial", "--no-service", "--no-sandbox", "--check", "make test")
+
+
+@pytest.fixture
+def subscriber(tmp_path, init):
+    """A user with Claude Code, Codex and Qwen Code, and two subscriptions."""
+    (tmp_path / ".claude.json").write_text(json.dumps({"oauthAccount": {"emailAddress": "ann@shop"}}))
+    (tmp_path / ".codex").mkdir()
+    (tmp_path / ".codex/auth.json").write_text(json.dumps({"tokens": {"access_token": "a"}}))
+    for name in ("codex", "qwen", "systemctl"):
+        (tmp_path / "bin" / name).write_text("#!/bin/sh\n")
+        (tmp_path / "bin" / name).chmod(0o755)
+
+
+def runner(tmp_path):
+    return tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"][0]
+
+
+def test_init_proposes_programs_and_keeps_the_subscription(github, init, subscriber, tmp_path):
+    shop, variables = github.clone(tmp_path / "shop"), {"GH_LOGIN": github.tokens["bot"], "ANTHROPIC_API_KEY": "s3cret"}
+    code, said = init(shop, *FLAGS, **variables)
+    assert (code, "init --update --fallback codex" in said, "qwen" in said) == (0, True, False), said
+    assert "claude will use the Claude subscription of ann@shop" in said
+    assert ("fallback" in runner(tmp_path), runner(tmp_path)["environment"]) == (False, {"ANTHROPIC_API_KEY": ""})
+
+    code, said = init(shop, *FLAGS, "--update", "--fallback", "codex", "--fallback", "qwen", **variables)
+    assert (code, "Then codex will use the ChatGPT subscription" in said) == (0, True), said
+    assert init(shop, "allow", runner(tmp_path)["name"], "--tool", "just", name="runner")[0] == 0
+    codex, qwen = (written := runner(tmp_path))["fallback"]
+    assert ("workspace-write" in codex["arguments"], qwen) == (True, {"program": "qwen"})
+    assert {"edit", "execute(make *)", "execute(just *)"} < set(written["allow_tools"])
+    assert "Bash(just *)" in written["arguments"]
+
+
+@pytest.mark.parametrize("answer", [True, False])
+def test_a_person_decides(subscriber, tmp_path, monkeypatch, answer):
+    for name, value in {"HOME": tmp_path, "PATH": tmp_path / "bin", "ANTHROPIC_API_KEY": "s3cret"}.items():
+        monkeypatch.setenv(name, str(value))
+    monkeypatch.setattr(programs, "confirm", lambda question, default: answer or default)
+    location = Location(kind="github", url="https://github.com", repository="acme/shop")
+    plan = Plan(file=tmp_path / "postroom.toml", data=tmp_path, location=location)
+    plan.tables["runner"] = {"name": "fixer", "queues": ["a"], "program": "claude", "repository": str(tmp_path)}
+    programs.offer_fallbacks(plan, (), data=tmp_path, may_ask=True)
+    programs.protect_subscriptions(plan, data=tmp_path, may_ask=True)
+    assert [each.program for each in plan.planned_runner.fallback] == ["codex"] * answer
+    assert plan.planned_runner.environment == {"ANTHROPIC_API_KEY": "env:ANTHROPIC_API_KEY" * answer}
+
+
+def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init, subscriber, tmp_path):
+    (tmp_path / "d").mkdir()
+    settings = f'[[runner]]\nname = "fixer"\nqueues = ["a"]\nprogram = "claude"\nrepository = "{tmp_path}"\n'
+    (tmp_path / "d/postroom.toml").write_text(settings + 'fallback = ["codex"]')
+    unit, key = tmp_path / ".config/systemd/user/postroom.service", {"ANTHROPIC_API_KEY": "s3cret"}
+    cloud = {"AWS_PROFILE": "shop", "CLOUD_ML_REGION": "eu", "CLAUDE_CODE_CLIENT_CERT": "/cert"}
+    with serve(tmp_path / "d", HOME=str(tmp_path), ANTHROPIC_AUTH_TOKEN="", **key):
+        _, said = init(tmp_path, name="doctor")
+        assert "✗ accounts fixer: claude uses the API key in ANTHROPIC_API_KEY" in said
+        assert "✓ accounts fixer: codex uses the ChatGPT subscription" in said
+        _, said = init(tmp_path, "install", name="service", **key, **cloud)
+        assert ("--env ANTHROPIC_API_KEY" in said, "s3cret" in unit.read_text()) == (True, False)
+        assert [each in unit.read_text() for each in cloud] == [False, False, True]
+        init(
+            tmp_path,
+            "install",
+            "--env",
+            "ANTHROPIC_API_KEY",
+            name="service",
+            CLAUDE_CODE_USE_BEDROCK="1",
+            **key,
+            **cloud,
+        )
+        assert [each in unit.read_text() for each in ("s3cret", *cloud)] == [True, True, False, True]
