@@ -48,18 +48,21 @@ async def test_the_next_program_goes_on_from_the_saved_work_and_the_first_return
     assert (rig.folder / "setups").read_text() == "once\n"
     [view] = await views(rig)
     assert (view["status"], view["pause"], await rig.problems()) == ("idle", None, [])
-    assert "with codex; claude is paused until" in view["state"]
+    assert "(using codex); claude is paused until" in view["state"]
     [day] = await rig.boss.request("GET", "/v1/runners/costs")
     shares = [(each["program"], each["runs"], each["done"], each["cost_usd"]) for each in day["programs"]]
     assert (day["runs"], day["cost_usd"], shares) == (2, 0.5, [("claude", 1, 0, 0.5), ("codex", 1, 1, None)])
 
+    await rig.configure(claude_until_reset(), acts_as="claude", fallback=[codex(rig)], instructions="Be brief.")
+    await rig.finish()
+    assert rig.prompts[2].startswith("exec")  # a change of settings ends no usage limit
     (rig.folder / "reset").touch()
     await rig.post.let_pass(901)
     await until(lambda: not rig.runners.list_runners()[0].programs[0].pause)
     later = await rig.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "One more."})
     _, run = await rig.finish(later["id"])
     assert run.note == "By Claude."
-    assert ("--resume" in rig.prompts[2], "By Codex." in rig.prompts[2]) == (False, True)
+    assert ("--resume" in rig.prompts[3], "By Codex." in rig.prompts[3]) == (False, True)
 
 
 @on_sqlite

@@ -87,18 +87,37 @@ def runners() -> Iterator[Finding]:
     """Say what the agents may do that start by themselves."""
     for runner in call("GET", "/v1/runners"):
         yield Finding("runners", True, f"{runner['name']} may do without asking: {runner['permissions']}")
+        for each in runner.get("programs", ())[1:]:
+            if each["permissions"] != runner["permissions"] and not each["fault"]:
+                yield Finding("runners", True, f"{runner['name']}, with {each['label']}: {each['permissions']}")
 
 
 def accounts() -> Iterator[Finding]:
-    """Say who pays for each program. Only the daemon knows its own variables."""
+    """Say who pays for each program, by the daemon's variables."""
     for runner in call("GET", "/v1/runners"):
         for each in runner.get("programs", ()) if runner["name"] == runner["runner"] else ():
-            what = f"{runner['name']}: {each['program']} uses {each['account']}"
-            if variable := each["unasked_key"]:
-                fix = f'postroom init --update # or set environment = {{ {variable} = "" }}; "env:{variable}" keeps it'
-                yield Finding("accounts", False, f"{what}, although there is a subscription", fix)
+            if not each["fault"]:  # `status` names it
+                yield _judge_account(runner["name"], each["label"], each["account"], each["unasked_key"])
+
+
+def accounts_from_here() -> Iterator[Finding]:
+    """Say who would pay if the daemon were started in this terminal."""
+    from postroom.cli.onboarding.accounts import account_of
+    from postroom.runners.lineup import find_unasked_key, label_of, variants
+
+    for runner in _configured_runners():
+        for position, each in enumerate(variants(runner)):
+            account, label = account_of(each, data_folder()), label_of(each, position)
+            if "/" in each.program or each.wrapper or shutil.which(each.program):
+                yield _judge_account(runner.name, label, account.description, find_unasked_key(each, account))
             else:
-                yield Finding("accounts", True, what)
+                yield Finding("accounts", False, f"{runner.name}: {label} is not on the PATH", "postroom config")
+
+
+def _judge_account(runner: str, label: str, account: str, unasked_key: str | None) -> Finding:
+    what = f"{runner}: {label} uses {account}" + ", although there is a subscription" * bool(unasked_key)
+    fix = f'postroom init --update # or set environment = {{ {unasked_key} = "" }}; "env:{unasked_key}" keeps it'
+    return Finding("accounts", not unasked_key, what, fix)
 
 
 def disk() -> Iterator[Finding]:
@@ -245,7 +264,8 @@ def diagnose() -> tuple[list[Finding], int]:
     """Run all checks, and return their findings and the exit code."""
     findings = examine(daemon)
     is_up = findings[0].ok
-    checks = [status, sources, runners, accounts, mcp] * is_up + [disk, privacy] * data_folder().exists()
+    checks = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
+    checks += [disk, privacy] * data_folder().exists()
     findings += examine(*checks, agents, tmux, sandbox)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)

@@ -270,6 +270,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "session": run["session"],
     }
     blocks = {"note": run["note"], "warnings": "\n".join(run["warnings"]), "check output": code and run["check_output"]}
+    blocks["refused"] = "\n".join(run.get("refusals", ()))
     blocks["evidence"] = describe_evidence(run.get("evidence", []))
     lines = [f"  {click.style(name, dim=True)}\n{output.indent(text)}" for name, text in blocks.items() if text]
     return "\n".join([output.details(f"{short(run['id'])} {run['title']}", fields), *lines])

@@ -41,6 +41,11 @@ def name_of(program: str | None) -> str:
     return PurePath(program or "").name
 
 
+def label_of(variant: Runner, position: int) -> str:
+    """Tell entries with the same program apart."""
+    return f"{name_of(variant.program)} (fallback {position})" if position else name_of(variant.program)
+
+
 def find_account(variant: Runner, variables: Mapping[str, str], data: Path) -> Account:
     """This blocks. `variables` are those of a run."""
     return program_of(variant).account(variables, folders_of(data.resolve(), variant.name).login)

@@ -120,6 +120,8 @@ class ProgramView:
     """A runner's program, or one of its fallbacks."""
 
     program: str
+    label: str
+    """Its name, and its number if it is a fallback."""
     account: str
     """Who pays, in words."""
     permissions: str

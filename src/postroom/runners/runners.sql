@@ -144,7 +144,7 @@ where excluded.ends_at > runner_pauses.ends_at;
 
 -- name: resume
 delete from runner_pauses
-where holder {in holders};
+where holder {in holders} and cause <> :kept;
 
 -- name: last_outcomes
 select outcome from runs

@@ -14,7 +14,7 @@ from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Fleet, Member
 from postroom.runners.job import RunFiles
-from postroom.runners.lineup import find_unasked_key, name_of
+from postroom.runners.lineup import find_unasked_key, label_of, name_of
 from postroom.runners.model import (
     DailyCost,
     ProgramView,
@@ -187,13 +187,13 @@ class Runners:
         self._scheduler.secrets.learn(values)
 
     async def configure(self, runners: list[Runner]) -> None:
-        """Use these settings for the next runs. A changed runner gets a new chance at once."""
+        """Use these settings for the next runs. A changed runner gets a new chance at once, unless at a limit."""
         scheduler, fleet = self._scheduler, Fleet(runners)
         await asyncio.to_thread(fleet.inspect, self.data, scheduler.secrets)
         before, scheduler.fleet = scheduler.fleet.members, fleet
         for name, member in fleet.members.items():
             if name in before and before[name].settings != member.settings:
-                await self._store.resume(member.holders)
+                await self._store.resume(member.holders, kept="usage_limit")
             scheduler.announce(name, "configured")
 
     def _view(self, agent: str, member: Member) -> RunnerView:
@@ -210,7 +210,7 @@ class Runners:
         else:
             status, state = "idle", "waits for work"
         if chosen and chosen.position and not (member.fault or pause) and (first := member.choices[0].pause(pauses)):
-            state += f" with {name_of(run.program) if run else chosen.name}; "
+            state += f" (using {name_of(run.program) if run else chosen.name}); "
             state += f"{name_of(runner.program)} is paused until {first.until}: {first.reason}"
         return RunnerView(
             name=agent,
@@ -232,6 +232,7 @@ class Runners:
             programs=[
                 ProgramView(
                     program=each.settings.program,
+                    label=label_of(each.settings, each.position),
                     account=each.account.description,
                     permissions=describe_permissions(each.settings),
                     pause=each.pause(pauses),

@@ -144,8 +144,9 @@ class RunStore:
             for (runner, day), programs in shares.items()
         ]
 
-    async def resume(self, holders: Collection[str]) -> None:
-        await self.db.run("runners.resume", holders=holders)
+    async def resume(self, holders: Collection[str], *, kept: str = "") -> None:
+        """End pauses, except for those with the cause `kept`."""
+        await self.db.run("runners.resume", holders=holders, kept=kept)
 
 
 async def _count(tx: Transaction, runner: str, program: str | None, **added: float | None) -> None:

@@ -64,10 +64,11 @@ def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init
     (tmp_path / "d/postroom.toml").write_text(settings + 'fallback = ["codex"]')
     unit, key = tmp_path / ".config/systemd/user/postroom.service", {"ANTHROPIC_API_KEY": "s3cret"}
     cloud = {"AWS_PROFILE": "shop", "CLOUD_ML_REGION": "eu", "CLAUDE_CODE_CLIENT_CERT": "/cert"}
+    assert "✗ accounts fixer: claude uses the API key" in init(tmp_path, name="doctor", **key)[1]
     with serve(tmp_path / "d", HOME=str(tmp_path), ANTHROPIC_AUTH_TOKEN="", **key):
         _, said = init(tmp_path, name="doctor")
         assert "✗ accounts fixer: claude uses the API key in ANTHROPIC_API_KEY" in said
-        assert "✓ accounts fixer: codex uses the ChatGPT subscription" in said
+        assert "✓ accounts fixer: codex (fallback 1) uses the ChatGPT subscription" in said
         _, said = init(tmp_path, "install", name="service", **key, **cloud)
         assert ("--env ANTHROPIC_API_KEY" in said, "s3cret" in unit.read_text()) == (True, False)
         assert [each in unit.read_text() for each in cloud] == [False, False, True]

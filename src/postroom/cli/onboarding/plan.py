@@ -169,10 +169,10 @@ class Plan:
         document.store(self.file, self.changes)
 
 
-def find_program(names: Sequence[str]) -> str:
+def find_program(names: Sequence[str], flag: str = "--program") -> str:
     """Return the first of these that is installed."""
     if not (found := next(filter(shutil.which, names), None)):
-        hint = "install an agent program, or name one: postroom init --program PATH"
+        hint = f"install an agent program, or name one: postroom init {flag} PATH"
         raise NotFound(f"there is no {' or '.join(names)} on the PATH", hint=hint)
     return str(Path(found).absolute()) if "/" in found else found
 

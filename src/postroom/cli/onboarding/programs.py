@@ -16,7 +16,7 @@ def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, may_ask: bo
     """Each program costs money or quota, so none is added without a flag or an answer."""
     runner = plan.planned_runner
     present = [name_of(each.program) for each in variants(runner)]
-    added = [find_program([each]) for each in dict.fromkeys(named) if name_of(each) not in present]
+    added = [find_program([each], "--fallback") for each in dict.fromkeys(named) if name_of(each) not in present]
     is_open = not named and "fallback" not in runner.model_fields_set
     for name in (each for each in KNOWN if is_open and each not in present and shutil.which(each)):
         outside = runner.model_copy(update={"fallback": [Fallback(program=name)], "sandbox": False})

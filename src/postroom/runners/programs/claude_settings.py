@@ -123,7 +123,8 @@ def find_accounts(outside: Outfit) -> Iterator[Account]:
         yield Account(description=f"the Claude subscription in {SUBSCRIPTION}", identity=(token,), is_subscription=True)
     state = read_json(file := outside.place("CLAUDE_CONFIG_DIR", "") / ".claude.json")
     kind = "Console account, billed by use," if state["primaryApiKey"] else "Claude subscription"
-    login = Account.of_login(file, kind, state["oauthAccount"]["emailAddress"].text)
+    tokens = read_json(outside.place("CLAUDE_CONFIG_DIR", ".claude") / ".credentials.json")["claudeAiOauth"]
+    login = Account.of_login(file, kind, state["oauthAccount"]["emailAddress"].text or "its user" * bool(tokens))
     yield replace(login, is_subscription=False) if state["primaryApiKey"] else login
 
 

@@ -101,7 +101,7 @@ class Monitor:
                 what, why, since = f"{name} is paused", f"{pause.reason} (until {pause.until})", pause.started_at
                 fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
             elif stuck := next(filter(_needs_a_person, runner.programs), None):
-                what, since = f"{name} cannot use {stuck.program}", stuck.pause.started_at if stuck.pause else None
+                what, since = f"{name} cannot use {stuck.label}", stuck.pause.started_at if stuck.pause else None
                 why = stuck.fault or (stuck.pause.reason if stuck.pause else "")
                 fix = "postroom config" if stuck.fault else f"postroom runner resume {name}"
             elif runner.failed_trial:
