@@ -8,6 +8,7 @@ from datetime import datetime
 import pytest
 
 from postroom.runners.programs import program_for
+from postroom.runners.programs.qwen import NO_SIDE_REQUESTS
 from processes import until
 from runners.rig import processes_of
 from runners.test_real_mail import PNG
@@ -22,7 +23,7 @@ WAITS_AT_A_LIMIT = ("gemini", "qwen")
 @pytest.fixture(params=[*SHELL_TOOLS, *ACP_SHELL_TOOLS])
 def site(request, tmp_path):
     site = Site(tmp_path, request.param)
-    site.write(".qwen/settings.json", {"memory": {"enableManagedAutoMemory": False}})  # it would ask the model too
+    site.write(".qwen/settings.json", NO_SIDE_REQUESTS)
     return site
 
 
@@ -82,11 +83,11 @@ async def test_a_429_and_a_401_pause_the_runner_and_cost_no_attempt(site):
         assert (todo["state"], todo["attempt"], runner["pause"]["cause"]) == (
             "pending",
             0,
-            "outage" if site.program == "qwen" else "usage_limit",
+            "outage" if waits else "usage_limit",
         )
         if site.program in ("claude", "codex"):
             assert 0 <= datetime.fromisoformat(runner["pause"]["ends_at"]).timestamp() - resets_at <= 120
-        assert ("no answer from its model" if site.program == "qwen" else "usage limit reached") in site.home.run(
+        assert ("no answer from its model" if waits else "usage limit reached") in site.home.run(
             "postroom status || true"
         )
 

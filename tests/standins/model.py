@@ -100,7 +100,8 @@ class Model:
                 headers = {name.lower(): value for name, value in self.headers.items()}
                 model.requests.append((headers["host"] + path, headers | {"model": wanted.get("model")}))
                 if refusal := model.refusals.get(path, model.refusal):
-                    body = json.dumps({"type": "error", "error": {"code": refusal.status} | refusal.error}).encode()
+                    error = refusal.error | ({"code": refusal.status} if speak is _contents else {})
+                    body = json.dumps({"type": "error", "error": error}).encode()
                     return self.answer(body, "application/json", refusal.status, **refusal.headers)
                 turns, tools, as_events = speak(wanted)
                 events = as_events(model.next_step(turns, tools), f"{time.time_ns()}", wanted.get("model"))

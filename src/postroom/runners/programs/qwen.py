@@ -11,6 +11,10 @@ from postroom.runners.programs.model import Account
 from postroom.runners.programs.outfit import ANTHROPIC_URL, OPENAI_URL, Outfit, placeholder
 
 URLS = {"openai": OPENAI_URL, "anthropic": ANTHROPIC_URL}
+NO_SIDE_REQUESTS = {
+    "memory": {"enableManagedAutoMemory": False, "enableAutoSkill": False},
+    "ui": {"enableFollowupSuggestions": False},
+}
 
 
 class _Model(NamedTuple):
@@ -44,7 +48,7 @@ class Qwen(AcpProgram):
     def _equip(self, outfit: Outfit) -> None:
         user, model = _read_settings(outfit), self._find_model(outfit)
         settings = {
-            "memory": dict.fromkeys(("enableManagedAutoMemory", "enableAutoSkill"), False),  # they would cost tokens
+            **NO_SIDE_REQUESTS,
             "permissions": user["permissions"].pick("deny"),
             "general": {"enableAutoUpdate": False},
             "privacy": {"usageStatisticsEnabled": False},

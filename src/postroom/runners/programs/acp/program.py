@@ -16,7 +16,6 @@ from postroom.runners.programs.outfit import Outfit
 from postroom.runners.programs.trouble import classify
 
 DRIVER = [sys.executable, "-I", "-m", "postroom.runners.programs.acp.driver"]
-_RETRY = re.compile(r"Attempt \d+ failed")
 _TOOL = re.compile(r"(?!git .*\bpush\b)(git [\w-]+|[\w./+-]+)( [^`()]*)?")
 
 
@@ -46,10 +45,9 @@ class AcpParser(Parser):
             case "acp.session_lost":
                 self._session_lost = True
             case "acp.text":
-                self._message, self._suspected = event["text"].text, None
+                self._message = event["text"].text
             case "acp.tool_call":
                 self._open_calls.add(event["id"].text)
-                self._suspected = None
             case "acp.tool_result" | "acp.denied":
                 self._open_calls.discard(event["id"].text)
                 for each in event["denials"].items:
@@ -68,7 +66,7 @@ class AcpParser(Parser):
         return True
 
     def _read_plain(self, line: str) -> None:
-        if self.session is None or _RETRY.match(line):
+        if self.session is None:
             self._suspected = classify(line) or self._suspected
 
     def _read_end(self, error: str, *, is_started: bool) -> None:
