@@ -10,6 +10,8 @@ from postroom.errors import PostroomError, Unauthenticated, Unavailable
 MAX_CALLS = 100
 MAX_BYTES = 512 * 1024
 """Within the limits of the batch routes, whatever the JSON holds."""
+PATIENCE_S = 0.25
+"""How long calls wait for the request before theirs, which may itself wait for a lock."""
 
 
 class Call(NamedTuple):
@@ -30,40 +32,43 @@ class Joiner:
     def __init__(self, send: Callable[[list[bytes]], Awaitable[Sequence[Any]]]) -> None:
         self.send = send
         self.waiting: deque[Call] = deque()
-        self.sending: asyncio.Task[None] | None = None
+        self.sending: set[asyncio.Task[None]] = set()
+        self.latest: asyncio.Task[None] | None = None
+        self.timer: asyncio.TimerHandle | None = None
 
     def submit(self, item: bytes, send_alone: Callable[[], Awaitable[Any]]) -> asyncio.Future[Any]:
         """Return the future response. Cancelling it withdraws the call, unless that has been sent."""
         loop = asyncio.get_running_loop()
         call = Call(item, send_alone, loop.create_future())
         self.waiting.append(call)
-        if self.sending is None or self.sending.done():
-            self.sending = loop.create_task(self._drain())
+        if self.latest is None or self.latest.done():
+            self._start()
+        elif self.timer is None:
+            self.timer = loop.call_later(PATIENCE_S, self._start)
         return call.response
 
+    def _start(self) -> None:
+        self.timer, self.latest = None, asyncio.create_task(self._drain())
+        self.sending.add(self.latest)
+        self.latest.add_done_callback(self.sending.discard)
+
     async def _drain(self) -> None:
-        while self.waiting:
-            calls, self.waiting = self.waiting, deque()
-            batch: list[Call] = []
-            try:
-                while batch := _take(calls):
-                    await self._send(batch)
-            except Exception as error:  # each further batch would wait for the same timeout
-                for call in (*batch, *calls):
-                    _resolve(call, error)
+        while self.latest is asyncio.current_task() and (batch := _take(self.waiting)):
+            if self.timer:
+                self.timer.cancel()
+            self.timer = asyncio.get_running_loop().call_later(PATIENCE_S, self._start) if self.waiting else None
+            await self._send(batch)
 
     async def _send(self, batch: list[Call]) -> None:
         half = len(batch) // 2
+        responses: Sequence[Any]
         try:
             responses = await self.send([call.item for call in batch]) if half else [await batch[0].send_alone()]
-        except (Unavailable, Unauthenticated):
-            raise
-        except PostroomError as error:
-            if half:
-                await self._send(batch[:half])
-                await self._send(batch[half:])
+        except Exception as error:
+            if half and isinstance(error, PostroomError) and not isinstance(error, Unavailable | Unauthenticated):
+                await asyncio.gather(self._send(batch[:half]), self._send(batch[half:]))
                 return
-            responses = [error]
+            responses = [error] * len(batch)
         for call, response in zip(batch, responses, strict=True):
             _resolve(call, response)
 

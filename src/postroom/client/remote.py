@@ -16,6 +16,8 @@ from postroom.errors import Invalid, read_error
 
 CREATE = "POST /v1/todos"
 CREATE_MANY = "POST /v1/todos/batch"
+JOINED = {"postroom-joined": "true"}
+"""The daemon then refuses a batch that would wait for a lock."""
 KEYS = {
     "POST /v1/plans": ("key", "pk"),
     CREATE: ("id", "td"),
@@ -48,6 +50,8 @@ IDEMPOTENT = {
 
 class Remote:
     """A `Backend` over HTTP."""
+
+    runs_inline = False
 
     def __init__(self, transport: Transport) -> None:
         self.transport = transport
@@ -103,11 +107,15 @@ class Remote:
 
     async def _create_all(self, agent: str | None, items: list[bytes]) -> Any:
         body = b'{"todos":[%b]}' % b",".join(items)
-        return await self.transport.request("POST", "/v1/todos/batch", body, agent=agent, idempotent=True)
+        return await self.transport.request(
+            "POST", "/v1/todos/batch", body, agent=agent, idempotent=True, headers=JOINED
+        )
 
     async def _finish_all(self, agent: str | None, items: list[bytes]) -> Any:
         body = b'{"return_todos":true,"outcomes":[%b]}' % b",".join(items)
-        response = await self.transport.request("POST", "/v1/todos/outcomes", body, agent=agent, idempotent=True)
+        response = await self.transport.request(
+            "POST", "/v1/todos/outcomes", body, agent=agent, idempotent=True, headers=JOINED
+        )
         return [todo or read_error(error) for todo, error in zip(response["todos"], response["results"], strict=True)]
 
 

@@ -113,11 +113,11 @@ where source = :source and id > :since;
 -- name: delete_old
 -- The events of todos that are kept are kept too.
 delete from events
-where id in (
+where id in ({batch by body: from events where id in (
   select id from (select id, received_at from events order by id limit 1000) as oldest
   where received_at < {now} - :keep_ms
     and not exists (select 1 from event_todos join todos on todos.id = todo_id where event_todos.event_id = oldest.id)
-);
+)});
 
 -- name: refuse
 insert into refusals (id, source, reason, received_at, headers, body)

@@ -14,6 +14,9 @@ BATCH_BYTES = 1024 * 1024
 """The most bytes of results and notes in one report. A larger outcome is sent alone."""
 MAX_RESULT_BYTES = 4 * 1024 * 1024
 """No result over 1 MiB is stored. A result this long as ASCII is certainly over, and is not sent."""
+PATIENCE_S = 1.0
+"""How long outcomes wait for the report before theirs, in which one todo may wait for a lock."""
+MAX_SENDING = 4
 LINGER_S = 0.02
 """How long outcomes accumulate while prefetched todos keep the handlers busy."""
 
@@ -43,7 +46,14 @@ class Reports:
 
     async def run(self, expects_more: Callable[[], bool]) -> None:
         """Keep sending the outcomes that have accumulated since the last request."""
-        unsent = self.unsent
+        try:
+            async with asyncio.TaskGroup() as tasks:
+                await self._keep_sending(tasks, expects_more)
+        except ExceptionGroup as errors:
+            raise errors.exceptions[0] from None
+
+    async def _keep_sending(self, tasks: asyncio.TaskGroup, expects_more: Callable[[], bool]) -> None:
+        unsent, sending = self.unsent, set[asyncio.Task[None]]()
         while True:
             while not unsent:
                 self.wakeup.clear()
@@ -54,7 +64,13 @@ class Reports:
             size = batch[0].outcome_bytes
             while unsent and len(batch) < BATCH and (size := size + unsent[0].outcome_bytes) <= BATCH_BYTES:
                 batch.append(unsent.popleft())
-            await self._send(batch)
+            sending.add(latest := tasks.create_task(self._send(batch)))
+            if (
+                len(sending) > 1 or len(unsent) < BATCH
+            ):  # else the next full report is prepared while this one is stored
+                await asyncio.wait([latest], timeout=PATIENCE_S)
+            while len(sending := {each for each in sending if not each.done()}) >= MAX_SENDING:
+                await asyncio.wait(sending, return_when=asyncio.FIRST_COMPLETED)
 
     async def _send(self, batch: list[Lease]) -> None:
         """Send outcomes. A refused batch is bisected, so that one bad outcome does not affect the others."""

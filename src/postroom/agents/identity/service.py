@@ -232,7 +232,7 @@ class Agents:
     async def record_seen(self) -> None:
         """Store which agents have called since the last time."""
         if self.seen:
-            seen, self.seen = self.seen, {}
+            seen, self.seen = self.seen.copy(), {}  # an inline call may still add to the old one
             await self.store.saw(seen)
 
     async def tick(self) -> None:

@@ -3,14 +3,17 @@
 import asyncio
 import re
 from collections.abc import Awaitable, Callable
+from contextlib import nullcontext
 from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
+from types import NoneType
 from typing import Any, Literal, NamedTuple, Protocol, TypeVar
 
 from pydantic_core import to_json
 
 from postroom.core.db.signals import Signals
+from postroom.core.inline import is_inline
 from postroom.errors import Unavailable
 
 T = TypeVar("T")
@@ -20,11 +23,15 @@ Dialect = Literal["sqlite", "postgresql"]
 LIMIT_S = 5.0
 """How long a transaction may take."""
 
-SCALAR = str | int | float | bytes | None
+SCALAR = (str, NoneType, int, float, bytes)
 PACKAGE = Path(__file__).parents[2]
 STATEMENT = re.compile(r"^-- name: (\w+)(?: \[(\w+)\])?\n(?:--[^\n]*\n)*(.*?);$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"{rows: ([^}]*)}")
 ILIKE = re.compile(r"{(\w+) ilike (\w+)}")
+BATCH = re.compile(r"{batch by ([\w, ]+): ([^}]*)}")
+"""`{batch by payload: from todos where …}` selects the first ids: at most BATCH_ROWS, and about BATCH_BYTES."""
+BATCH_ROWS = 1000
+BATCH_BYTES = 16 * 1024 * 1024
 IN_LIST = re.compile(r"{in (\w+)}")
 
 
@@ -45,7 +52,10 @@ class Marks(NamedTuple):
     ilike: str
     """`{name ilike text}`: the column (\\1) matches a pattern in small letters (\\2), with A to Z in any case."""
     for_update: str
-    """`{for update}`: keeps others from changing the selected rows until the transaction ends."""
+    """`{for update}`: keeps others from changing the selected rows until the transaction ends.
+
+    `{skip locked}` does the same, and leaves out the rows that others hold.
+    """
     in_list: str
     """`name {in names}`: the value is in the JSON array `:names`, which is \\1 here."""
     rows: Callable[[list[list[str]]], str]
@@ -102,7 +112,7 @@ async def do(work: Callable[[Transaction], Awaitable[T]], tx: Transaction, limit
     """Do the work of a transaction; raise Unavailable if it takes too long."""
     before = _working.set(True)
     try:
-        async with asyncio.timeout(limit_s):
+        async with nullcontext() if is_inline.get() else asyncio.timeout(limit_s):
             return await work(tx)
     except TimeoutError as error:
         raise Unavailable(f"a transaction took more than {limit_s} s and was undone") from error
@@ -113,7 +123,8 @@ async def do(work: Callable[[Transaction], Awaitable[T]], tx: Transaction, limit
 def bind(values: dict[str, Any], clock_offset_ms: int) -> dict[str, Any]:
     """Return the values of a statement. Lists, sets and dictionaries become JSON, as the marks want them."""
     bound = {name: value if isinstance(value, SCALAR) else to_json(value).decode() for name, value in values.items()}
-    return {**bound, "clock_offset_ms": clock_offset_ms}
+    bound["clock_offset_ms"] = clock_offset_ms
+    return bound
 
 
 def load_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
@@ -125,9 +136,11 @@ def load_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
 def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
     def fill(sql: str) -> str:
         sql = sql.replace("{now}", marks.now).replace("{for update}", marks.for_update)
+        sql = sql.replace("{skip locked}", marks.for_update and f"{marks.for_update} skip locked")
         sql = ILIKE.sub(marks.ilike, sql)
         sql = IN_LIST.sub(marks.in_list, sql)
-        return TABLE.sub(lambda table: marks.rows([column.split() for column in table[1].split(",")]), sql)
+        sql = TABLE.sub(lambda table: marks.rows([column.split() for column in table[1].split(",")]), sql)
+        return BATCH.sub(_select_batch, sql)
 
     return {
         f"{file.stem}.{name}": fill(sql)
@@ -135,3 +148,11 @@ def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
         for name, only, sql in STATEMENT.findall(file.read_text())
         if only in ("", dialect)
     }
+
+
+def _select_batch(mark: re.Match[str]) -> str:
+    """Both engines know the length of a value without reading it."""
+    size = " + ".join(f"coalesce(octet_length({column}), 0)" for column in mark[1].split(", "))
+    rows = f"select id, {size} as size {mark[2]} limit {BATCH_ROWS}"
+    sized = f"select id, sum(size) over (rows unbounded preceding) - size as earlier from ({rows}) as first_rows"
+    return f"select id from ({sized}) as sized where earlier < {BATCH_BYTES}"

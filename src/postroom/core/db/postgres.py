@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import os
+import random
 import re
 import time
 from collections.abc import Awaitable, Callable
@@ -37,7 +38,8 @@ from postroom.core.db.engine import (
 from postroom.core.db.notify import PostgresSignals
 from postroom.core.db.schema import Importer, import_if_foreign, pending_migrations
 from postroom.core.db.tasks import stop_tasks
-from postroom.errors import Invalid, PostroomError, Unavailable
+from postroom.core.locks import is_joined
+from postroom.errors import Contended, Invalid, PostroomError, Unavailable
 
 T = TypeVar("T")
 
@@ -45,6 +47,8 @@ SESSION = {
     "timezone": "UTC",
     "default_transaction_isolation": "read committed",
     "statement_timeout": f"{STATEMENT_TIMEOUT_S}s",
+    # An application may hold a lock for minutes. `_connected` waits for it without holding a connection.
+    "lock_timeout": "100ms",
     # Frees the locks of a transaction whose connection was dropped.
     "idle_in_transaction_session_timeout": f"{2 * LIMIT_S:g}s",
     # All statements are short: to compile one, or to start processes for it, takes longer than to run it.
@@ -57,6 +61,8 @@ SESSION = {
 NAME = f"postroom {os.getpid()} on {os.uname().nodename}"
 """How the server lists the connections of this daemon."""
 CONNECTIONS = 8
+WAITING_CONNECTIONS = 3
+"""How many of them may try again for a lock."""
 MIGRATION_TIMEOUT_S = 3600
 PREFER_LZ4 = """
     select set_config(name, 'lz4', false) from pg_settings
@@ -111,6 +117,7 @@ class PostgreSQL:
         self.statements = {
             name: re.sub(r"(?<!:):(\w+)", r"%(\1)s", sql.replace("%", "%%")) for name, sql in statements.items()
         }
+        self.retrying = asyncio.Semaphore(WAITING_CONNECTIONS)
         self.recovery: asyncio.Task[None] | None = None
 
     @classmethod
@@ -139,9 +146,9 @@ class PostgreSQL:
             try:
                 await import_if_foreign(tx, self.url, self.importer)
                 async with connection.transaction():
-                    await tx.limit(STATEMENT_TIMEOUT_S)
+                    await tx.limit(STATEMENT_TIMEOUT_S, lock_timeout=0)
                     for sql in await pending_migrations(tx, self.dialect, self.marks):
-                        await tx.limit(MIGRATION_TIMEOUT_S)
+                        await tx.limit(MIGRATION_TIMEOUT_S, lock_timeout=0)
                         await tx.execute(sql)
                     connection.timeout_s = Connection.timeout_s
             except errors.InsufficientPrivilege as error:
@@ -198,6 +205,8 @@ class PostgreSQL:
                 self.fault = str(error)
 
     async def run(self, name: str, /, **values: Any) -> list[Row]:
+        if self.pooler and is_joined.get() and not self.statements[name].startswith("select"):
+            return await self.transaction(lambda tx: tx.run(name, **values))  # only there has it a lock timeout
         return await self._connected(lambda tx: tx.run(name, **values))
 
     async def transaction(self, work: Callable[[Transaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
@@ -207,7 +216,7 @@ class PostgreSQL:
                     await tx.limit(max(limit_s, STATEMENT_TIMEOUT_S))
                 return await do(work, tx, limit_s)
 
-        return await self._connected(transact)
+        return await self._connected(transact, limit_s)
 
     async def close(self) -> None:
         if self.recovery:
@@ -215,25 +224,25 @@ class PostgreSQL:
         await self.signals.close()
         await self.pool.close()
 
-    async def _connected(self, work: Callable[["PostgresTransaction"], Awaitable[T]]) -> T:
-        """Do some work on a connection of the pool."""
+    async def _connected(
+        self, work: Callable[["PostgresTransaction"], Awaitable[T]], limit_s: float = STATEMENT_TIMEOUT_S
+    ) -> T:
+        """Do some work on a connection of the pool. `limit_s` bounds the wait for locks."""
         refuse_nesting()
         if self.pool.closed:
             raise Unavailable(f"the database cannot be used now: {self.fault}")
+        deadline = None
         while True:
             try:
-                connection = await self.pool.getconn(0.5 if self.fault else LIMIT_S)
-                try:
-                    return await work(PostgresTransaction(self, connection))
-                except errors.ReadOnlySqlTransaction:
-                    await connection.close()  # this server follows another one now
-                    raise
-                finally:
-                    connection.timeout_s = Connection.timeout_s
-                    try:
-                        await self._drain_if_closed(connection)
-                    finally:
-                        await self.pool.putconn(connection)
+                if deadline is None:
+                    return await self._borrow(work)
+                await asyncio.sleep(random.uniform(0, 0.05))  # or two that wait for each other would meet again
+                async with self.retrying:
+                    return await self._borrow(work)
+            except errors.LockNotAvailable as error:
+                deadline = deadline or time.monotonic() + limit_s
+                if is_joined.get() or time.monotonic() > deadline:
+                    raise Contended("another transaction holds a lock that this call needs") from error
             except (errors.DeadlockDetected, errors.SerializationFailure):
                 continue  # the server has undone this work and let the other one's pass
             except OUTAGES as error:
@@ -244,6 +253,20 @@ class PostgreSQL:
                 raise UniqueViolation(str(error)) from error
             except psycopg.DataError as error:
                 raise Invalid(f"the database cannot hold this: {error}") from error
+
+    async def _borrow(self, work: Callable[["PostgresTransaction"], Awaitable[T]]) -> T:
+        connection = await self.pool.getconn(0.5 if self.fault else LIMIT_S)
+        try:
+            return await work(PostgresTransaction(self, connection))
+        except errors.ReadOnlySqlTransaction:
+            await connection.close()  # this server follows another one now
+            raise
+        finally:
+            connection.timeout_s = Connection.timeout_s
+            try:
+                await self._drain_if_closed(connection)
+            finally:
+                await self.pool.putconn(connection)
 
 
 class PostgresTransaction:
@@ -265,9 +288,9 @@ class PostgresTransaction:
         cursor = await self.connection.execute(sql, prepare=False)
         return await cursor.fetchall() if cursor.description else []
 
-    async def limit(self, seconds: float) -> None:
+    async def limit(self, seconds: float, **settings: object) -> None:
         """Apply the session settings to this transaction alone, and allow each statement this long."""
-        await self.execute(set_sql(SESSION | {"statement_timeout": f"{seconds:g}s"}, local=True))
+        await self.execute(set_sql(SESSION | {"statement_timeout": f"{seconds:g}s"} | settings, local=True))
         self.connection.timeout_s = seconds + REPLY_MARGIN_S
 
 

@@ -5,7 +5,7 @@ import fcntl
 import os
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 from queue import SimpleQueue
 from typing import Any, NamedTuple, Self, TypeVar
@@ -160,15 +160,30 @@ class SQLite:
             return [error] * len(requests)
         return answers
 
+    def _commit_one(self, sql: str, values: dict[str, Any]) -> list[Row]:
+        """A lone statement is its own transaction."""
+        self._check_file()
+        rows = self.rows(self.writer, sql, values)
+        self._note_commit()
+        return rows
+
     def _begin(self) -> None:
-        """Begin to write, unless somebody has moved the data folder: a new daemon would not find what is written."""
-        if not self.path.exists() or self.path.stat().st_ino != self.file:
-            self.fault = f"{self.path} has been moved or removed"
-            raise Unavailable(self.fault, hint="move it back, or start the daemon again")
+        self._check_file()
         self.rows(self.writer, "begin immediate")
+
+    def _check_file(self) -> None:
+        """Refuse to write if somebody has moved the data folder: a new daemon would not find what is written."""
+        with suppress(OSError):
+            if os.stat(self.path).st_ino == self.file:
+                return
+        self.fault = f"{self.path} has been moved or removed"
+        raise Unavailable(self.fault, hint="move it back, or start the daemon again")
 
     def _end(self) -> None:
         self.rows(self.writer, "commit")
+        self._note_commit()
+
+    def _note_commit(self) -> None:
         if self.changes < (changes := self.writer.total_changes()):
             self.changes, self.fault = changes, None
 

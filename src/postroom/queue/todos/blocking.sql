@@ -39,7 +39,7 @@ where subject is not null and not exists (
 -- The oldest todo of each idle subject becomes its active one. A delayed todo does not hold up the others.
 -- PostgreSQL would plan `not exists` as a join that reads the active todos of all subjects.
 update todos set blocked = null, available_at = null
-where id in (
+where id in ({batch by payload: from todos where id in (
   select (
     select id from todos
     where blocked = 'subject' and subject = rows.name and available_at + 0 = 253370764800000
@@ -52,8 +52,8 @@ where id in (
     where active.subject = rows.name and active.state <> 'done' and active.reason is null
       and coalesce(active.blocked, 'answer') = 'answer'
   ) is null
-) and coalesce(blocked, '') = 'subject'
-returning *;
+)}) and coalesce(blocked, '') = 'subject'
+returning id, queue, state, owner;
 
 -- name: join_follow_ups
 -- Before a retry, a todo without a subject takes that of its follow-ups, or it could run beside one on the same branch.
@@ -69,9 +69,7 @@ limit 1;
 -- name: require_approval
 update todos set blocked = 'approval', available_at = 253370764800000, lease_id = null, updated_at = {now}
 where id in (
-  select id from todos
-  where not trusted and state = 'pending' and available_at is null and queue {in queues}
-  limit 1000
+  {batch by payload: from todos where not trusted and state = 'pending' and available_at is null and queue {in queues}}
 ) and not trusted and state = 'pending' and available_at is null
 returning id, queue, state, owner;
 

@@ -41,7 +41,9 @@ class Retention:
                 await handle(tx, list(expired))
             await tx.run("retention.delete", ids=list(expired), updated_at=max(expired.values()))
 
-        if expired:
+        if expired := expired and {
+            id: expired[id] for (id,) in await self.db.run("retention.first", ids=list(expired))
+        }:
             await self.db.transaction(delete)
 
     async def _find_expired(self, limit: int) -> dict[str, int]:

@@ -25,6 +25,9 @@ select id, updated_at from (
   limit :limit
 ) as dead;
 
+-- name: first
+{batch by payload, result: from todos where id {in ids}};
+
 -- name: any_inherited
 -- `inherited` may read all dependencies, even if it finds nothing.
 select 1 from runs

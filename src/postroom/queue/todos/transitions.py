@@ -148,12 +148,12 @@ class Transitions:
 
     async def advance(self, subjects: Iterable[str | None]) -> set[str]:
         """Activate the next todo of each idle subject, and return their ids. The tick repeats what fails here."""
-        active: list[Todo] = []
+        active: list[Row] = []
         if names := {subject for subject in subjects if subject}:
             with suppress(UniqueViolation, Unavailable):
                 active = await TodoStore(self.db).advance(names)
-            self.publish_todos(active)
-        return {todo.id for todo in active}
+            self.publish(active)
+        return {id for id, *_ in active}
 
     def publish_todos(self, todos: Iterable[Todo]) -> None:
         """Signal that these todos have changed."""

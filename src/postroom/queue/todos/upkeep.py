@@ -1,5 +1,7 @@
 """What the tick does to todos: it ends delays and leases, and unblocks todos whose turn has come."""
 
+import time
+
 from postroom.agents.identity.service import Agents
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
@@ -7,6 +9,9 @@ from postroom.core.db import Change, Row, Transaction
 from postroom.queue.todos import metrics
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction, Transitions
+
+BUDGET_S = 2.0
+"""The rest of a backlog is left to the next tick."""
 
 
 class Upkeep:
@@ -19,7 +24,8 @@ class Upkeep:
 
     async def end_delays(self) -> None:
         """Make todos claimable whose delay or backoff is over."""
-        while available := await self.store.make_available():
+        deadline = time.monotonic() + BUDGET_S
+        while time.monotonic() < deadline and (available := await self.store.make_available()):
             self.transitions.publish(available)
 
     async def end_leases(self, longest_gap_ms: float, *, embedded: bool) -> None:
