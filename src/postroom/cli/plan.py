@@ -10,8 +10,10 @@ from postroom.cli.command import QUEUE, Group, Id, remember
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
 from postroom.core.files import decode, expand_path, normalize_newlines
+from postroom.core.plan_file import MAX_BYTES, parse, show_state
 from postroom.core.request import call
-from postroom.errors import Conflict, Invalid, NotFound, TooLarge
+from postroom.core.text import printable
+from postroom.errors import Invalid, NotFound, TooLarge
 
 Plan = dict[str, Any]
 
@@ -27,7 +29,7 @@ def _progress(plan: Plan) -> str:
 
 COLUMNS = [
     Column("ID", lambda plan: short(plan["id"])),
-    Column("STATE", lambda plan: plan["state"]),
+    Column("STATE", lambda plan: show_state(plan["state"], plan["counts"])),
     Column("DONE", _progress),
     Column("TITLE", lambda plan: plan["title"], text=True),
     Column("BY", lambda plan: plan["created_by"], rank=2),
@@ -38,16 +40,16 @@ COLUMNS = [
 @plan.command("import")
 @click.argument("file", type=click.Path(allow_dash=True))
 @click.option("-q", "--queue", type=QUEUE, help="The queue of steps that name none.")
-@click.option("--title", help="The plan's title. The file's name by default.")
-@click.option("--key", help="Identifies the plan. A new key creates the same steps again.")
+@click.option("--title", help="The plan's title, which identifies it. The file's name by default.")
+@click.option("--key", help="Identifies the plan instead. A new key creates the same steps again.")
 @click.option("--notify", is_flag=True, help="Get a message when the plan has finished or is stuck.")
 @click.option("--dry-run", is_flag=True, help="Check and show the plan, and store nothing.")
 def import_plan(file: str, **options: Any) -> None:
-    """Create a plan from JSON or JSON Lines, or from stdin with -. Importing again adds only new steps."""
-    from postroom.core import plan_file
-
-    parsed = plan_file.parse(_read(file, plan_file.MAX_BYTES))
+    """Create a plan from YAML, JSON or JSON Lines, or from stdin with -. Importing again adds only new steps."""
+    parsed = parse(_read(file, MAX_BYTES))
     defaults = {"title": "Plan" if file == "-" else expand_path(file).stem, "reuse": True}
+    if not (options["title"] or "title" in parsed.fields):
+        defaults["origin"] = file if file == "-" else printable(str(expand_path(file).resolve()))[-500:]
     new = defaults | parsed.fields | {name: value for name, value in options.items() if value}
     try:
         found = call("POST", "/v1/plans", new)
@@ -58,8 +60,6 @@ def import_plan(file: str, **options: Any) -> None:
         if error.field == "after":
             error.hint = "name an existing todo by its whole id: postroom todo show ID --json"
         raise
-    except Conflict as error:
-        raise Conflict(str(error), hint="for a separate plan, add --key NAME") from None
     added = f"{found['added']} of {sum(found['counts'].values())} steps"
     if new.get("dry_run"):
         output.answer(found, f"Would create {added}.\n{draw_tree(found['steps'], with_ids=False)}")
@@ -111,7 +111,8 @@ def _read(file: str, most: int) -> str:
 def _show(plan: Plan, preface: str = "") -> None:
     if plan["id"].startswith("pl_"):
         remember(plan["id"])
-    head = f"{short(plan['id'])} {plan['state']}, {_progress(plan)} done: {output.clean(plan['title'])}"
+    state = show_state(plan["state"], plan["counts"])
+    head = f"{short(plan['id'])} {state}, {_progress(plan)} done: {output.clean(plan['title'])}"
     output.answer(plan, f"{preface}{click.style(head, bold=True)}\n{draw_tree(plan['steps'])}")
     if held := next((step for step in plan["steps"] if "failed" in step["waits_for"].values()), None):
         cause = next(id for id, standing in held["waits_for"].items() if standing == "failed")

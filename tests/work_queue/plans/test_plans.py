@@ -39,7 +39,7 @@ async def test_importing_again_adds_only_new_steps(post, anna, monkeypatch):
     monkeypatch.setattr(upkeep, "CLEAN_INTERVAL_S", 0)
     await post.let_pass(15 * 86_400)
     assert (await create(anna, longer, reuse=True))["counts"] == {"done": 4, "waiting": 1}
-    with pytest.raises(Conflict, match="its step 'd' is different"):
+    with pytest.raises(Conflict, match=r"its step 'd' \(td_.*\) is different"):
         await create(anna, [*longer[:4], {"ref": "d", "title": "Changed"}], reuse=True)
     assert (await create(anna, [DIAMOND[0], {"ref": "b", "title": "Unrelated"}], reuse=True))["added"] == 2
     assert [(await create(anna, reuse=True, key="again"))["added"] for _ in range(2)] == [4, 0]
@@ -74,7 +74,7 @@ async def test_a_refused_plan_names_the_cause_and_stores_nothing(anna):
             (DIAMOND * 2, "two steps are called 'a'"),
             ([{"title": "t", "after": secret.id}], f"no todo {secret.id}"),
             ([*DIAMOND, {"title": "t", "queue": "secret"}], "no queue secret"),
-            ([{"title": "t"}] * 10_001, "at most 10000"),
+            ([{"title": "t"}] * 10_001, "at most 10,000"),
         ]:
             with pytest.raises((Invalid, NotFound), match=cause):
                 await create(guest, steps)

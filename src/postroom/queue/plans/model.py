@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
-from postroom.core.plan_file import MAX_STEPS
+from postroom.core.plan_file import MAX_STEPS, show_state
 from postroom.queue.todos.model import MAX_PREDECESSORS, Blocked, NewTodo
 
 UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
@@ -43,7 +43,8 @@ class NewPlan(Input):
     steps: Annotated[list[NewStep], Field(min_length=1, max_length=MAX_STEPS, fail_fast=True)]
     queue: Annotated[QueueName, Field(description="For steps that name none.")] | None = None
     key: Annotated[Key, Field(description="Repeating a key adds only the new steps.")] | None = None
-    reuse: Annotated[bool, Field(description="Without a key: recognize a stored plan by its steps.")] = False
+    reuse: Annotated[bool, Field(description="Without a key: continue the stored plan with this title.")] = False
+    origin: Annotated[Line, Field(description="The file of a plan whose title is only that file's name.")] | None = None
     notify: Annotated[bool, Field(description="Send the creator a message when it ends or is stuck.")] = False
     dry_run: bool = False
 
@@ -88,6 +89,11 @@ class Plan:
     """How many steps this request has created, or would create."""
     steps: list[PlanStep] = field(default_factory=list)
     """Empty in lists. Steps that retention has deleted are only in `counts`."""
+
+    @property
+    def shown(self) -> str:
+        """Its state as screens show it."""
+        return show_state(self.state, self.counts)
 
     def __post_init__(self) -> None:
         if "held" in self.counts:

@@ -11,6 +11,14 @@ select :token;
 select id from plans
 where token = :token and key = :key;
 
+-- name: by_title
+-- A file's name alone identifies nothing, and neither does stdin. Plans from before release 0.4 have no origin.
+select id from plans
+where token = :token and title = :title and coalesce(:origin, '') <> '-'
+  and coalesce(origin, :origin, '') = coalesce(:origin, origin, '')
+order by key is not null, id desc
+limit 20;
+
 -- name: by_steps
 -- The plan of which the most steps, and at least half, are among these.
 select plan_id from plan_steps as same
@@ -19,6 +27,16 @@ group by plan_id
 having 2 * count(*) >= (select count(*) from plan_steps where plan_id = same.plan_id)
 order by count(*) desc, plan_id desc
 limit 1;
+
+-- name: contents
+-- What a step may say about each of these todos, with a row for each predecessor.
+select id, reason, queue, title, kind, payload, priority, assignee, subject, after_id, on_failure, wait_for from todos
+left join dependencies on todo_id = id
+where id {in ids};
+
+-- name: remove_steps
+delete from plan_steps
+where plan_id = :id and ref {in refs};
 
 -- name: by_todo
 select plan_id from plan_steps
@@ -29,8 +47,8 @@ select id from plans
 where substr(id, length(id) - length(cast(:ending as text)) + 1) = :ending;
 
 -- name: save
-insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified)
-values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified)
+insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified, origin)
+values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified, :origin)
 on conflict (id) do update
 set queues = excluded.queues, notified = coalesce(plans.notified, excluded.notified), changed = true;
 

@@ -53,13 +53,8 @@ def name_steps(new: NewPlan) -> dict[str, Named]:
     return named
 
 
-def new_todos(named: Mapping[str, Named], plan_id: str, stored: Mapping[str, Member]) -> dict[str, NewTodo]:
-    """Return the steps that are not stored yet; raise Conflict if a stored one was changed or left out."""
-    for ref, member in stored.items():
-        if ref not in named or named[ref].digest != member.digest:
-            problem = f"its step {ref!r} is different here" if ref in named else f"its todo {member.todo_id} is missing"
-            hint = "edit or cancel that todo itself; or give a new key to create a separate plan"
-            raise Conflict(f"this looks like the stored plan {plan_id}, but {problem}", hint=hint)
+def new_todos(named: Mapping[str, Named], stored: Mapping[str, Member]) -> dict[str, NewTodo]:
+    """Return the steps that are not stored yet. `stored` has the others, by their present refs."""
     ids = {ref: stored[ref].todo_id if ref in stored else new_id("td") for ref in named}
     deleted = {ref: member.outcome for ref, member in stored.items() if member.outcome}
     todos: dict[str, NewTodo] = {}

@@ -1,16 +1,18 @@
 """Create, read and cancel plans."""
 
-import asyncio
 import time
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 
 from postroom.core.auth.model import Caller
 from postroom.core.db import Transaction
 from postroom.core.ids import new_id
+from postroom.core.inline import compute
 from postroom.core.plan_file import MAX_STEPS
 from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
+from postroom.queue.plans.identity import Match, identify
 from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
 from postroom.queue.plans.resolve import Named, name_steps, new_todos
 from postroom.queue.plans.store import PlanStore
@@ -34,16 +36,17 @@ class Plans:
 
     async def create(self, caller: Caller, new: NewPlan) -> Plan:
         """Create the steps that do not exist yet, all or none."""
-        named = await asyncio.to_thread(name_steps, new)
+        named = await compute(partial(name_steps, new))
         queues = {str(each.step.queue) for each in named.values()}
-        id, fresh = await self._resolve(caller, new, named, None)
+        match, fresh = await self._resolve(caller, new, named, None)
         if new.dry_run:
-            return await self._preview(caller, new, id, fresh)
+            return await self._preview(caller, new, match.id, fresh)
         await self.todos.add_queues(queues)
 
         async def create(tx: TodoTransaction) -> tuple[str, int]:
             await tx.run("plans.lock", token=caller.token)
-            id, fresh = await self._resolve(caller, new, named, tx)
+            match, fresh = await self._resolve(caller, new, named, tx)
+            id = match.id
             todos = scope.limit_trust(caller, list(fresh.values()))
             results = await self.todos.create_in(tx, [Draft(todo=todo, created_by=caller.name) for todo in todos])
             await Dependencies(tx).mark([each.todo.id for each in results if not each.todo.linked])
@@ -55,11 +58,14 @@ class Plans:
                 queues=queues,
                 token=caller.token,
                 key=new.key,
+                origin=new.origin,
                 created_by=caller.name,
                 notified="running" if new.notify else None,
             )
-            steps = zip(fresh, results, strict=True)
-            rows = [{"ref": ref, "digest": named[ref].digest, "todo_id": each.todo.id} for ref, each in steps]
+            ids = {ref: match.stored[ref].todo_id for ref in match.mended}
+            ids |= {ref: each.todo.id for ref, each in zip(fresh, results, strict=True)}
+            rows = [{"ref": ref, "digest": named[ref].digest, "todo_id": todo_id} for ref, todo_id in ids.items()]
+            await tx.run("plans.remove_steps", id=id, refs=list(match.mended.values()))
             await tx.run("plans.add_steps", id=id, rows=rows)
             return id, sum(each.is_inserted for each in results)
 
@@ -128,17 +134,12 @@ class Plans:
 
     async def _resolve(
         self, caller: Caller, new: NewPlan, named: Mapping[str, Named], tx: Transaction | None
-    ) -> tuple[str, dict[str, NewTodo]]:
-        """Return the plan's id, and its new steps after all checks."""
-        store, known = PlanStore(tx or self.todos.db), []
-        if new.key:
-            known = await store.ids("by_key", token=caller.token, key=new.key)
-        elif new.reuse:
-            known = await store.ids("by_steps", token=caller.token, digests=[each.digest for each in named.values()])
-        id = known[0] if known else new_id("pl")
-        fresh = await asyncio.to_thread(new_todos, named, id, await store.members(id))
+    ) -> tuple[Match, dict[str, NewTodo]]:
+        """Return the plan to continue or to begin, and its new steps after all checks."""
+        match = await identify(PlanStore(tx or self.todos.db), caller.token, new, named) or Match(id=new_id("pl"))
+        fresh = await compute(partial(new_todos, named, match.stored))
         await self.todos.check_new(caller, list(fresh.values()), tx)
-        return id, fresh
+        return match, fresh
 
     async def _preview(self, caller: Caller, new: NewPlan, id: str, fresh: Mapping[str, NewTodo]) -> Plan:
         members = await self.store.members(id)

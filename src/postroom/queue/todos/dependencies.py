@@ -11,6 +11,7 @@ from postroom.queue.todos.model import Created, NewTodo, Predecessor, Todo
 
 MAX_DEPENDENCIES = 50_000
 """In one request."""
+MAX_NAMED = 8
 RESULTS_BYTES = 256 * 1024
 """How much of its predecessors' results a todo carries."""
 
@@ -31,7 +32,10 @@ def check_graph(after: Mapping[str, Collection[str]]) -> None:
     try:
         TopologicalSorter(after).prepare()
     except CycleError as error:
-        raise Invalid(f"a cycle: {' after '.join(reversed(error.args[1]))}", field="after") from None
+        cycle = error.args[1][::-1]
+        if left_out := len(cycle[MAX_NAMED:-1]):
+            cycle[MAX_NAMED:-1] = [f"{left_out:,} more"]
+        raise Invalid(f"a cycle: {' after '.join(cycle)}", field="after") from None
 
 
 class Dependencies:
@@ -71,6 +75,10 @@ class Dependencies:
         if not settled.affected:
             return settled
         blocked = {id for id, waits in await self.db.run("dependencies.lock", ids=settled.affected) if waits}
+        if blocked and (bridges := await self.db.run("dependencies.bridges", ids=blocked)):
+            await self.mark({id for _, id in bridges})
+            rows = [{"todo_id": id, "after_id": each, "on_failure": "run", "wait_for": "done"} for id, each in bridges]
+            await self.db.run("dependencies.add", rows=rows)
         if blocked:
             settled.unblocked = await self.db.run("dependencies.unblock", ids=sorted(blocked))
             blocked -= {row[0] for row in settled.unblocked}

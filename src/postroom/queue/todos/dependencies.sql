@@ -29,6 +29,22 @@ where id {in ids}
 order by id
 {for update};
 
+-- name: bridges
+-- A todo that goes on without a cancelled predecessor keeps the order: these are the unfinished todos before that one.
+select todo_id, id from (
+  with recursive earlier (todo_id, id) as (
+    select todo_id, after_id from dependencies
+    where todo_id {in ids} and on_failure = 'run' and (select reason from todos where id = after_id) = 'cancelled'
+    union
+    select earlier.todo_id, after_id from earlier
+    join dependencies on dependencies.todo_id = earlier.id
+    where (select reason from todos where todos.id = earlier.id) = 'cancelled'
+  )
+  select todo_id, id from earlier
+) as found
+where (select state <> 'done' and reason is null from todos where todos.id = found.id)
+  and not exists (select 1 from dependencies where todo_id = found.todo_id and after_id = found.id);
+
 -- name: unblock
 -- A delay goes on. `coalesce` keeps the planner off the index of all blocked todos.
 update todos

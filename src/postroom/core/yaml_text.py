@@ -1,0 +1,55 @@
+"""Read YAML as the JSON value that it spells: `no`, `1:30` and dates stay text."""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import yaml
+
+from postroom.core.text import MAX_LEVELS, read_json
+
+_LITERAL = re.compile(r"true|false|null|-?(0|[1-9][0-9]*)(\.[0-9]+)?")
+
+
+def read_yaml(text: str, *, max_values: int) -> Any:
+    """Raise ValueError for a mistake, a repeated key, an alias, a tag, several documents or too many values."""
+    events = _count(yaml.parse(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)), max_values)
+    try:
+        documents = [_read(next(events), events, 0) for each in events if isinstance(each, yaml.DocumentStartEvent)]
+    except yaml.MarkedYAMLError as error:
+        raise ValueError(f"line {error.problem_mark.line + 1 if error.problem_mark else 1}: {error.problem}") from None
+    except yaml.YAMLError as error:
+        raise ValueError(str(error).partition("\n")[0]) from None
+    if len(documents) != 1:
+        raise ValueError(f"it has {len(documents)} documents")
+    return documents[0]
+
+
+def _count(events: Iterator[yaml.Event], most: int) -> Iterator[yaml.Event]:
+    for number, event in enumerate(events):
+        if number > most:
+            raise ValueError(f"more than {most:,} keys and values")
+        yield event
+
+
+def _read(event: Any, events: Iterator[Any], level: int) -> Any:
+    place = f"line {event.start_mark.line + 1}"
+    if isinstance(event, yaml.AliasEvent) or event.tag:
+        raise ValueError(f"{place}: aliases and tags are not supported; quote a text that begins with * or !")
+    if isinstance(event, yaml.ScalarEvent):
+        if event.style or not (event.value in ("", "~") or _LITERAL.fullmatch(event.value)):
+            return event.value
+        return read_json(event.value.strip("~") or "null")
+    if level == MAX_LEVELS:
+        raise ValueError(f"more than {MAX_LEVELS} levels")
+    items: list[Any] = []
+    while not isinstance(child := next(events), yaml.CollectionEndEvent):
+        is_key = isinstance(event, yaml.MappingStartEvent) and len(items) % 2 == 0
+        if is_key and not isinstance(child, yaml.ScalarEvent):
+            raise ValueError(f"{place}: a key must be text")
+        items.append(child.value if is_key else _read(child, events, level + 1))
+    if isinstance(event, yaml.SequenceStartEvent):
+        return items
+    if len(found := dict(zip(items[::2], items[1::2], strict=True))) < len(items) // 2:
+        raise ValueError(f"{place}: a key occurs twice")
+    return found

@@ -1,0 +1,144 @@
+"""Which stored plan an import continues, and the forms that a plan may have."""
+
+import json
+
+import pytest
+
+from commands import postroom, refuse
+from postroom import Invalid, SyncClient, connect
+from postroom.core import plan_file
+from processes import serve
+
+TEST = {"ref": "test", "title": "Run the tests"}
+DEPLOY = {"title": "Deploy the blog", "after": ["test"]}
+STEPS = [{"ref": "table", "title": "Add the table"}, {"title": "Add the API", "after": ["table"]}]
+
+
+class Importer:
+    def __init__(self, data, client):
+        self.data, self.client = data, client
+
+    def __call__(self, name, plan, *flags, run=postroom):
+        (file := self.data / name).parent.mkdir(exist_ok=True)
+        file.write_text(json.dumps(plan))
+        return run(self.data, "todo", "import", str(file), "-q", "q", *flags)
+
+    def todo(self, title):
+        return next(each for each in self.client.list_todos().todos if each.title == title)
+
+    def claimable(self):
+        return [each.title for each in self.client.claim_next(limit=9)]
+
+
+@pytest.fixture
+def importer(tmp_path):
+    with serve(tmp_path), SyncClient(connect(tmp_path / "postroom.db")) as client:
+        yield Importer(tmp_path, client)
+
+
+def test_another_title_is_another_plan(importer):
+    importer("shop.json", {"title": "Check the shop", "steps": [TEST]})
+    importer.client.complete(*importer.client.claim_next())
+    assert "Created 2 of 2" in importer("blog.json", {"title": "Release the blog", "steps": [TEST, DEPLOY]})
+    assert importer.claimable() == ["Run the tests"]
+    assert "Created 1 of 1" in importer("shop.json", {"title": "Check the wiki", "steps": [TEST]})
+    assert "exist already" in importer("moved.json", {"title": "Check the shop", "steps": [TEST]})
+
+
+def test_without_a_title_only_the_same_file_continues_a_plan(importer):
+    importer("shop/plan.json", [TEST])
+    assert "exist already" in importer("copy.json", [TEST])
+    said = importer("blog/plan.json", [TEST, DEPLOY], run=refuse)
+    assert ("--key" in said, "--title 'plan'" in said) == (True, True)
+    assert "Created 1 of 2" in importer("shop/plan.json", [TEST, DEPLOY])
+    assert "Created 1 of 3" in importer("other.json", [TEST, DEPLOY, {"title": "Tell"}], "--title", "plan")
+
+
+def test_a_step_that_was_changed_in_both_places_is_accepted(importer):
+    steps = [TEST, {"ref": "b", "title": "Bild"}, {"title": "Send teh mail", "after": ["test"]}, {"title": "Drop"}]
+    importer("plan.json", steps)
+    mended = [TEST, {"ref": "b", "title": "Build"}, {"title": "Send the mail", "after": ["test"]}]
+    mended += [{"title": "Write the docs", "after": ["Send the mail"]}]
+    for old, new in (("Bild", "Build"), ("Send teh mail", "Send the mail")):
+        importer.client.update(importer.todo(old), title=new)
+    assert "'Drop'" in importer("plan.json", mended, run=refuse)
+    importer.client.cancel(importer.todo("Drop"))
+    assert "Created 1 of 5" in importer("plan.json", mended)
+    assert "exist already" in importer("plan.json", mended)
+    assert importer.client.get(importer.todo("Write the docs")).after[0].title == "Send the mail"
+
+
+def test_a_cancelled_plan_says_so_and_needs_a_key(importer):
+    importer("plan.json", STEPS)
+    postroom(importer.data, "plan", "cancel", importer.client.list_plans().plans[0].id)
+    assert "cancelled" in postroom(importer.data, "plan", "list")
+    assert "--key" in importer("plan.json", STEPS, run=refuse)
+    assert "Created 2 of 2" in importer("plan.json", STEPS, "--key", "again")
+    assert "another key" in importer("plan.json", [TEST], "--key", "again", run=refuse)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "# Gift cards\nsteps:\n  - ref: table\n    title: Add the table\n  - title: Add the API\n    after: [table]\n",
+        "---\n- {ref: table, title: 'Add the table'}\n- title: >-\n    Add the\n    API\n  after:\n  - table",
+        f"Here is the plan:\n\n```json\n{json.dumps(STEPS)}\n```\nShall I go on?",
+        "// first\n" + "\n  # then\n".join(map(json.dumps, STEPS)),
+    ],
+)
+def test_a_plan_as_people_write_it(text):
+    assert plan_file.parse(text).fields == {"steps": STEPS}
+
+
+def test_yaml_keeps_text_that_only_looks_like_something_else():
+    [step] = plan_file.parse("title: no\npayload: {on: 2027-01-05, at: 1:30, zip: 01234, n: 2, x: '2', y: }").fields[
+        "steps"
+    ]
+    assert step == {
+        "title": "no",
+        "payload": {"on": "2027-01-05", "at": "1:30", "zip": "01234", "n": 2, "x": "2", "y": None},
+    }
+
+
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        ("# Gift cards\n\n- [ ] Add the table", "Markdown.*a step is"),
+        ("Add the table\nAdd the API", "plain text"),
+        ("- title: a\n  depends_on: [b]", "step 1, depends_on.*use after"),
+        ('{"title": "a"}\n{"title": "b", "description": "c"}', "line 2, description.*use payload"),
+        ("- title: a\n  title: b", "line 1: a key occurs twice"),
+        ("a: &a [1]\nsteps: *a", "line 2: aliases"),
+        ("a: " + "[" * 100_000, "nesting depth"),
+        ("- title: a\n after: b", "YAML: line 2"),
+    ],
+)
+def test_a_plan_that_cannot_be_read_names_its_form(text, advice):
+    with pytest.raises(Invalid, match=advice):
+        plan_file.parse(text)
+
+
+@pytest.mark.parametrize("way", ["run", "unblock"])
+async def test_cancelling_a_middle_step_keeps_the_order_around_it(anna, way):
+    first = await anna.create("q", "a")
+    middle = await anna.create("q", "b", after=first)
+    last = await anna.create("q", "c", after=middle, on_failure="run" if way == "run" else "hold")
+    await anna.cancel(middle)
+    if way == "unblock":
+        await anna.unblock(last)
+    [claimed] = await anna.claim_next(limit=9)
+    await anna.complete(claimed)
+    assert [claimed.title, *(each.title for each in await anna.claim_next(limit=9))] == ["a", "c"]
+
+
+async def test_limits_are_said_in_plain_words(anna):
+    with pytest.raises(Invalid, match="can have at most 1,000 items"):
+        await anna.create("q", "t", after=["td_1"] * 1001)
+    steps = {str(each): {"queue": "q", "title": "t", "after": str((each + 1) % 1000)} for each in range(1000)}
+    with pytest.raises(Invalid, match=r"a cycle: .{20,200} after 992 more after \d+$"):
+        await anna.create_plan("Cycle", steps)
+
+
+def test_a_command_names_its_own_flag(importer):
+    said = refuse(importer.data, "reservation", "add", "a.py", "--reason", "x", "--ttl", "2d")
+    assert "--ttl: can be at most 86,400 s (24h)" in said
