@@ -22,7 +22,7 @@ def schedule() -> None:
 
 
 def _local(time: str) -> str:
-    return f"{datetime.fromisoformat(time).astimezone():%a %d %b %Y %H:%M}"
+    return f"{datetime.fromisoformat(time).astimezone():%a %d %b %Y %H:%M %Z}"
 
 
 def _last(schedule: Schedule) -> str:
@@ -48,7 +48,7 @@ COLUMNS = [
 @click.option("--timezone", "--tz", help="For --cron. This machine's by default.")
 @click.option("--every", "every_s", type=Duration(), help="An interval, instead of --cron.")
 @click.option("--missed", type=click.Choice(["one", "skip", "all"]), help="Which missed runs to catch up.")
-@click.option("--overlap", is_flag=True, help="Also fire while the last todo is unfinished.")
+@click.option("--overlap", is_flag=True, help="Also fire while one of its todos is unfinished.")
 @payload
 @priority
 @click.option("--for", "assignee", type=AGENT, help="Only this agent may claim the todos.")
@@ -56,6 +56,8 @@ COLUMNS = [
 @click.option("--subject", help="Lets a runner continue one branch in every run.")
 def create(name: str, **definition: Any) -> None:
     """Create a schedule, or replace the one with this name."""
+    if definition["timezone"] and not definition["cron"]:
+        output.warn("--timezone has no effect on an interval")
     if definition["cron"] and not definition["timezone"]:
         definition["timezone"] = local_timezone()
     _show(call("PUT", f"/v1/schedules/{name}", definition))

@@ -1,13 +1,16 @@
 """Schedules in a daemon, and in two."""
 
 import asyncio
+from itertools import islice
 
 import psycopg
 import pytest
 
 from commands import postroom
 from core.http.test_edges import mcp_over_http
-from postroom import Client, Conflict, Forbidden, NotFound
+from postroom import Client, Conflict, Forbidden, Invalid, NotFound
+from postroom.queue.schedules import firing
+from postroom.queue.schedules.timing import read_timing
 from processes import client, serve, until
 from server.pages.test_pages import OWN, browser, press, read, stranger  # noqa: F401 (fixtures)
 
@@ -104,7 +107,7 @@ async def test_in_the_pages(anna, browser):  # noqa: F811
 
 
 GATE = """
-    create function gate() returns trigger language plpgsql as
+    create function gate() returns trigger language plpgsql set lock_timeout = 0 as
     'begin perform pg_advisory_xact_lock_shared(least(count(last_at), 1)) from schedules; return null; end';
     create trigger gate after insert on todos execute function gate();
     select pg_advisory_lock(0), pg_advisory_lock(1)
@@ -149,3 +152,71 @@ async def test_only_cron_needs_the_time_zone_of_the_machine(post, anna):
     for zone, timing, stored in (("CET-1CEST", "--every=1h", "UTC"), ("Asia/Tokyo", "--cron=@daily", "Asia/Tokyo")):
         await asyncio.to_thread(postroom, post.settings.data, "schedule", "create", "s", "q", "Title", timing, TZ=zone)
         assert (await anna.get_schedule("s")).timezone == stored
+
+
+async def claimable(post, agent):
+    for _ in range(2):
+        await post.let_pass(0)
+    return await agent.claim_next(limit=9)
+
+
+async def test_cancelled_runs_let_no_other_start_beside_the_one_at_work(post, anna):
+    await anna.set_schedule("s", "q", "t", every_s=3600, missed="all")
+    await advance(post, anna, 5)
+    [first] = await anna.claim_next(lease_s=86_400)
+    last, fourth, third, second, _ = (await anna.list_todos()).todos
+    for each in (second, fourth, last):
+        await anna.cancel(each)
+    assert ((await advance(post, anna, 1)).skip_reason, await claimable(post, anna)) == ("overlap", [])
+    await anna.complete(first)
+    assert [each.id for each in await claimable(post, anna)] == [third.id]
+
+
+async def test_a_retried_run_waits_for_the_next_one(post, anna):
+    await anna.set_schedule("s", "q", "t", every_s=3600)
+    await advance(post, anna, 1)
+    dead = await anna.fail((await anna.claim_next())[0], retry=False)
+    await advance(post, anna, 1)
+    await anna.retry(dead)
+    [later] = await claimable(post, anna)
+    await anna.complete(later)
+    assert [each.id for each in await claimable(post, anna)] == [dead.id] != [later.id]
+
+
+async def test_a_large_backlog_is_fired_in_parts_and_starves_no_other_schedule(post, anna, monkeypatch):
+    monkeypatch.setattr(firing, "BATCH_BYTES", 25_000)
+    monkeypatch.setattr(firing, "TICK_BUDGET_S", 0)
+    sizes, create = [], firing.create_todos
+
+    async def measured(todos, tx, runs):
+        sizes.append((tx, sum(each.size for each, _ in runs)))
+        await create(todos, tx, runs)
+
+    monkeypatch.setattr(firing, "create_todos", measured)
+    await anna.set_schedule("large", "large", "t", every_s=3600, missed="all", payload="x" * 10_000)
+    await anna.set_schedule("tiny", "tiny", "t", every_s=3600)
+    await post.let_pass(3600 * 30)
+    while len((await anna.list_todos()).todos) < 31:
+        await post.let_pass(0)
+    assert [each.queue for each in (await anna.list_todos()).todos].index("tiny") > 25
+    assert max(sum(size for other, size in sizes if other is tx) for tx, _ in sizes) < 40_000
+    assert len(await anna.claim_next("large", limit=9)) == 1
+
+
+@pytest.mark.parametrize(
+    ("cron", "same"),
+    [
+        *(("0 9 * * SAT-SUN", "0 9 * * 6,0"), ("0 9 * * fri-mon", "0 9 * * 5,6,0,1"), ("0 9 * * MON-SUN", "0 9 * * *")),
+        *(("0 9 ? * Monday", "0 9 * * 1"), ("0 9 1 March ?", "0 9 1 3 *")),
+    ],
+)
+def test_other_spellings_of_cron(cron, same):
+    one, other = (read_timing(cron=each, timezone="UTC", every_s=None).after(0) for each in (cron, same))
+    assert list(islice(one, 20)) == list(islice(other, 20))
+
+
+@sqlite
+async def test_an_interval_in_the_guise_of_cron_is_refused(anna):
+    for cron, advice in (("*/90 * * * *", "90m"), ("0 */36 * * *", "36h"), ("@every 5m", "5m")):
+        with pytest.raises(Invalid, match=f"--every {advice}"):
+            await anna.set_schedule("s", "q", "t", cron=cron)

@@ -1,6 +1,6 @@
 """Schedules as clients send and read them."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Annotated, Any, Literal
 
@@ -27,7 +27,7 @@ class Definition(Content):
     timezone: Key = "UTC"
     every_s: Annotated[int, Field(ge=1, le=31_536_000, description="An interval, instead of cron.")] | None = None
     missed: Annotated[Missed, Field(description="Which missed runs to catch up.")] = "one"
-    overlap: Annotated[bool, Field(description="Also fire while the last todo is unfinished.")] = False
+    overlap: Annotated[bool, Field(description="Also fire while one of its todos is unfinished.")] = False
 
     @cached_property
     def timing(self) -> Cron | Interval:
@@ -36,7 +36,7 @@ class Definition(Content):
 
     def make_todo(self, *, key: str, follows: str | None) -> NewTodo:
         """Return the todo of one run."""
-        content = self.model_dump(include=set(NewTodo.model_fields))
+        content = {name: value for name, value in self if name in NewTodo.model_fields}
         return NewTodo(**content, idempotency_key=key, follows=follows)
 
 
@@ -60,10 +60,19 @@ class Stored:
     last_todo_id: str | None
     skipped_at: int | None
     skip_reason: SkipReason | None
-    is_busy: bool
-    """Not a column: its last todo is unfinished."""
+    unfinished_id: str | None
+    """Not a column: one of its todos that has not ended."""
     is_revoked: bool
     """Not a column: the token that set it is gone, or was issued again without its queue."""
+    backlog: list[int] = field(default_factory=list)
+    """The planned times that have fired, but have no todo yet. Oldest first."""
+    size: int = 0
+    """Not a column: the bytes of its definition."""
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether an earlier run has not ended."""
+        return bool(self.unfinished_id or self.backlog)
 
 
 @dataclass(kw_only=True)

@@ -9,6 +9,7 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.queue.schedules import firing
 from postroom.queue.schedules.model import Definition, Schedule, ScheduleFilter, SchedulePage, Stored
 from postroom.queue.schedules.store import ScheduleStore
+from postroom.queue.schedules.timing import check_steps
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
@@ -26,6 +27,7 @@ class Schedules:
     async def set(self, caller: Caller, name: str, definition: Definition) -> Schedule:
         """Create or replace a schedule. Unless its timing changes, the next run stays; a pause stays too."""
         timing = definition.timing
+        check_steps(definition.cron or "")
         await self.todos.check_new(caller, [definition.make_todo(key=name, follows=None)])
         await self.todos.add_queues([definition.queue])
         values = {"name": name, "definition": definition, "token": caller.token, "created_by": caller.name}
@@ -34,13 +36,15 @@ class Schedules:
             store = ScheduleStore(tx)
             next_at = next(timing.after(await store.now()))
             await tx.run("schedules.add", **values, next_at=next_at)
-            if not (found := await store.select("lock", name=name)) or not _owns(caller, found[0]):
+            if not (found := await store.lock("lock", name=name)) or not _owns(caller, found[0]):
                 raise Conflict(f"the name {name} is taken by another token's schedule", field="name")
             [stored] = found
             if stored.next_at and stored.definition.timing != timing:
                 stored.next_at = next_at
             stored.definition, stored.created_by = definition, caller.name
             await tx.run("schedules.redefine", **values)
+            if definition.overlap:
+                await tx.run("schedules.end_series", name=name)
             await store.save_progress([stored])
             return stored
 
@@ -54,17 +58,15 @@ class Schedules:
 
     async def find(self, caller: Caller, wanted: ScheduleFilter) -> SchedulePage:
         """List schedules by name."""
-        found = await self.store.select("list", cursor=wanted.cursor, limit=wanted.limit)
+        found = await self.store.page(wanted)
         schedules = [_show(each) for each in found if caller.may_use(each.definition.queue)]
-        for schedule in schedules:
-            schedule.payload = None
         return SchedulePage(schedules=schedules, next_cursor=found[-1].name if len(found) == wanted.limit else None)
 
     async def pause(self, caller: Caller, name: str) -> Schedule:
         """Stop firing."""
 
         async def pause(tx: TodoTransaction, stored: Stored) -> None:
-            stored.next_at = None
+            stored.next_at, stored.backlog = None, []
 
         return _show(await self._change(caller, name, pause))
 
@@ -82,9 +84,9 @@ class Schedules:
         """Create one extra todo, also while the schedule is paused."""
 
         async def run(tx: TodoTransaction, stored: Stored) -> None:
-            if stored.is_busy and not stored.definition.overlap:
-                hint = f"postroom todo show {stored.last_todo_id}"
-                raise Conflict(f"the last todo of {name} is unfinished, and its runs may not overlap", hint=hint)
+            if stored.unfinished_id and not stored.definition.overlap:
+                hint = f"postroom todo show {stored.unfinished_id}"
+                raise Conflict(f"a todo of {name} is unfinished, and its runs may not overlap", hint=hint)
             await firing.create_todos(self.todos, tx, [(stored, await ScheduleStore(tx).now())])
 
         return await self.todos.get(caller, str((await self._change(caller, name, run)).last_todo_id))
@@ -94,6 +96,7 @@ class Schedules:
 
         async def remove(tx: TodoTransaction, stored: Stored) -> None:
             await tx.run("schedules.remove", name=name)
+            await tx.run("schedules.end_series", name=name)
             stored.next_at = None
 
         return _show(await self._change(caller, name, remove))
@@ -107,7 +110,7 @@ class Schedules:
         self, caller: Caller, name: str, change: Callable[[TodoTransaction, Stored], Awaitable[None]]
     ) -> Stored:
         async def work(tx: TodoTransaction) -> Stored:
-            stored = _visible(caller, name, await ScheduleStore(tx).select("lock", name=name))
+            stored = _visible(caller, name, await ScheduleStore(tx).lock("lock", name=name))
             if not _owns(caller, stored):
                 raise Forbidden(f"only {stored.created_by} and admins may change the schedule {name}")
             await change(tx, stored)

@@ -1,5 +1,6 @@
 """When a schedule is due. Times are milliseconds since 1970."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
@@ -22,6 +23,13 @@ NICKNAMES = {
     "@yearly": "0 0 1 1 *",
     "@annually": "0 0 1 1 *",
 }
+FIELDS = (("minutes", 60), ("hours", 24), ("days", 31), ("months", 12), ("days", 7))
+WEEKDAYS = ("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT")
+_WEEKDAY_RANGE = re.compile("^{0}-{0}$".format(f"({'|'.join(WEEKDAYS)}|[0-7])"))
+_NAME = re.compile(
+    r"\b((SUN|MON|TUES|WEDNES|THURS|FRI|SATUR)DAY"
+    r"|JANUARY|FEBRUARY|MARCH|APRIL|JUNE|JULY|AUGUST|SEPTEMBER|OCTOBER|NOVEMBER|DECEMBER)\b"
+)
 MAX_CATCH_UP = 100
 SHIFT_MS = 3 * 3_600_000
 """More than any daylight-saving change."""
@@ -80,8 +88,11 @@ def read_timing(*, cron: str | None, timezone: str, every_s: int | None) -> Cron
     if every_s is not None or cron is None:
         raise Invalid("give either a cron expression or an interval", field="cron")
     fields = NICKNAMES.get(cron.strip().lower(), cron).upper().split()
+    if fields[:1] == ["@EVERY"]:
+        raise Invalid(f"{cron!r} is an interval; {_name_interval(''.join(fields[1:]).lower())}", field="cron")
     if len(fields) != 5:
         raise Invalid(f"{cron!r} needs five fields: minute, hour, day of month, month, day of week", field="cron")
+    fields = _respell(fields)
     try:
         next(CronSim(" ".join(fields), datetime.now(zone)))
     except (CronSimError, ValueError) as error:
@@ -89,6 +100,33 @@ def read_timing(*, cron: str | None, timezone: str, every_s: int | None) -> Cron
     except StopIteration:
         raise Invalid(f"{cron!r} never matches", field="cron") from None
     return Cron(" ".join(fields), zone)
+
+
+def check_steps(cron: str) -> None:
+    """Refuse a step that exceeds its field, and so would fire once in each. Stored schedules keep theirs."""
+    for field, (unit, most) in zip(cron.split(), FIELDS, strict=False):
+        for step in re.findall(r"/([0-9]+)", field):
+            if int(step) > most:
+                advice = _name_interval(f"{step}{unit[0]}") if unit != "months" else "list the months"
+                raise Invalid(
+                    f"{cron!r} cannot count {step} {unit}, since it starts again after {most}; {advice}", field="cron"
+                )
+
+
+def _name_interval(duration: str) -> str:
+    return f"use --every {duration or '5m'}, or every_s"
+
+
+def _respell(fields: list[str]) -> list[str]:
+    """Accept `?` for `*`, whole names, and ranges of weekdays that end on Sunday or wrap around."""
+    *time, day, month, weekday = (_NAME.sub(lambda name: name[0][:3], each) for each in fields)
+
+    def unwrap(days: re.Match[str]) -> str:
+        first, last = (WEEKDAYS.index(each) if each in WEEKDAYS else int(each) for each in days.groups())
+        return days[0] if first <= last else f"{first}-7" + f",0-{last}" * bool(last)
+
+    weekday = ",".join(_WEEKDAY_RANGE.sub(unwrap, each) for each in weekday.split(","))
+    return [*time, *("*" if each == "?" else each for each in (day, month, weekday))]
 
 
 def _read_zone(name: str) -> ZoneInfo:
