@@ -156,3 +156,17 @@ async def test_the_page_releases_what_was_reserved_together(post, anna):
         assert all(text in page for text in ("&lt;i&gt;", "&lt;u&gt;Login", f'name="release" value="{ids}"'))
         await press(browser, "/agents", release=ids)
     assert await held(anna) == {"src/a.py": "anna"}
+
+
+async def test_each_usual_spelling_protects_the_file(anna, bob):
+    await anna.reserve_files("src/auth/form.py", reason="Form", repository="github.com/acme/shop")
+    spellings = [
+        (each, "github.com/acme/shop") for each in (r"src\auth\form.py", "src/auth/form.py:10-20", "@src/auth")
+    ]
+    spellings += [("src/", each) for each in ("Acme/Shop", "https://www.github.com/acme/shop")]
+    for path, repository in spellings:
+        with pytest.raises(Conflict):
+            await bob.reserve_files(path, reason="Form", repository=repository)
+    with pytest.raises(Invalid, match="several paths"):
+        await bob.reserve_files("src/auth/form.py,README.md", reason="Form", repository="github.com/acme/shop")
+    await bob.reserve_files(["src/auth/form.py"], reason="Another shop", repository="github.com/other/shop")

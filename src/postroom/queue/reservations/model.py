@@ -19,6 +19,7 @@ MAX_PER_REPOSITORY = 2000
 def normalize_repository(name: str) -> str:
     """Return the name under which checkouts reserve. Under any other spelling, nothing would ever conflict."""
     name = unicodedata.normalize("NFC", name).strip()
+    name = re.sub(r"^((https?://)?)www\.", r"\1", name, flags=re.IGNORECASE)
     return canonical_name(f"https://{name}" if re.fullmatch(r"[\w-]+(\.[\w-]+)+/.+", name) else name)
 
 
@@ -26,6 +27,13 @@ def _read_repository(name: str) -> str:
     if re.match(r"/|(~|\.\.?)(/|$)", name.strip()):
         raise ValueError(f"{name!r} is a folder; leave the repository out, or give its clone URL")
     return normalize_repository(name)
+
+
+def is_same_repository(one: str, other: str) -> bool:
+    """A name without a host, such as `acme/shop`, stands for that repository on any host."""
+    short, full = (one, other) if len(one) < len(other) else (other, one)
+    host, _, rest = full.partition("/")
+    return one == other or ("." in host and "/" in rest and rest == short.lower())
 
 
 Repository = Annotated[

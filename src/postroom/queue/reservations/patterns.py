@@ -14,6 +14,8 @@ MAX_PATHS = 100
 MAX_PATH_BYTES = 500
 
 _ALTERNATIVES = re.compile(r"\{([^{},]*,[^{}]*)\}")
+_LINES = re.compile(r"(?<=.)(:\d+([-:]\d+)?:?|#L\d+(-L?\d+)?)$")
+_LIST = re.compile(r"(\.\w+|/)[,;]\s*\S")
 _WILDCARD = re.compile(r"[*?]")
 
 Compatible = Callable[[str, str], bool]
@@ -29,8 +31,15 @@ def normalize(paths: Iterable[str]) -> list[str]:
         if group := _ALTERNATIVES.search(path):
             pending += [path[: group.start()] + each.strip() + path[group.end() :] for each in group[1].split(",")]
         else:
-            patterns.append(_normalize_one(path.strip()))
+            patterns.append(_normalize_one(_respell(path.strip())))
     return sorted(set(patterns))
+
+
+def _respell(path: str) -> str:
+    """Read a path as editors and chats write it. What stays ambiguous is refused, since it would protect nothing."""
+    if _LIST.search(path):
+        raise Invalid(f"{path!r} looks like several paths; give each by itself, or write ? for a comma", field="paths")
+    return _LINES.sub("", path).replace("\\", "/")
 
 
 def _normalize_one(path: str) -> str:
@@ -52,8 +61,9 @@ class Pattern:
     """A normalized pattern, prepared for many comparisons."""
 
     def __init__(self, text: str) -> None:
+        self.spelling = text
+        self.text = text = text.removeprefix("@")  # a mention in a chat, or a folder such as @types: both conflict
         literals = _WILDCARD.split(text)
-        self.text = text
         self.names = text.split("/")
         self.is_literal = len(literals) == 1
         self.prefix = literals[0].removesuffix("/")

@@ -1,10 +1,10 @@
 -- name: lock [postgresql]
 -- No unique index can express that globs overlap, so the writers of a repository take turns.
-select pg_advisory_xact_lock(7374, hashtext(:repository));
+select pg_advisory_xact_lock(7374, hashtext(:name));
 
 -- name: lock [sqlite]
 -- A transaction is the only writer already.
-select :repository;
+select :name;
 
 -- name: live
 -- The end of an attempt is derived here, so finishing a todo costs nothing extra.
@@ -12,7 +12,7 @@ select reservations.id, repository, path, agent, reservations.reason, todo_id, r
        reservations.expires_at, {now}, todos.queue, todos.trusted
 from reservations
 left join todos on todos.id = todo_id and todos.state = 'claimed' and todos.lease_id = reservations.lease_id
-where repository = coalesce(:repository, repository) and reservations.expires_at > {now}
+where {repository ilike ending} and reservations.expires_at > {now}
   and (todo_id is null or todos.id is not null)
 order by repository, agent, path;
 

@@ -133,5 +133,5 @@ def _find_overlaps(paths: list[str], reservations: list[Reservation]) -> list[Ov
             if time.thread_time() > deadline:
                 raise TooLarge("comparing these paths takes too long; use fewer or simpler ones", field="paths")
             if held.overlaps(pattern):
-                overlaps.append(Overlap(path=pattern.text, reservation=reservation))
+                overlaps.append(Overlap(path=pattern.spelling, reservation=reservation))
     return overlaps

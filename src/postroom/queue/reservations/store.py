@@ -1,12 +1,13 @@
 """The statements of `reservations.sql` as methods."""
 
+import re
 from collections.abc import Collection, Sequence
 from typing import Any
 
 from postroom.core.auth.model import Caller
 from postroom.core.db import Database, Transaction
 from postroom.core.ids import new_id
-from postroom.queue.reservations.model import NewReservation, Overlap, Reservation
+from postroom.queue.reservations.model import NewReservation, Overlap, Reservation, is_same_repository
 from postroom.queue.todos.model import Held, Todo
 
 
@@ -18,13 +19,16 @@ class ReservationStore:
 
     async def lock(self, repository: str) -> None:
         """Keep others from reserving in the repository until the transaction ends."""
-        await self.db.run("reservations.lock", repository=repository)
+        await self.db.run("reservations.lock", name=_last_name(repository))
 
     async def live(self, reader: Caller, repository: str | None) -> list[Reservation]:
         """Return the reservations in force. A reason may quote its todo, so it is only as visible as the todo."""
         found = []
-        for *row, queue, trusted in await self.db.run("reservations.live", repository=repository):
+        ending = re.sub(r"[^a-z0-9]", "_", _last_name(repository or ""))
+        for *row, queue, trusted in await self.db.run("reservations.live", ending=f"%{ending}"):
             reservation = _read(row)
+            if repository and not is_same_repository(repository, reservation.repository):
+                continue
             if queue and not (reader.may_use(queue) and (trusted or not reader.trusted_only)):
                 reservation.reason = reservation.todo_id = None
             found.append(reservation)
@@ -69,6 +73,11 @@ class ReservationStore:
         """Forget that a session was warned."""
         ids = [each.reservation.id for each in overlaps]
         await self.db.run("reservations.delete_warnings", session=session, ids=ids)
+
+
+def _last_name(repository: str) -> str:
+    """Return what all spellings of a repository share."""
+    return repository.rpartition("/")[2].lower()
 
 
 def _read(row: Sequence[Any]) -> Reservation:
