@@ -55,6 +55,16 @@ class Command(click.Command):
             )
         )
 
+    def invoke(self, context: click.Context) -> Any:
+        """Name the option that a refused field came from. With `--json`, programs get the field."""
+        try:
+            return super().invoke(context)
+        except Invalid as error:
+            for each in () if output.as_json() else self.params:
+                if each.name == error.field and isinstance(each, click.Option):
+                    error.field = max(each.opts, key=len)
+            raise
+
 
 class Group(click.Group):
     """A group that also knows its commands by other names, and names the nearest one for a typing error."""

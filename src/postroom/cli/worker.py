@@ -10,6 +10,7 @@ import traceback
 from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict
+from importlib.util import find_spec
 from operator import attrgetter
 from pathlib import Path
 from typing import Any, TypeVar
@@ -80,6 +81,8 @@ def load_handler(reference: str) -> Callable[..., Any]:
         sys.path.insert(0, str(Path(name).absolute().parent))
         name = Path(name).stem
     try:
+        if os.environ.get("DJANGO_SETTINGS_MODULE") and find_spec("django"):
+            importlib.import_module("django").setup()
         module = importlib.import_module(name)
     except (Exception, SystemExit) as error:
         frame = traceback.extract_tb(error.__traceback__)[-1]

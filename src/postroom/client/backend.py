@@ -12,11 +12,16 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 Fields = dict[str, Any]
-Connection: TypeAlias = "psycopg.Connection[Any] | psycopg.AsyncConnection[Any]"
+Connection: TypeAlias = "psycopg.Connection[Any] | psycopg.AsyncConnection[Any] | Any"
+"""Also Django's connection, and SQLAlchemy's session or connection."""
 
 
 class Backend(Protocol):
     """Performs operations. Each is named after its route, such as `POST /v1/todos/{id}/retry`."""
+
+    @property
+    def runs_inline(self) -> bool:
+        """Whether another thread may now make calls that wait for nothing, with `core.inline.drive`."""
 
     async def call(self, route: str, fields: Fields, agent: str | None, connection: "Connection | None") -> Any:
         """Return the route's JSON response. `fields` holds its path, query and body parameters as JSON values."""

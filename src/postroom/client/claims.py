@@ -7,6 +7,7 @@ from typing import Any
 from postroom.client.encoding import to_rows
 from postroom.client.model import Seconds, Todo
 from postroom.client.todos import TodoVerbs
+from postroom.errors import Invalid
 
 
 class ClaimVerbs(TodoVerbs):
@@ -113,6 +114,11 @@ class ClaimVerbs(TodoVerbs):
         return list(response["results"])
 
     async def _end(self, route: str, id: str | Todo, lease_id: str | None, /, **arguments: Any) -> Todo:
+        if isinstance(id, dict) and isinstance(lease_id, str) and lease_id and not lease_id.startswith("ls_"):
+            hint = "pass a text by its name, such as note=… or result=…"
+            raise Invalid(
+                f"the second argument is the lease_id, which {lease_id!r:.100} is not", field="lease_id", hint=hint
+            )
         if lease_id is None and isinstance(id, dict):
             lease_id = id.get("lease_id") or ""
         return await self._on_todo(route, id, lease_id=lease_id, **arguments)

@@ -3,11 +3,12 @@
 import asyncio
 import os
 import threading
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from concurrent.futures import CancelledError, Executor, Future, ThreadPoolExecutor
 from typing import Any, TypeVar, TypeVarTuple
 
 from postroom.client import Client
+from postroom.core.inline import drive
 from postroom.errors import Unavailable
 
 T = TypeVar("T")
@@ -63,6 +64,18 @@ class Portal:
         self.thread = threading.Thread(target=self._serve, name="postroom-client", daemon=True)
         self.closing = asyncio.Event()
         self.is_closed = False
+        self.inline = threading.Lock()
+        """Held during a call on its caller's thread."""
+
+    def run_here(self, call: Callable[[Client], Coroutine[Any, Any, T]]) -> T:
+        """Spare a lone call the two thread switches. Concurrent ones go to the loop, where they share a commit."""
+        if self.client._backend.runs_inline and self.inline.acquire(blocking=False):
+            try:
+                if not self.is_closed:
+                    return drive(call(self.client))
+            finally:
+                self.inline.release()
+        return self.run(call)
 
     def run(self, call: Callable[[Client], Awaitable[T]]) -> T:
         """Return the call's result. Ctrl-C cancels the call."""
@@ -98,7 +111,8 @@ class Portal:
         assert loop
         with asyncio.Runner(loop_factory=lambda: loop) as runner:
             runner.run(self.closing.wait())
-            runner.run(self.client.aclose())
+            with self.inline:
+                runner.run(self.client.aclose())
 
 
 class Portals:

@@ -2,11 +2,12 @@
 
 import copy
 import weakref
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable, Coroutine
 from functools import wraps
-from typing import Concatenate, ParamSpec, Self, TypeVar
+from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from postroom.client import Client
+from postroom.client.frameworks import unwrap
 from postroom.client.portal import Portals
 from postroom.errors import Invalid
 
@@ -14,10 +15,17 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def _blocking(verb: Callable[Concatenate[Client, P], Awaitable[T]]) -> Callable[Concatenate["SyncClient", P], T]:
+def _blocking(
+    verb: Callable[Concatenate[Client, P], Coroutine[Any, Any, T]], *, inline: bool = False
+) -> Callable[Concatenate["SyncClient", P], T]:
+    """With `inline`, the verb waits for nothing but the database, and so needs no event loop."""
+
     @wraps(verb)
     def call(self: "SyncClient", /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return self._portals.get().run(lambda client: verb(self._identify(client), *args, **kwargs))
+        if kwargs.get("connection") is not None:  # Django's belongs to this thread
+            kwargs["connection"] = unwrap(kwargs["connection"])
+        portal = self._portals.get()
+        return (portal.run_here if inline else portal.run)(lambda client: verb(self._identify(client), *args, **kwargs))
 
     return call
 
@@ -60,28 +68,28 @@ class SyncClient:
     def _identify(self, client: Client) -> Client:
         return client if self._agent is None else client.as_agent(self._agent)
 
-    create = _blocking(Client.create)
-    create_many = _blocking(Client.create_many)
-    get = _blocking(Client.get)
+    create = _blocking(Client.create, inline=True)
+    create_many = _blocking(Client.create_many, inline=True)
+    get = _blocking(Client.get, inline=True)
     wait = _blocking(Client.wait)
     result = _blocking(Client.result)
-    list_todos = _blocking(Client.list_todos)
-    update = _blocking(Client.update)
-    cancel = _blocking(Client.cancel)
-    retry = _blocking(Client.retry)
-    run_now = _blocking(Client.run_now)
-    dismiss = _blocking(Client.dismiss)
-    answer = _blocking(Client.answer)
-    approve = _blocking(Client.approve)
-    follow_up = _blocking(Client.follow_up)
+    list_todos = _blocking(Client.list_todos, inline=True)
+    update = _blocking(Client.update, inline=True)
+    cancel = _blocking(Client.cancel, inline=True)
+    retry = _blocking(Client.retry, inline=True)
+    run_now = _blocking(Client.run_now, inline=True)
+    dismiss = _blocking(Client.dismiss, inline=True)
+    answer = _blocking(Client.answer, inline=True)
+    approve = _blocking(Client.approve, inline=True)
+    follow_up = _blocking(Client.follow_up, inline=True)
     claim_next = _blocking(Client.claim_next)
-    claim = _blocking(Client.claim)
-    heartbeat = _blocking(Client.heartbeat)
-    complete = _blocking(Client.complete)
-    fail = _blocking(Client.fail)
-    release = _blocking(Client.release)
-    ask = _blocking(Client.ask)
-    finish = _blocking(Client.finish)
+    claim = _blocking(Client.claim, inline=True)
+    heartbeat = _blocking(Client.heartbeat, inline=True)
+    complete = _blocking(Client.complete, inline=True)
+    fail = _blocking(Client.fail, inline=True)
+    release = _blocking(Client.release, inline=True)
+    ask = _blocking(Client.ask, inline=True)
+    finish = _blocking(Client.finish, inline=True)
     list_queues = _blocking(Client.list_queues)
     update_queue = _blocking(Client.update_queue)
     remove_queue = _blocking(Client.remove_queue)
@@ -92,7 +100,7 @@ class SyncClient:
     list_messages = _blocking(Client.list_messages)
     retry_message = _blocking(Client.retry_message)
     cancel_message = _blocking(Client.cancel_message)
-    unblock = _blocking(Client.unblock)
+    unblock = _blocking(Client.unblock, inline=True)
     create_plan = _blocking(Client.create_plan)
     get_plan = _blocking(Client.get_plan)
     list_plans = _blocking(Client.list_plans)

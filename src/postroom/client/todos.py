@@ -70,7 +70,8 @@ class TodoVerbs(Verbs):
             subject: Todos with the same subject run one at a time, in order.
             trusted: False makes runners wait for approval.
             id: Your own id, starting with `td_`. Repeating the call then returns the same todo, even a finished one.
-            connection: A psycopg connection whose transaction the todo joins. Embedded on PostgreSQL only.
+            connection: A connection of psycopg or Django, or SQLAlchemy's session or connection, whose transaction
+                the todo joins. Embedded on PostgreSQL only.
         """
         arguments = {
             "queue": queue,

@@ -65,3 +65,10 @@ def _detect_encoding(data: bytes) -> str:
     if data.startswith(codecs.BOM_UTF16_BE) or data[0:4:2] == b"\0\0":
         return "UTF-16BE"
     return "UTF-8"
+
+
+def check_database_url(url: str) -> str:
+    """Raise ValueError if parameters would become part of a SQLite file's name, unless such a file has data already."""
+    if url.startswith("sqlite:///") and "?" in url and not expand_path(url.removeprefix("sqlite:///")).exists():
+        raise ValueError("a SQLite URL takes no parameters; leave out the part from ? on")
+    return url

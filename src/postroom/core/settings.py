@@ -19,7 +19,7 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.files import expand_path, parse_toml, read_text
+from postroom.core.files import check_database_url, expand_path, parse_toml, read_text
 from postroom.core.hosts import Host
 from postroom.core.repository import check_directory
 from postroom.core.text import explain
@@ -257,7 +257,7 @@ class Settings(Table):
 
     data: UserPath = DATA_FOLDER
     """Data folder, which holds the SQLite database, the sockets and the admin token."""
-    database: str = ""
+    database: Annotated[str, AfterValidator(check_database_url)] = ""
     """Database URL, such as `postgresql://…`. If empty, SQLite in the data folder is used."""
     pooler: bool = False
     """Whether PostgreSQL is behind a transaction-mode connection pooler such as PgBouncer."""

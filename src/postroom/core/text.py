@@ -82,12 +82,30 @@ def clean(value: Any) -> Any:
 
 def explain(mistake: Mapping[str, Any]) -> str:
     """Say what is wrong with a value that pydantic has refused."""
+    bounds = mistake.get("ctx", {})
     match mistake["type"]:
+        case "less_than_equal":
+            return f"can be at most {_show_bound(bounds['le'], mistake)}"
+        case "greater_than_equal":
+            return f"must be at least {_show_bound(bounds['ge'], mistake)}"
+        case "too_long" | "string_too_long" as kind:
+            return f"can have at most {bounds['max_length']:,} {'items' if kind == 'too_long' else 'characters'}"
+        case "too_short" | "string_too_short" if bounds["min_length"] == 1:
+            return "cannot be empty"
         case "string_pattern_mismatch":
             return explain_mismatch(str(mistake["input"]), mistake["ctx"]["pattern"])
         case "extra_forbidden":
             return "there is no such field"
     return str(mistake["msg"]).removeprefix("Value error, ")
+
+
+def _show_bound(bound: float, mistake: Mapping[str, Any]) -> str:
+    """A field that ends with `_s` is a duration."""
+    number = f"{bound:,.0f}" if bound == int(bound) else str(bound)
+    if not any(str(each).endswith("_s") for each in mistake["loc"][-1:]):
+        return number
+    unit, size = ("d", 86_400) if bound > 86_400 else ("h", 3600)
+    return f"{number} s ({bound // size:.0f}{unit})" if bound and bound % size == 0 else f"{number} s"
 
 
 def printable(text: str) -> str:

@@ -2,10 +2,8 @@
 
 import asyncio
 import math
-import signal
-import threading
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, nullcontext, suppress
+from collections.abc import Callable, Sequence
+from contextlib import nullcontext, suppress
 from datetime import timedelta
 from typing import Any
 
@@ -16,6 +14,7 @@ from postroom.worker.heartbeats import heartbeats
 from postroom.worker.leases import ErrorCallback, Leases, logger
 from postroom.worker.model import Stats, seconds
 from postroom.worker.reports import Reports
+from postroom.worker.signals import stop_at_signals
 from postroom.worker.slots import Slots
 
 SHUTDOWN_TIMEOUT_S = 10.0
@@ -102,7 +101,7 @@ class Worker:
 
         Args:
             until_empty: Return when no todo is running and none can be claimed.
-            signals: Stop at SIGTERM and Ctrl-C. Turn this off in a program that handles signals itself.
+            signals: Stop at SIGTERM and Ctrl-C. A handler that the program has installed before is called too.
         """
         if self._slots:
             raise Invalid("this worker is already running")
@@ -112,7 +111,7 @@ class Worker:
         )
         if self.stopping.is_set():
             slots.stop()
-        with self._stop_at_signals() if signals else nullcontext():
+        with stop_at_signals(self.stop) if signals else nullcontext():
             working = asyncio.create_task(self._work(leases, slots, until_empty))
             try:
                 await asyncio.shield(working)
@@ -154,15 +153,3 @@ class Worker:
         for lease in slots.running:
             slots.interrupt(lease, {"outcome": "released", "note": "the worker was stopped"})
         deadline.reschedule(asyncio.get_running_loop().time() + SHUTDOWN_TIMEOUT_S)
-
-    @contextmanager
-    def _stop_at_signals(self) -> Iterator[None]:
-        loop = asyncio.get_running_loop()
-        numbers = (signal.SIGTERM, signal.SIGINT) if threading.current_thread() is threading.main_thread() else ()
-        for number in numbers:
-            loop.add_signal_handler(number, self.stop)
-        try:
-            yield
-        finally:
-            for number in numbers:
-                loop.remove_signal_handler(number)

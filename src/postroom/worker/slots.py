@@ -11,6 +11,7 @@ from typing import Any
 
 from postroom.client import Todo
 from postroom.errors import PostroomError
+from postroom.worker.django import with_fresh_connections
 from postroom.worker.leases import Lease, Leases, logger
 from postroom.worker.model import GiveUp, Outcome, Release, Retry
 from postroom.worker.reports import Reports
@@ -41,8 +42,8 @@ class Slots:
     ) -> None:
         self.leases = leases
         self.reports = reports
-        self.handler = handler
         self.handler_is_async = any(map(inspect.iscoroutinefunction, (handler, type(handler).__call__)))
+        self.handler = with_fresh_connections(handler, is_async=self.handler_is_async)
         self.concurrency = concurrency
         self.time_limit_s = time_limit_s
         self.loop = asyncio.get_running_loop()

@@ -4,16 +4,17 @@ import asyncio
 import os
 import threading
 import time
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
 import apsw
 
-from postroom.core.db import Change, Row, Transaction
-from postroom.core.db.engine import LIMIT_S, do, refuse_nesting
+from postroom.core.db import Change, Row, Signals, Transaction
+from postroom.core.db.engine import LIMIT_S, bind, do, refuse_nesting
 from postroom.core.db.sqlite import READERS, Request, SQLite, SQLiteTransaction, lock_shared
+from postroom.core.inline import drive, is_inline
 from postroom.errors import Unavailable
 
 T = TypeVar("T")
@@ -22,7 +23,10 @@ WATCH_INTERVAL_S = 0.05
 
 
 class SharedSQLite(SQLite):
-    """Runs each transaction wholly in the writer thread, so a blocked event loop never holds the file's write lock."""
+    """Runs each transaction wholly in one thread, so a blocked event loop never holds the file's write lock.
+
+    That is the writer thread or, for an inline call, the caller's.
+    """
 
     hint_if_damaged = hint_if_unusable = "check the file that the URL names"
 
@@ -34,25 +38,37 @@ class SharedSQLite(SQLite):
             _enable_wal(path)
             super().__init__(path)
             self.writing = threading.Lock()
-            self.writer_loop = asyncio.new_event_loop()
             _open[self] = []
+        self.signals = _InlineSignals()
         self.watching = asyncio.create_task(self._watch())
 
     def _lock(self) -> Any:
         return lock_shared(self.path)
+
+    async def run(self, name: str, /, **values: Any) -> list[Row]:
+        if not is_inline.get():
+            return await super().run(name, **values)
+        refuse_nesting()
+        sql, values = self.statements[name], bind(values, self.clock_offset_ms)
+        if sql.startswith("select"):
+            return self._read(sql, values)
+        with self.writing:
+            return self._commit_one(sql, values)
 
     async def transaction(self, work: Callable[[Transaction], Awaitable[T]], limit_s: float = LIMIT_S) -> T:
         def transact() -> T:
             with self.writing:
                 try:
                     self._begin()
-                    result = self.writer_loop.run_until_complete(do(work, _InlineTransaction(self), limit_s))
+                    result = drive(do(work, _InlineTransaction(self, limit_s), limit_s))
                     self._end()
                     return result
                 finally:
                     self._roll_back()
 
         refuse_nesting()
+        if is_inline.get():
+            return transact()
         async with self.turn:
             return await asyncio.get_running_loop().run_in_executor(self.writer_thread, transact)
 
@@ -61,7 +77,6 @@ class SharedSQLite(SQLite):
         with _forking:
             _open.pop(self, None)
         await super().close()
-        self.writer_loop.close()
 
     def _commit(self, requests: Sequence[Request]) -> list[list[Row] | Exception]:
         with self.writing:
@@ -97,8 +112,28 @@ def _enable_wal(path: Path) -> None:
 
 
 class _InlineTransaction(SQLiteTransaction):
+    def __init__(self, database: SQLite, limit_s: float) -> None:
+        super().__init__(database)
+        self.deadline = time.monotonic() + limit_s
+
     async def execute(self, sql: str, values: dict[str, Any] | None = None) -> list[Row]:
+        if time.monotonic() > self.deadline:
+            raise TimeoutError
         return self.database.rows(self.database.writer, sql, values)
+
+
+class _InlineSignals(Signals):
+    """Lets inline calls wake those who wait in the event loop."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.loop = asyncio.get_running_loop()
+
+    def publish(self, changes: Iterable[Change]) -> None:
+        if not is_inline.get():
+            super().publish(changes)
+        elif self.waiting:
+            self.loop.call_soon_threadsafe(super().publish, list(changes))
 
 
 _forking = threading.Lock()

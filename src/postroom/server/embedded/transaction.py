@@ -11,6 +11,7 @@ from psycopg.rows import tuple_row
 from pydantic_core import to_json
 
 from postroom.client.backend import Connection
+from postroom.client.frameworks import unwrap_any
 from postroom.core.auth.model import Caller
 from postroom.core.db import Change, Row
 from postroom.core.db.engine import bind
@@ -53,8 +54,11 @@ async def create_in_transaction(
     """Create all todos or none, leaving the transaction usable. psycopg's errors reach the caller unchanged."""
     if not isinstance(todos.db, PostgreSQL):
         raise Invalid("only PostgreSQL can join your transaction", field="connection")
+    connection = await unwrap_any(connection)
     if not isinstance(connection, psycopg.Connection | psycopg.AsyncConnection):
-        raise Invalid(f"expected a psycopg 3 connection, not {type(connection).__name__}", field="connection")
+        hint = "Django's connection and SQLAlchemy's session work too, if their driver is psycopg 3"
+        kind = f"{type(connection).__module__.partition('.')[0]}.{type(connection).__name__}".removeprefix("builtins.")
+        raise Invalid(f"expected a psycopg 3 connection, not {kind}", field="connection", hint=hint)
     if not connection.closed and connection.pgconn.pipeline_status:  # its statements would seem to return no rows
         raise Invalid("a connection in pipeline mode cannot be used", field="connection")
     tx = CallersTransaction(todos.db, connection)
