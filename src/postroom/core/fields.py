@@ -39,7 +39,8 @@ def to_datetime(milliseconds: int) -> datetime:
 
 
 @lru_cache(1024)  # todos that are created or claimed together have the same times
-def _show_time(milliseconds: int) -> str:
+def show_time(milliseconds: int) -> str:
+    """Return a stored time as the API shows it."""
     return to_datetime(milliseconds).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
@@ -80,7 +81,7 @@ def _clean_note(value: Any) -> Any:
     return text.clean(value[:MAX_NOTE]) if isinstance(value, str) else value
 
 
-Time = Annotated[int, PlainSerializer(_show_time, return_type=str)]
+Time = Annotated[int, PlainSerializer(show_time, return_type=str)]
 """Milliseconds since 1970, shown as `2026-12-17T15:20:00.000Z`."""
 
 GivenTime = Annotated[int, BeforeValidator(_read_time, json_schema_input_type=AwareDatetime)]

@@ -149,7 +149,7 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
     for title in "ab":
         await anna.create("builds", title)
     todo, database = await claim(anna, lease_s=30), post.app.state.database
-    unset = dict.fromkeys(("subject", "program", "repository", "workspace", "base", "check_command"))
+    unset = dict.fromkeys(("subject", "program", "protocol", "repository", "workspace", "base", "check_command"))
     await database.run(
         "runners.start", id="r", runner="r", agent="anna", todo_id=todo["id"], lease_id=todo["lease_id"], **unset
     )
@@ -603,3 +603,17 @@ async def test_an_old_lease_and_the_current_one_in_one_batch_are_judged_apart(po
     for refusals in (await anna.heartbeat([old, new][::order]), await anna.finish(outcomes[::order])):
         assert [refusal and refusal["code"] for refusal in refusals[::order]] == ["conflict", None]
     assert (await anna.get(new["id"]))["result"] == 2
+
+
+async def test_a_background_statement_takes_a_bounded_number_of_bytes(post, anna):
+    todos, database = post.app.state.todos, post.app.state.database
+    for _ in range(20):
+        await anna.create("q", "t", payload="x" * 1_000_000, delay_s=3600)
+
+    async def first_batch(tx):
+        database.clock_offset_ms += 7_200_000
+        return await tx.run("todos.make_available")
+
+    assert len(await todos.transaction(first_batch)) <= 17
+    await post.let_pass(0)
+    assert not any(each.available_time for each in (await anna.list_todos()).todos)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, StringConstraints
+from pydantic_core import from_json, to_json
 
 from postroom.core.fields import (
     AGENT_NAME,
@@ -23,8 +24,10 @@ from postroom.core.fields import (
     QueueName,
     StoredJson,
     Time,
+    show_time,
 )
 from postroom.core.ids import new_id
+from postroom.core.operations import render
 from postroom.core.text import clean
 from postroom.queue.queues.model import MaxAttempts as MaxAttempts
 
@@ -206,6 +209,52 @@ class Todo:
         todo = replace(self, after=after) if after else self
         return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None)
 
+    def as_json(self) -> dict[str, Any]:
+        """Return what pydantic would, in a quarter of the time."""
+        return {
+            "id": self.id,
+            "queue": self.queue,
+            "title": self.title,
+            "kind": self.kind,
+            "source": self.source,
+            "event_id": self.event_id,
+            "payload": from_json(self.payload) if self.payload else None,
+            "priority": self.priority,
+            "assignee": self.assignee,
+            "idempotency_key": self.idempotency_key,
+            "state": self.state,
+            "available_at": None if self.available_at is None else show_time(self.available_at),
+            "attempt": self.attempt,
+            "max_attempts": self.max_attempts,
+            "owner": self.owner,
+            "lease_id": self.lease_id,
+            "lease_s": self.lease_s,
+            "renewed_at": None if self.renewed_at is None else show_time(self.renewed_at),
+            "renewed_by": self.renewed_by,
+            "lease_expires_at": None if self.lease_expires_at is None else show_time(self.lease_expires_at),
+            "claim_key": self.claim_key,
+            "follows": self.follows,
+            "result": from_json(self.result) if self.result else None,
+            "reason": self.reason,
+            "note": self.note,
+            "created_by": self.created_by,
+            "created_at": show_time(self.created_at),
+            "updated_at": show_time(self.updated_at),
+            "claimed_at": None if self.claimed_at is None else show_time(self.claimed_at),
+            "completed_at": None if self.completed_at is None else show_time(self.completed_at),
+            "dismissed_at": None if self.dismissed_at is None else show_time(self.dismissed_at),
+            "subject": self.subject,
+            "blocked": self.blocked,
+            "trusted": self.trusted,
+            "approved_by": self.approved_by,
+            "approved_at": None if self.approved_at is None else show_time(self.approved_at),
+            "followed_by": self.followed_by,
+            "attempts": render(list(self.attempts)) if self.attempts else [],
+            "next_retry_at": None if self.next_retry_at is None else show_time(self.next_retry_at),
+            "questions": render(list(self.questions)) if self.questions else [],
+            "after": render(list(self.after)) if self.after else [],
+        }
+
     def __post_init__(self) -> None:
         self.next_retry_at = self.available_at if self.state == "failed" else None
         self.trusted = bool(self.trusted)  # SQLite returns a number
@@ -237,6 +286,10 @@ class Created:
     is_inserted: Annotated[bool, Field(exclude=True)] = False
     """Unlike `created`, false for a repeated request."""
 
+    def as_json(self) -> dict[str, Any]:
+        """Return it as the API shows it."""
+        return {"todo": self.todo.as_json(), "created": self.created}
+
 
 @dataclass
 class Held:
@@ -255,6 +308,10 @@ class Claimed:
     todos: list[Todo]
     held: list[Held]
     """What the caller has still to finish or to release, at most 20."""
+
+    def as_json(self) -> dict[str, Any]:
+        """Return it as the API shows it."""
+        return {"todos": render(self.todos), "held": render(self.held)}
 
 
 @dataclass
@@ -311,6 +368,16 @@ class Draft:
         if row.pop("after"):
             row["linked"] = True
         return row
+
+
+def plain_todo(new: NewTodo, created_by: str, source: str | None, event_id: str | None) -> Todo:
+    """Return a todo without key, subject or predecessor as it will be stored, less what the database decides."""
+    payload = None if new.payload is None else to_json(new.payload).decode()
+    return Todo(
+        new.id or new_id("td"), new.queue, new.title, new.kind, source, event_id, payload, new.priority or 0,
+        new.assignee, None, "pending", None, 0, 0, None, None, None, None, None, None, None, None, None, None, None,
+        created_by, 0, 0, None, None, trusted=new.trusted,
+    )  # fmt: skip
 
 
 class Changes(Content):

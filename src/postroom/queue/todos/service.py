@@ -4,11 +4,12 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from postroom.agents.identity.service import Agents
 from postroom.core.auth.model import Caller
 from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
+from postroom.core.db.batch import split_at_locks
 from postroom.core.db.engine import LIMIT_S
 from postroom.core.ids import new_id
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
@@ -102,15 +103,14 @@ class Todos:
         drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
         created: list[Created] = []
         if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
-            rows = [draft.row() for draft in drafts]
-            created = [await self.create_one(rows[0])] if len(rows) == 1 else await self.store.try_insert(rows)
+            created = [await self.create_one(drafts[0])] if len(drafts) == 1 else await self.store.try_insert(drafts)
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
         created = created or await self.transaction(lambda tx: self.create_in(tx, drafts))
         await Dependencies(self.db).add_predecessors((each.todo for each in created), with_results=False)
         return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
 
-    async def _create_singles(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
-        return await self.store.try_insert(rows) or await self.store.create(rows)
+    async def _create_singles(self, drafts: Sequence[Draft]) -> list[Created]:
+        return await self.store.try_insert(drafts) or await self.store.create([draft.row() for draft in drafts])
 
     async def check_new(self, caller: Caller, new: Sequence[NewTodo], tx: Transaction | None = None) -> None:
         """Raise if the caller may not create these todos, or if their dependencies are wrong. Nothing is stored."""
@@ -319,7 +319,12 @@ class Todos:
 
         async def retry(tx: Transaction) -> list[Row]:
             await tx.run("blocking.join_follow_ups", ids=ids)
-            return [row for id in ids for row in await tx.run("todos.retry", id=id)]
+            in_series, retried = {id for (id,) in await tx.run("todos.lock_series", ids=ids)}, []
+            for id in ids:
+                retried += (rows := await tx.run("todos.retry", id=id))
+                if rows and id in in_series:
+                    await tx.run("todos.wait_for_series", id=id)
+            return retried
 
         while True:
             with suppress(UniqueViolation):  # a concurrent create took a key; the next round sees that todo
@@ -336,7 +341,11 @@ class Todos:
         if contested:
             current = await self.store.leases(contested)
             chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
-        changed = await change(list(chosen.values()))
+
+        async def send(some: Sequence[HeldT]) -> list[str]:
+            return list(await change(list(some)))
+
+        changed = set(await split_at_locks(send, list(chosen.values())))
         return [
             None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
             for item in items

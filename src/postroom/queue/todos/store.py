@@ -13,7 +13,19 @@ from postroom.core.db import Database, Row, Transaction, UniqueViolation
 from postroom.core.ids import new_id
 from postroom.errors import Conflict
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Attempt, Changes, Claim, Created, Lease, Outcome, Question, Todo, TodoFilter
+from postroom.queue.todos.model import (
+    Attempt,
+    Changes,
+    Claim,
+    Created,
+    Draft,
+    Lease,
+    Outcome,
+    Question,
+    Todo,
+    TodoFilter,
+    plain_todo,
+)
 
 CONTENTION_S = 1.0
 """How long a claim is repeated while all claimable todos are locked by other transactions."""
@@ -52,15 +64,35 @@ class TodoStore:
             results.append(Created(todo=todo, created=todo.id == row["id"], is_inserted=is_inserted))
         return results
 
-    async def try_insert(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
+    async def try_insert(self, drafts: Sequence[Draft]) -> list[Created]:
         """Create todos with one cheap statement, outside a transaction. Store none if any needs `create`."""
-        if any(row["idempotency_key"] or row["subject"] or row["follows"] for row in rows):
-            return []
+        todos, rows = {}, []
+        for draft in drafts:
+            new = draft.todo
+            if new.idempotency_key or new.subject or new.follows:
+                return []
+            todo = plain_todo(new, draft.created_by, draft.source, draft.event_id)
+            todos[todo.id] = todo
+            rows.append({
+                "id": todo.id, "queue": todo.queue, "title": todo.title, "kind": todo.kind, "source": todo.source,
+                "event_id": todo.event_id, "payload": todo.payload, "priority": todo.priority,
+                "assignee": todo.assignee, "max_attempts": new.max_attempts, "delay_s": new.delay_s,
+                "available_at": new.available_at, "trusted": todo.trusted, "created_by": todo.created_by,
+            })  # fmt: skip
         try:
-            inserted = {row[0]: row for row in await self.db.run("todos.insert", rows=_sparse(rows))}
+            name, values = ("insert_one", rows[0]) if len(rows) == 1 else ("insert", {"rows": rows})
+            decided = await self.db.run(f"todos.{name}", **values)
         except UniqueViolation:
             return []
-        return [Created(todo=Todo(*inserted[row["id"]]), created=True, is_inserted=True) for row in rows]
+        for id, max_attempts, available_at, now in decided:
+            todo = todos[id]
+            todo.max_attempts, todo.available_at, todo.created_at, todo.updated_at = (
+                max_attempts,
+                available_at,
+                now,
+                now,
+            )
+        return [Created(todo, True, True) for todo in todos.values()]
 
     async def upsert(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
         """Create todos and return them in order, or give their content to the live ones that have their queue and key.
@@ -182,9 +214,9 @@ class TodoStore:
         """Return the subjects that have blocked todos and no active one."""
         return [subject for (subject,) in await self.db.run("blocking.idle_subjects")]
 
-    async def advance(self, subjects: Collection[str]) -> list[Todo]:
+    async def advance(self, subjects: Collection[str]) -> list[Row]:
         """Activate and return the oldest todo of each of these subjects that has no active one."""
-        return [Todo(*row) for row in await self.db.run("blocking.advance", rows=[{"name": name} for name in subjects])]
+        return await self.db.run("blocking.advance", rows=[{"name": name} for name in subjects])
 
     async def next_unapproved(self, queues: Collection[str], owner: str) -> list[Row]:
         """Return id and queue of each queue's oldest todo that waits only for approval."""
