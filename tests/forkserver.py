@@ -90,7 +90,7 @@ def _import_the_daemon():
 
     import postroom.server.serve  # noqa: F401
     from postroom.core.http.mcp import build_tool
-    from postroom.server.app import TOOLS
+    from postroom.server.tools import TOOLS
 
     for part in TOOLS:
         for tool in part.TOOLS:

@@ -1,5 +1,13 @@
 """The services that need only a database. The daemon and the embedded client both build on them."""
 
+from typing import Any, TypeVar
+
+import postroom.agents.messages.routes
+import postroom.queue.plans.routes
+import postroom.queue.queues.routes
+import postroom.queue.reservations.routes
+import postroom.queue.schedules.routes
+import postroom.queue.todos.routes
 from postroom.agents.identity.service import Agents, LocatePane
 from postroom.agents.messages.service import Messages
 from postroom.core.db import Database
@@ -9,6 +17,17 @@ from postroom.queue.reservations.service import Reservations
 from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.service import Todos
+
+T = TypeVar("T")
+
+OPERATIONS = (
+    postroom.queue.todos.routes.operation,  # routes are tried in order, and these are the busiest
+    postroom.agents.messages.routes.operation,
+    postroom.queue.plans.routes.operation,
+    postroom.queue.schedules.routes.operation,
+    postroom.queue.queues.routes.operation,
+    postroom.queue.reservations.routes.operation,
+)
 
 
 class CoreServices:
@@ -25,3 +44,11 @@ class CoreServices:
         self.plan_upkeep = PlanUpkeep(self.todos)
         self.schedules = Schedules(self.todos)
         self.reservations = Reservations(database, self.agents, self.todos)
+        self._by_class: dict[type, Any] = {}
+
+    def find(self, kind: type[T]) -> T:
+        """Return the one service of a class, for the routes and tools of lower packages."""
+        if kind not in self._by_class:
+            [self._by_class[kind]] = (each for each in vars(self).values() if isinstance(each, kind))
+        service: T = self._by_class[kind]
+        return service

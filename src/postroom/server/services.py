@@ -2,7 +2,6 @@
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import Any, TypeVar
 
 from starlette.requests import Request
 
@@ -46,8 +45,6 @@ from postroom.server.monitoring.watcher import ProblemWatcher
 from postroom.server.settings_watcher import SettingsWatcher
 from postroom.sources.polling.service import Polling
 
-T = TypeVar("T")
-
 
 class Services(CoreServices):
     """The daemon's services. Their background work runs inside `running`."""
@@ -64,7 +61,6 @@ class Services(CoreServices):
         self.programs = {process: program.title for program in programs for process in program.processes}
         self.last_status: tuple[int, Status | None] = (0, None)
         """The status that a page showed last, and how many signals had been published by then."""
-        self._by_class: dict[type, Any] = {}
 
         self.admission = Admission()
         self.identify: Callable[[Request], Awaitable[object]] = identify
@@ -134,13 +130,6 @@ class Services(CoreServices):
             polling=self.polling,
             checks=[self.notifications.problems],
         )
-
-    def find(self, kind: type[T]) -> T:
-        """Return the one service of a class, for the routes and tools of lower packages."""
-        if kind not in self._by_class:
-            [self._by_class[kind]] = (each for each in vars(self).values() if isinstance(each, kind))
-        service: T = self._by_class[kind]
-        return service
 
     async def tick(self) -> None:
         """Do what time does in every part."""

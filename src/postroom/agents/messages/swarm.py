@@ -15,10 +15,11 @@ from starlette.exceptions import HTTPException
 
 from postroom.agents.identity.routes import identify
 from postroom.agents.messages.model import PRIORITIES, Body, Kind, NewMessage, Priority
-from postroom.agents.messages.routes import Service
+from postroom.agents.messages.service import Messages
 from postroom.core.auth import model
 from postroom.core.fields import Channel, Id
 from postroom.core.http.http import StrictRoute, refuse
+from postroom.core.http.services import services_of
 from postroom.errors import PostroomError
 
 DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
@@ -44,6 +45,13 @@ class SwarmRoute(StrictRoute):
 
 
 router = APIRouter(prefix="/swarm", route_class=SwarmRoute, tags=["swarm"])
+
+
+async def _messages(request: Request) -> Messages:
+    return services_of(request).find(Messages)
+
+
+Service = Annotated[Messages, Depends(_messages)]
 
 
 class SwarmMessage(BaseModel):

@@ -69,6 +69,7 @@ REMOVED_MODULES = {
     "issues.feedback.store": ["issues.store"],
     "issues.feedback.unpolled": ["sources.polling.poller"],
     "issues.publishing.wanted": ["issues.decide"],
+    **{f"server.embedded.{name}": [f"queue.{name}.routes"] for name in ("plans", "reservations", "schedules")},
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 
@@ -103,6 +104,8 @@ MOVED_NAMES = {
     "runners.programs.claude_rules": {"compat.python.runners": "repository_rules"},
     "runners.workspaces.generated": {"compat.python.runners": "find_unstaged"},
     "runners.supervision.steps": {"runners.supervision.shell": "MAX_COMMAND_OUTPUT MAX_TAIL"},
+    "server.app": {"server.tools": "INSTRUCTIONS TOOLS"},
+    "server.embedded.wire": {"core.operations": "Operation render"},
     "cli.message": {"cli.main": "run_pigeon"},
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
     "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},

@@ -47,7 +47,7 @@ async def _call_directly(client: Any, method: str, path: str, values: dict[str, 
     found = find_route(method, path)
     assert found
     route, parameters = found
-    services = await client._backend.services.get()
+    services = await client._backend.get_services()
     state = SimpleNamespace(**vars(services) | {"queues": services.todos.queues})
     caller = await services.identify(client._agent or client._backend.name)
     try:

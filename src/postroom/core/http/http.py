@@ -8,7 +8,6 @@ from typing import Any, TypeVar
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse, Response, StreamingResponse
-from fastapi.routing import APIRoute
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
@@ -18,6 +17,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from postroom.core.http import limits
 from postroom.core.http.body import MAX_BODY_S as MAX_BODY_S
 from postroom.core.http.body import LimitedRequest, process
+from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.http.shape import shape_of
 from postroom.core.text import explain, read_json
@@ -92,7 +92,7 @@ class StrictRequest(LimitedRequest):
         return await process(body, lambda: self.route.parse(body))
 
 
-class StrictRoute(APIRoute):
+class StrictRoute(LazyRoute):
     """A route that reads its body with `StrictRequest`, in the way that FastAPI documents."""
 
     def endpoint_handler(self) -> Handler:

@@ -3,12 +3,12 @@
 import asyncio
 import codecs
 import json
-from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
 from functools import cache, cached_property
 from typing import Any
 
-from fastapi import FastAPI, Request
+from fastapi import Request
 from mcp import MCPError
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
@@ -18,8 +18,7 @@ from mcp_types import INVALID_PARAMS, CallToolResult, TextContent, Tool
 from pydantic import TypeAdapter, ValidationError
 from pydantic_core import to_json
 from starlette.requests import ClientDisconnect
-from starlette.routing import Route
-from starlette.types import Message, Receive, Scope, Send
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from postroom.core.http import limits
 from postroom.core.http.body import LimitedRequest
@@ -99,6 +98,33 @@ class ToolServer(MCPServer):
         """Refuse any prompt: there is none. The SDK would write each refusal into the log."""
         raise MCPError(INVALID_PARAMS, f"there is no prompt {name}")
 
+    @asynccontextmanager
+    async def serving(self) -> AsyncIterator[ASGIApp]:
+        """Provide the ASGI app of the tools, for requests whose `state.caller` is set.
+
+        There are no sessions, so that no client has to notice when the daemon is restarted.
+        """
+        security = TransportSecuritySettings(enable_dns_rebinding_protection=False)  # `http.LocalOnly` does it
+        self.streamable_http_app(json_response=True, stateless_http=True, transport_security=security)
+        async with self.session_manager.run():
+            yield self._serve
+
+    async def _serve(self, scope: Scope, receive: Receive, send: Send) -> None:
+        request = LimitedRequest(scope, receive)
+        async with request.slots:
+            body = (await request.read_json_body(limits.MCP)).removeprefix(codecs.BOM_UTF8)
+            unread: list[Message] = [{"type": "http.request", "body": body}]
+
+            async def replay() -> Message:
+                return unread.pop() if unread else await receive()
+
+            with suppress(ClientDisconnect):  # the SDK itself would go on with a call whose client has left
+                if call := ToolCall.read(request, body):
+                    response = await while_connected(receive, call.serve(self))
+                    await response(scope, receive, send)
+                else:
+                    await while_connected(receive, self.session_manager.handle_request(scope, replay, send))
+
 
 async def _prepare(arguments: dict[str, Any], schemas: dict[str, Any]) -> None:
     """Apply the rules of HTTP bodies to a tool's arguments, in place; raise Invalid if they break one."""
@@ -140,35 +166,6 @@ def request_of(context: Context) -> Request:
     request = context.request_context.request
     assert isinstance(request, Request)
     return request
-
-
-def mount(app: FastAPI, server: ToolServer, identify: Callable[[Request], Awaitable[Any]]) -> None:
-    """Serve the tools at `/mcp` to callers that `identify` knows, while `server.session_manager` runs.
-
-    There are no sessions, so that no client has to notice when the daemon is restarted.
-    """
-    security = TransportSecuritySettings(enable_dns_rebinding_protection=False)  # `http.LocalOnly` does it
-    server.streamable_http_app(json_response=True, stateless_http=True, transport_security=security)
-
-    class Endpoint:
-        async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-            request = LimitedRequest(scope, receive)
-            request.state.caller = await identify(request)
-            async with request.slots:
-                body = (await request.read_json_body(limits.MCP)).removeprefix(codecs.BOM_UTF8)
-                unread: list[Message] = [{"type": "http.request", "body": body}]
-
-                async def replay() -> Message:
-                    return unread.pop() if unread else await receive()
-
-                with suppress(ClientDisconnect):  # the SDK itself would go on with a call whose client has left
-                    if call := ToolCall.read(request, body):
-                        response = await while_connected(receive, call.serve(server))
-                        await response(scope, receive, send)
-                    else:
-                        await while_connected(receive, server.session_manager.handle_request(scope, replay, send))
-
-    app.router.routes.insert(0, Route("/mcp", Endpoint(), methods=["POST"]))  # routes are tried in order
 
 
 def _exact(value: Any) -> Any:

@@ -1,65 +1,51 @@
-"""HTTP for schedules."""
+"""The operations on schedules."""
 
-from typing import Annotated
-
-from fastapi import APIRouter, Depends, Query, Request
-
-from postroom.agents.identity.routes import Caller
-from postroom.core.http.http import StrictRoute
-from postroom.core.http.services import services_of
+from postroom.core.auth.model import Caller
+from postroom.core.operations import Operations
 from postroom.queue.schedules.model import Definition, Schedule, ScheduleFilter, ScheduleName, SchedulePage
 from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.model import Todo
 
-router = APIRouter(prefix="/v1/schedules", route_class=StrictRoute, tags=["todos"])
+operation = Operations("todos")
 
 
-async def _schedules(request: Request) -> Schedules:
-    return services_of(request).find(Schedules)
-
-
-Service = Annotated[Schedules, Depends(_schedules)]
-
-
-@router.get("")
-async def list_schedules(
-    wanted: Annotated[ScheduleFilter, Query()], schedules: Service, caller: Caller
-) -> SchedulePage:
+@operation("GET /v1/schedules")
+async def list_schedules(wanted: ScheduleFilter, service: Schedules, caller: Caller) -> SchedulePage:
     """List schedules with their next runs."""
-    return await schedules.find(caller, wanted)
+    return await service.find(caller, wanted)
 
 
-@router.put("/{name}")
-async def set_schedule(name: ScheduleName, definition: Definition, schedules: Service, caller: Caller) -> Schedule:
+@operation("PUT /v1/schedules/{name}")
+async def set_schedule(name: ScheduleName, definition: Definition, service: Schedules, caller: Caller) -> Schedule:
     """Create or replace a schedule. Unless its timing changes, the next run stays."""
-    return await schedules.set(caller, name, definition)
+    return await service.set(caller, name, definition)
 
 
-@router.get("/{name}")
-async def get_schedule(name: ScheduleName, schedules: Service, caller: Caller) -> Schedule:
+@operation("GET /v1/schedules/{name}")
+async def get_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Schedule:
     """Get a schedule with its payload."""
-    return await schedules.get(caller, name)
+    return await service.get(caller, name)
 
 
-@router.post("/{name}/pause")
-async def pause_schedule(name: ScheduleName, schedules: Service, caller: Caller) -> Schedule:
+@operation("POST /v1/schedules/{name}/pause")
+async def pause_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Schedule:
     """Pause a schedule."""
-    return await schedules.pause(caller, name)
+    return await service.pause(caller, name)
 
 
-@router.post("/{name}/resume")
-async def resume_schedule(name: ScheduleName, schedules: Service, caller: Caller) -> Schedule:
+@operation("POST /v1/schedules/{name}/resume")
+async def resume_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Schedule:
     """Resume a schedule. Runs that fell into the pause are not caught up."""
-    return await schedules.resume(caller, name)
+    return await service.resume(caller, name)
 
 
-@router.post("/{name}/run-now")
-async def run_schedule(name: ScheduleName, schedules: Service, caller: Caller) -> Todo:
+@operation("POST /v1/schedules/{name}/run-now")
+async def run_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Todo:
     """Create a schedule's todo now. The next planned run stays."""
-    return await schedules.run_now(caller, name)
+    return await service.run_now(caller, name)
 
 
-@router.delete("/{name}")
-async def remove_schedule(name: ScheduleName, schedules: Service, caller: Caller) -> Schedule:
+@operation("DELETE /v1/schedules/{name}")
+async def remove_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Schedule:
     """Remove a schedule. Its todos stay."""
-    return await schedules.remove(caller, name)
+    return await service.remove(caller, name)

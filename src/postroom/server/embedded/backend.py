@@ -4,12 +4,10 @@ import asyncio
 from functools import partial
 from typing import Any, Self
 
-import postroom.server.embedded.plans
-import postroom.server.embedded.reservations
-import postroom.server.embedded.schedules  # noqa: F401 (they register their operations)
 from postroom.client.backend import Connection, Fields, PerLoop
-from postroom.server.embedded.operations import OPERATIONS, Call
-from postroom.server.embedded.services import open_services
+from postroom.core.inline import is_inline
+from postroom.server.embedded.operations import Call
+from postroom.server.embedded.services import Services, open_services
 
 
 class Embedded:
@@ -21,6 +19,10 @@ class Embedded:
         self.pooler = pooler
         self.services = PerLoop(partial(open_services, url, pooler))
 
+    @property
+    def runs_inline(self) -> bool:
+        return self.url.startswith("sqlite:") and bool(self.services.opened)
+
     def clone(self) -> Self:
         return type(self)(self.url, name=self.name, pooler=self.pooler)
 
@@ -30,13 +32,21 @@ class Embedded:
     async def close(self) -> None:
         await self.services.close()
 
+    async def get_services(self) -> Services:
+        """Return the services of the running event loop or, for an inline call, of the only one."""
+        if is_inline.get():
+            [(services, _)] = self.services.opened.values()
+            return services
+        return await self.services.get()
+
     async def call(self, route: str, fields: Fields, agent: str | None, connection: "Connection | None") -> Any:
-        services = await self.services.get()
-        done = asyncio.get_running_loop().create_future()
-        services.calls.add(done)
+        services = await self.get_services()
+        if done := None if is_inline.get() else asyncio.get_running_loop().create_future():
+            services.calls.add(done)
         try:
             caller = await services.identify(agent or self.name)
-            return await OPERATIONS[route](Call(services=services, caller=caller, connection=connection), fields)
+            return await Call(services=services, caller=caller, connection=connection).perform(route, fields)
         finally:
-            services.calls.remove(done)
-            done.set_result(None)
+            if done:
+                services.calls.remove(done)
+                done.set_result(None)

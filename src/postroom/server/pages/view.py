@@ -22,6 +22,7 @@ from postroom.core.auth.service import Auth
 from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
+from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.money import dollars
 from postroom.core.text import explain, printable
@@ -170,7 +171,7 @@ Visit = Annotated[View, Depends(_open)]
 Form = Annotated[dict[str, str], Depends(_read_form)]
 """What was filled in, and the name and value of the button that was pressed."""
 
-router = APIRouter(include_in_schema=False, dependencies=[Depends(_check_origin)])
+router = APIRouter(route_class=LazyRoute, include_in_schema=False, dependencies=[Depends(_check_origin)])
 """Has the routes of all pages."""
 
 

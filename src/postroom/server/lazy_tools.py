@@ -1,0 +1,46 @@
+"""`/mcp`, which is loaded for its first caller: the MCP library would be a third of the daemon's start."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from importlib import import_module
+
+from starlette.requests import Request
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from postroom.agents.identity.routes import identify
+from postroom.core.db.tasks import stop_tasks
+
+
+class LazyTools:
+    """An ASGI app that serves the tools to known callers, inside `running`."""
+
+    wanted: asyncio.Event
+    loaded: asyncio.Future[ASGIApp]
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        request = Request(scope)
+        request.state.caller = await identify(request)
+        self.wanted.set()
+        await (await asyncio.shield(self.loaded))(scope, receive, send)
+
+    @asynccontextmanager
+    async def running(self) -> AsyncIterator[None]:
+        """Be ready to load the tools, and end their calls afterwards."""
+        self.wanted, self.loaded = asyncio.Event(), asyncio.get_running_loop().create_future()
+        serving = asyncio.create_task(self._serve())
+        try:
+            yield
+        finally:
+            await stop_tasks([serving])
+
+    async def _serve(self) -> None:
+        await self.wanted.wait()
+        try:
+            server = await asyncio.to_thread(lambda: import_module("postroom.server.tools").build_server())
+        except Exception as error:  # its callers would wait for ever
+            self.loaded.set_exception(error)
+            return
+        async with server.serving() as app:
+            self.loaded.set_result(app)
+            await asyncio.Event().wait()
