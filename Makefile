@@ -3,7 +3,9 @@
 PYTHON ?= python3
 ARGS ?=
 BIN := .venv/bin
-BASELINE := .cache/bench/release-0.2
+BASELINES := .cache/bench/release-0.2/ready .cache/bench/release-0.3/ready
+COMMIT_0.2 := 7bc80e3
+COMMIT_0.3 := 6d02e3a
 RELEASE_PYTHON ?= $(BIN)/python
 # More workers than two cores, because tests also wait: for ticks, leases and other processes.
 PARALLEL := -n 4 --dist worksteal
@@ -36,7 +38,7 @@ lint: .venv/ready ## Check formatting, style, types, import layers and generated
 	$(BIN)/python scripts/reference.py --check
 	$(BIN)/lint-imports --no-logo
 
-bench: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINE)/ready tests/payloads/node_modules ## Measure latency, and throughput against other work queues (12 minutes)
+bench: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINES) tests/payloads/node_modules ## Measure latency, and throughput against other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
@@ -45,9 +47,9 @@ bench: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINE)/ready test
 	@cp bench/package.json bench/graphile.js .cache/bench && cd .cache/bench && npm install --no-audit --no-fund --loglevel=error
 	@touch $@
 
-$(BASELINE)/ready: | .venv/ready
+.cache/bench/release-%/ready: | .venv/ready
 	@$(BIN)/python -m venv --clear --without-pip $(@D)
-	@git archive --prefix=source/ --output=$(@D)/source.tar 7bc80e3 || \
+	@git archive --prefix=source/ --output=$(@D)/source.tar $(COMMIT_$*) || \
 	  { echo "The benchmark needs the history of this repository: git fetch --unshallow" >&2; exit 1; }
 	@tar -xf $(@D)/source.tar -C $(@D)
 	@$(UV) install --python $(@D) --require-hashes -r $(@D)/source/requirements/runtime.txt

@@ -10,9 +10,9 @@ from typing import Any, ClassVar, NamedTuple, Self
 from pydantic_core import from_json, to_json
 
 from load import TIMEOUT_S, repeat
-from postroom import Client, NewTodo, Todo, Worker, connect
+from postroom import Client, NewTodo, SyncClient, Todo, Worker, connect
 from processes import client
-from testbed import CACHE, Engine, Testbed, execute
+from testbed import CACHE, Testbed, execute
 
 sys.path.append(str(CACHE / "python"))  # the peers, behind everything that Postroom itself uses
 
@@ -78,6 +78,8 @@ class System:
     """The rows of its unfinished jobs, for checks outside the measured time."""
     settings: ClassVar[dict[str, list[Setting]]] = {}
     """The candidates for calibration, by workload."""
+    works: ClassVar[set[str] | None] = None
+    """The workloads that it takes part in, if not all."""
     slowness = 1
     """A slow system gets this many times fewer jobs."""
 
@@ -154,6 +156,19 @@ class ThroughDaemon(Embedded):
     async def open(self) -> None:
         daemon = self.resources.enter_context(self.bed.daemon(self.url))
         self.postroom: Client = await self.resources.enter_async_context(client(daemon.data, "bench"))
+
+
+class Synchronous(System):
+    """`SyncClient` without a daemon."""
+
+    unfinished = Embedded.unfinished
+    works: ClassVar = {"create-1"}
+
+    async def open(self) -> None:
+        self.postroom = self.resources.enter_context(SyncClient(connect(self.url)))
+
+    async def create(self, caller: int) -> None:
+        self.postroom.create("q", "job", payload=payload(caller))
 
 
 class Pgqueuer(System):
@@ -313,15 +328,3 @@ class Huey(System):
         elapsed_s = time.perf_counter() - started
         consumer.stop(graceful=True)
         return Drained(elapsed_s=elapsed_s, numbers=jobs.numbers, most_running=jobs.most_running)
-
-
-SYSTEMS: dict[str, tuple[type[System], Engine]] = {
-    "embedded": (Embedded, "postgresql"),
-    "daemon": (ThroughDaemon, "postgresql"),
-    "pgqueuer": (Pgqueuer, "postgresql"),
-    "graphile-worker": (Graphile, "postgresql"),
-    "procrastinate": (Procrastinate, "postgresql"),
-    "embedded-sqlite": (Embedded, "sqlite"),
-    "daemon-sqlite": (ThroughDaemon, "sqlite"),
-    "huey": (Huey, "sqlite"),
-}

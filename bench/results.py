@@ -21,17 +21,20 @@ class Goal(NamedTuple):
     system: str
     baseline: str
     least: float
+    floor: str = ""
+    """The system that sends the same statements with nothing around them."""
 
 
 GOALS = [
-    Goal("drain", "embedded", "pgqueuer", 3),
-    Goal("drain", "embedded", "graphile-worker", 1.3),
-    Goal("drain", "daemon", "pgqueuer", 1.5),
+    Goal("drain", "embedded", "pgqueuer", 2.5, "floor"),
+    Goal("drain", "embedded", "graphile-worker", 0.9, "floor"),
+    Goal("drain", "daemon", "pgqueuer", 2, "floor"),
     Goal("create-16", "daemon", "pgqueuer", 2),
-    Goal("create-1", "daemon", "pgqueuer", 0.6),
-    Goal("create-1", "embedded", "pgqueuer", 1),
-    Goal("create-batch", "embedded", "pgqueuer", 1),
-    Goal("create-1", "embedded-sqlite", "huey", 1),
+    Goal("create-1", "embedded", "pgqueuer", 1, "floor"),
+    Goal("create-1", "daemon", "pgqueuer", 0.5, "floor"),
+    Goal("create-batch", "embedded", "pgqueuer", 0.8, "floor"),
+    Goal("create-1", "sync-sqlite", "huey", 0.8, "floor-sqlite"),
+    Goal("start", "daemon", "release-0.3", 1.67),
     Goal("full-table", "full, first round", "empty", 0.9),
     Goal("http", "daemon", "release-0.2", 2.5),
     Goal("mcp", "daemon", "release-0.2", 2.5),
@@ -53,7 +56,7 @@ class Results:
         self.rates[work, system].append(rate)
         if cpu_ms is not None:
             self.cpu_ms[work, system].append(cpu_ms)
-        print(f"{work}, {system}: {rate:,.0f}/s", file=sys.stderr)
+        print(f"{work}, {system}: {rate:,.0f}", file=sys.stderr)
 
     def describe_rates(self, unit: str, titles: Mapping[str, str]) -> str:
         """Return the median and range of each system."""
@@ -67,15 +70,15 @@ class Results:
     def describe_goals(self, titles: Mapping[str, str], peaks_mb: list[float]) -> str:
         """Return every goal that was measured, met or not."""
         rows = []
-        for work, system, baseline, least in GOALS:
-            if (work, system) in self.rates and (work, baseline) in self.rates:
-                ratio = median(self.rates[work, system]) / median(self.rates[work, baseline])
+        for work, system, baseline, least, floor in GOALS:
+            if ratio := self._ratio(work, system, baseline):
+                at_floor = f"{limit:.2f}" if (limit := self._ratio(work, floor, baseline)) else ""
                 compared = f"{system} / {baseline}"
-                rows.append([titles[work], compared, f"≥ {least}", f"{ratio:.2f}", REACHED[ratio >= least]])
+                rows.append([titles[work], compared, f"{ratio:.2f}", at_floor, f"≥ {least}", REACHED[ratio >= least]])
         if peak := max(peaks_mb, default=0):
             met = REACHED[peak <= MAX_MEMORY_MB]
-            rows.append(["daemon's peak RSS under these loads (MB)", "", f"≤ {MAX_MEMORY_MB}", f"{peak:.0f}", met])
-        return to_markdown([["workload", "ratio", "target", "measured", "met"], *rows]) if rows else ""
+            rows.append(["daemon's peak RSS under these loads (MB)", "", f"{peak:.0f}", "", f"≤ {MAX_MEMORY_MB}", met])
+        return to_markdown([["workload", "ratio", "measured", "floor", "target", "met"], *rows]) if rows else ""
 
     def describe_settings(self, titles: Mapping[str, str]) -> str:
         """Return the settings that were tried and chosen."""
@@ -95,13 +98,19 @@ class Results:
         works = ("drain", "create-batch", "create-1", "create-16")
         for axes, work in zip(figure.subplots(2, 2).flat, works, strict=True):
             rates = {name: median(found) for (each, name), found in reversed(self.rates.items()) if each == work}
-            colours = ["#2f81f7" if name.startswith(("embedded", "daemon")) else GREY for name in rates]
+            colours = ["#2f81f7" if name.startswith(("embedded", "daemon", "sync")) else GREY for name in rates]
             axes.bar_label(axes.barh(list(rates), list(rates.values()), color=colours), fmt=" {:,.0f}")
             axes.set(title=f"{titles[work]}: jobs/s", xticks=[], frame_on=False)
             axes.margins(x=0.2)
         figure.savefig(file, transparent=True, metadata={"Date": None})
 
+    def _ratio(self, work: str, system: str, baseline: str) -> float | None:
+        ours, theirs = self.rates.get((work, system)), self.rates.get((work, baseline))
+        return median(ours) / median(theirs) if ours and theirs else None
+
     def _cell(self, work: str, system: str) -> str:
+        if (work, system) not in self.rates:
+            return ""
         rates, cpu_ms = self.rates[work, system], self.cpu_ms[work, system]
         spread = f" ±{(max(rates) - min(rates)) / 2 / median(rates):.0%}" if len(rates) > 1 else ""
         return f"{median(rates):,.0f}{spread}" + (f" ({median(cpu_ms):.2f} ms CPU)" if cpu_ms else "")

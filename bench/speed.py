@@ -1,4 +1,4 @@
-"""Throughput beside other work queues and release 0.2, and latency: `make bench`."""
+"""Throughput beside other work queues and earlier releases, and latency: `make bench`."""
 
 import asyncio
 import logging
@@ -13,15 +13,16 @@ import latency
 import page_latency
 import report
 import single_requests
+import start
 import throughput
-from peers import SYSTEMS
 from postgres import serve_postgres
 from report import REACHED, to_markdown
 from results import Results
+from systems import SYSTEMS
 from testbed import Testbed
 
-TITLES = throughput.WORKS | throughput.FULL_TABLE | single_requests.WORKS
-NAMES = list(SYSTEMS | single_requests.PYTHONS)
+TITLES = throughput.WORKS | throughput.FULL_TABLE | single_requests.WORKS | start.WORKS
+NAMES = list(SYSTEMS | single_requests.PYTHONS | start.PYTHONS)
 
 
 def measure_latency(bed: Testbed) -> str:
@@ -46,6 +47,8 @@ async def measure_throughput(bed: Testbed, works: set[str], systems: set[str]) -
         await throughput.measure(bed, results, selected, systems)
     if selected := [work for work in single_requests.WORKS if work in works]:
         await single_requests.measure(bed, results, selected, systems)
+    if "start" in works:
+        start.measure(bed, results, systems)
     if "full-table" in works and "embedded" in systems:
         await throughput.measure_full_table(bed, results)
     return results
@@ -54,11 +57,12 @@ async def measure_throughput(bed: Testbed, works: set[str], systems: set[str]) -
 def describe(bed: Testbed, results: Results, *, with_chart: bool) -> str:
     """Return the throughput section."""
     parts = [
-        results.describe_goals(TITLES, bed.peaks_mb),
         results.describe_rates("jobs/s", throughput.WORKS),
         "![Throughput by system](performance.svg)" if with_chart else "",
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),
+        results.describe_rates("starts/min", start.WORKS),
+        results.describe_goals(TITLES, bed.peaks_mb),
         results.describe_settings(TITLES),
     ]
     return "\n\n".join(filter(None, parts))

@@ -16,7 +16,7 @@ import psycopg
 from processes import serve
 
 CACHE = Path(__file__).parent.parent / ".cache" / "bench"
-"""Where `make bench` installs the other work queues and release 0.2."""
+"""Where `make bench` installs the other work queues and earlier releases."""
 
 Engine = Literal["postgresql", "sqlite"]
 

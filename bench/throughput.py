@@ -7,8 +7,9 @@ from dataclasses import replace
 
 import page_latency
 from load import TIMEOUT_S
-from peers import CONCURRENCY, SYSTEMS, Setting, System
+from peers import CONCURRENCY, Setting, System
 from results import Results
+from systems import SYSTEMS
 from testbed import Testbed, count
 
 WORKS = {
@@ -31,7 +32,7 @@ async def measure(bed: Testbed, results: Results, works: Collection[str], system
             kind, engine = SYSTEMS[name]
             with bed.database(engine) as url:
                 async with kind(bed, url) as system:
-                    for work in works:
+                    for work in [each for each in works if each in (kind.works or works)]:
                         results.add(work, name, await run(system, work, best[work, name]))
 
 
