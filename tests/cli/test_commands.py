@@ -47,7 +47,7 @@ def test_long_messages_under_any_id_are_listed_and_shown(data: Path) -> None:
     ("words", "code", "error"),
     [
         (["todo", "show", b"\xff"], 2, "'\\udcff' is not text in UTF-8"),
-        (["todo", "create", "builds", ""], 1, "cannot be empty"),
+        (["todo", "create", "builds", ""], 1, "title: cannot be empty"),
         (["event", "show", "%"], 1, "id: '%' does not match"),
         (["attach", "--inbox", "--channel", "a b"], 1, "channels.0: 'a b' does not match"),
         (["event", "show", "@last"], 1, "this terminal has shown no event yet"),
