@@ -110,7 +110,7 @@ GOALS = {
 
 @click.command()
 @click.argument("parts", nargs=-1, type=click.Choice([measure.__name__ for measure in GOALS]))
-@click.option("--write", is_flag=True, help="Write the results into docs/performance.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
 def main(parts: tuple[str, ...], write: bool) -> None:
     """Measure the given parts, or all."""
     rows = [["measurement", "SQLite", "PostgreSQL", "target", "met"]]

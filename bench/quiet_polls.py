@@ -113,6 +113,6 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, writ
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--repositories", type=int, default=10)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/polling.md")
+    parser.add_argument("--write", action="store_true", help="write the result into docs/reference/polling.md")
     with tempfile.TemporaryDirectory() as name, GitHubServer.serve() as github:
         asyncio.run(measure(Path(name), github, **vars(parser.parse_args())))

@@ -33,8 +33,8 @@ def describe_machine() -> str:
 
 
 def write(page: str, section: str, command: str, text: str) -> None:
-    """Replace the section of this name in `docs/PAGE.md`, or add it at the end."""
-    file = DOCS / f"{page}.md"
+    """Replace the section of this name in the manual's `PAGE.md`, or add it at the end."""
+    [file] = DOCS.glob(f"*/{page}.md")
     before, _, after = file.read_text().partition(f"\n## {section}\n")
     _, next_heading, rest = after.partition("\n## ")
     made = f"Measured with `{command}` on {date.today()}, on {describe_machine()}."

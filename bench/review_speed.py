@@ -71,7 +71,7 @@ async def time_page(data: Path, count: int) -> float:
 
 
 def main() -> None:
-    """Write the results into docs/commits.md and docs/issues.md."""
+    """Write the results into docs/reference/commits.md and docs/reference/issues.md."""
     with TemporaryDirectory(prefix="postroom-") as name:
         (shop := Path(name, "shop")).mkdir()
         git_s, search_s = time_search(shop)

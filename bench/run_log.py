@@ -47,7 +47,7 @@ async def measure(line: str) -> str:
 
 
 async def main() -> None:
-    """Write the results into docs/runs.md."""
+    """Write the results into docs/reference/runs.md."""
     code = '    if total < limit: return "ok"\n'
     cases = {
         "1 MB events with an emoji": tool_result(code * 27_000 + "🎉"),  # Python then uses 4 bytes per character

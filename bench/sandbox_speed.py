@@ -64,7 +64,7 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/sandbox.md."""
+    """Write the results into docs/reference/sandbox.md."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=5)
     rounds, load = parser.parse_args().rounds, os.getloadavg()[0]

@@ -83,7 +83,7 @@ def fill(url: str, first: int, last: int) -> str:
 @click.command()
 @click.option("--most", default=10_000_000, show_default=True, help="Largest number of finished todos.")
 def main(most: int) -> None:
-    """Write docs/scaling.md: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
+    """Write the scaling page: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
 
     It takes 5 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
     """

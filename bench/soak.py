@@ -74,7 +74,7 @@ async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
 @click.command()
 @click.option("--engine", type=click.Choice(list(ENGINES)), default="sqlite", show_default=True)
 @click.option("--seconds", default=1200, show_default=True)
-@click.option("--write", is_flag=True, help="Write the results into docs/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/reliability.md.")
 def main(engine: str, seconds: int, write: bool) -> None:
     """Run the storm's workload without faults and with one-minute retention, and check that resource use is flat."""
     with TemporaryDirectory(prefix="soak-") as folder:

@@ -58,7 +58,7 @@ def describe(bed: Testbed, results: Results, *, with_chart: bool) -> str:
     """Return the throughput section."""
     parts = [
         results.describe_rates("jobs/s", throughput.WORKS),
-        "![Throughput by system](performance.svg)" if with_chart else "",
+        "![Throughput by system](../images/performance.svg)" if with_chart else "",
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),
         results.describe_rates("starts/min", start.WORKS),
@@ -75,7 +75,7 @@ def describe(bed: Testbed, results: Results, *, with_chart: bool) -> str:
 @click.option("--jobs", default=20_000, type=click.IntRange(200), help="No-op jobs in each drain.")
 @click.option("--seconds", default=2.0, type=click.FloatRange(0.1), help="Duration of request loads; creates get half.")
 @click.option("--queues", is_flag=True, help="The same as the section `throughput`.")
-@click.option("--write", is_flag=True, help="Write the results into docs/performance.md, with a chart.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md, with a chart.")
 def main(
     sections: tuple[str, ...],
     systems: tuple[str, ...],
@@ -107,7 +107,7 @@ def main(
             results = uvloop.run(measure_throughput(bed, works, set(systems or NAMES)))
             show("Throughput", describe(bed, results, with_chart=write))
             if write:
-                results.draw(TITLES, report.DOCS / "performance.svg")
+                results.draw(TITLES, report.DOCS / "images/performance.svg")
         if "latency" in works:
             show("Latency", measure_latency(bed))
 

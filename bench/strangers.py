@@ -228,7 +228,7 @@ async def run(plan: Plan) -> list[dict[str, float]]:
 @click.option("--drops", default=10_000, show_default=True, help="How many MCP connections are opened and dropped.")
 @click.option("--slow", default=1000, show_default=True, help="How many clients send or read byte by byte.")
 @click.option("--only-large", is_flag=True, help="Measure only the large requests.")
-@click.option("--write", is_flag=True, help="Write the tables into docs/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the tables into docs/internals/reliability.md.")
 def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> None:
     """Print an ordinary client's latency and the daemon's resource use, and fail if resources leak."""
     table = asyncio.run(large_requests.measure())

@@ -198,7 +198,7 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
 
 
 @click.command()
-@click.option("--write", is_flag=True, help="Write the results into docs/performance.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
 @click.option("--blocked", default=100_000, show_default=True, help="Blocked todos; a tenth as many share a subject.")
 @click.option("--rounds", default=7, show_default=True, help="Number of interleaved rounds.")
 def main(write: bool, blocked: int, rounds: int) -> None:

@@ -95,7 +95,7 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/workspaces.md."""
+    """Write the results into docs/reference/workspaces.md."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
     rounds, load = parser.parse_args().rounds, os.getloadavg()[0]

@@ -12,11 +12,11 @@ import reference_upgrading
 DOCS = Path(__file__).parent.parent / "docs"
 MARK = "<!-- `make reference` writes what follows. -->\n\n"
 PAGES = {
-    "commands.md": reference_commands.render,
-    "http.md": reference_http.render,
-    "python-reference.md": reference_python.render,
-    "settings.md": reference_settings.render,
-    "upgrading.md": reference_upgrading.render,
+    "reference/commands.md": reference_commands.render,
+    "reference/http.md": reference_http.render,
+    "reference/python-reference.md": reference_python.render,
+    "reference/settings.md": reference_settings.render,
+    "guides/upgrading.md": reference_upgrading.render,
 }
 
 

@@ -1,4 +1,4 @@
-"""Render docs/commands.md from the click commands."""
+"""Render docs/reference/commands.md from the click commands."""
 
 import inspect
 

@@ -1,4 +1,4 @@
-"""Render the tables of docs/http.md from the daemon's OpenAPI document."""
+"""Render the tables of docs/reference/http.md from the daemon's OpenAPI document."""
 
 import re
 from pathlib import Path

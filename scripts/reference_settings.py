@@ -1,4 +1,4 @@
-"""Render docs/settings.md from the settings models and their attribute docstrings."""
+"""Render docs/reference/settings.md from the settings models and their attribute docstrings."""
 
 import ast
 import inspect

@@ -39,8 +39,8 @@ async def main() -> None:
                 for name, address in shift.pages.items():
                     await page.goto(address)
                     await take(page, name)
-    shutil.copy(FOLDER / "overview-1280-light.png", ROOT / "docs" / "overview.png")
-    shutil.copy(FOLDER / "trace-plan-1280-light.png", ROOT / "docs" / "plan.png")
+    shutil.copy(FOLDER / "overview-1280-light.png", ROOT / "docs/images/overview.png")
+    shutil.copy(FOLDER / "trace-plan-1280-light.png", ROOT / "docs/images/plan.png")
     print(f"The pictures are in {FOLDER}.")
 
 

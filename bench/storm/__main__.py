@@ -98,7 +98,7 @@ def plant_all(seconds: int) -> str:
 @click.option("--seeds", default=1, show_default=True, help="Number of consecutive seeds to run.")
 @click.option("--seconds", default=120, show_default=True)
 @click.option("--plant", is_flag=True, help="Plant known bugs in the daemon to verify that the checker finds them.")
-@click.option("--write", is_flag=True, help="Write the results into docs/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/reliability.md.")
 def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool, write: bool) -> None:
     """Inject random faults under load, and check the recorded history against the guarantees."""
     if plant:

@@ -14,7 +14,7 @@ from postgres import find_programs
 from requirements import require
 
 ROOT = Path(__file__).parents[2]
-PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) if "```console" in page.read_text()]
+PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*/*.md"))) if "```console" in page.read_text()]
 
 
 class Desk:
@@ -107,7 +107,25 @@ def test_a_page_shows_what_happens(
         desk.tmux("kill-server")
 
 
+def prose(page):
+    return re.sub(r"^```.*?^```$", "", page.read_text(), flags=re.MULTILINE | re.DOTALL)
+
+
+def anchors(page):
+    """Return the anchors that GitHub gives to a page's headings."""
+    headings = re.findall(r"^#+ (.*)", prose(page), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", each.lower()).replace(" ", "-") for each in headings}
+
+
 def test_links_lead_somewhere() -> None:
-    pages = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
-    links = [page.parent / link for page in pages for link in re.findall(r"\]\(([^)#:]+\.md)", page.read_text())]
-    assert [link for link in links if not link.exists()] == []
+    broken, linked = [], set()
+    for page in [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]:
+        for link in re.findall(r"\]\(([^):]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+            file, _, anchor = link.partition("#")
+            target = (page.parent / file).resolve() if file else page
+            if not target.exists() or (anchor and anchor not in anchors(target)):
+                broken.append(f"{page.relative_to(ROOT)}: {link}")
+            elif page == ROOT / "docs/README.md":
+                linked.add(target)
+    assert broken == []
+    assert set(ROOT.glob("docs/*/*.md")) - linked == set(), "the index lacks a page"

@@ -52,7 +52,7 @@ class PlanPage(Record):
 
 
 class PlanVerbs(Verbs):
-    """Create and follow [plans](plans.md)."""
+    """Create and follow [plans](../guides/plans.md)."""
 
     async def create_plan(
         self,

@@ -1,4 +1,4 @@
-"""What could not be kept from release 0.1. Errors and `docs/upgrading.md` take their text from the same records."""
+"""What could not be kept from release 0.1. Errors and the upgrade guide take their text from the same records."""
 
 from dataclasses import dataclass
 
@@ -19,4 +19,4 @@ class Difference:
 
     def error(self, field: str | None = None) -> Invalid:
         """Return the error for a program that relies on the old behaviour."""
-        return Invalid(str(self), field=field, hint="see docs/upgrading.md")
+        return Invalid(str(self), field=field, hint="see docs/guides/upgrading.md")

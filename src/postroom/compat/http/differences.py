@@ -33,7 +33,8 @@ DIFFERENCES = (
     ),
     Difference(
         old="A claim without `ttl_s` lasted for the queue's lease or five minutes",
-        now="If the claim is also valid today, any call by its owner renews the [lease](todos.md#leases), which "
+        now="If the claim is also valid today, any call by its owner renews the "
+        "[lease](../reference/todos.md#leases), which "
         "otherwise lasts up to an hour. The same goes for commands, Python and MCP. Pass `ttl_s` or `--ttl`.",
     ),
     Difference(

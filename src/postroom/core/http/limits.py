@@ -1,4 +1,4 @@
-"""Request limits for each route, and admission control for large requests. docs/http.md states them."""
+"""Request limits for each route, and admission control for large requests. docs/reference/http.md states them."""
 
 import asyncio
 from collections.abc import AsyncIterator

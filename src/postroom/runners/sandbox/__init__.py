@@ -1,4 +1,4 @@
-"""Keep a run's commands away from the user's files and network. See docs/sandbox.md.
+"""Keep a run's commands away from the user's files and network. See docs/reference/sandbox.md.
 
 The package imports only the standard library, because every run loads it.
 """
