@@ -3,7 +3,7 @@
 Times are milliseconds since 1970 by the database's clock, and durations are seconds.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, StringConstraints
@@ -359,25 +359,30 @@ class Draft:
     created_by: str
     source: str | None = None
     event_id: str | None = None
+    id: str = field(init=False)
+    """The client's, or a new one. It makes a repeated insert idempotent."""
+
+    def __post_init__(self) -> None:
+        self.id = self.todo.id or new_id("td")
 
     def row(self) -> dict[str, Any]:
-        """Return the values to insert, with a new id unless the client chose one."""
+        """Return the values to insert."""
         origin = {"created_by": self.created_by, "source": self.source, "event_id": self.event_id}
-        row = {**vars(self.todo), "id": self.todo.id or new_id("td"), **origin}
+        row = {**vars(self.todo), "id": self.id, **origin}
         del row["on_failure"], row["wait_for"]
         if row.pop("after"):
             row["linked"] = True
         return row
 
-
-def plain_todo(new: NewTodo, created_by: str, source: str | None, event_id: str | None) -> Todo:
-    """Return a todo without key, subject or predecessor as it will be stored, less what the database decides."""
-    payload = None if new.payload is None else to_json(new.payload).decode()
-    return Todo(
-        new.id or new_id("td"), new.queue, new.title, new.kind, source, event_id, payload, new.priority or 0,
-        new.assignee, None, "pending", None, 0, 0, None, None, None, None, None, None, None, None, None, None, None,
-        created_by, 0, 0, None, None, trusted=new.trusted,
-    )  # fmt: skip
+    def as_plain_todo(self) -> Todo:
+        """Return a todo without key, subject or predecessor as it will be stored, less what the database decides."""
+        new = self.todo
+        payload = None if new.payload is None else to_json(new.payload).decode()
+        return Todo(
+            self.id, new.queue, new.title, new.kind, self.source, self.event_id, payload, new.priority or 0,
+            new.assignee, None, "pending", None, 0, 0, None, None, None, None, None, None, None, None, None, None, None,
+            self.created_by, 0, 0, None, None, trusted=new.trusted,
+        )  # fmt: skip
 
 
 class Changes(Content):

@@ -24,7 +24,6 @@ from postroom.queue.todos.model import (
     Question,
     Todo,
     TodoFilter,
-    plain_todo,
 )
 
 CONTENTION_S = 1.0
@@ -71,7 +70,7 @@ class TodoStore:
             new = draft.todo
             if new.idempotency_key or new.subject or new.follows:
                 return []
-            todo = plain_todo(new, draft.created_by, draft.source, draft.event_id)
+            todo = draft.as_plain_todo()
             todos[todo.id] = todo
             rows.append({
                 "id": todo.id, "queue": todo.queue, "title": todo.title, "kind": todo.kind, "source": todo.source,
