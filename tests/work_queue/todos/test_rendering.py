@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from pydantic import TypeAdapter
+from pydantic_core import to_json
 
 from postroom.queue.todos.model import Attempt, Claimed, Created, Held, Predecessor, Question, Todo
 
@@ -36,4 +37,4 @@ def test_as_json_agrees_with_pydantic():
     empty = Todo(*[None] * 26, 0, 0, None, None)
     for value in (distinct, empty, Created(distinct, True), Claimed([empty], [Held("td", "t", "ls", 7)])):
         expected = TypeAdapter(type(value)).dump_python(value, mode="json", warnings=False)
-        assert list(value.as_json().items()) == list(expected.items())
+        assert to_json(value.as_json()) == to_json(expected)

@@ -310,8 +310,8 @@ class Claimed:
     """What the caller has still to finish or to release, at most 20."""
 
     def as_json(self) -> dict[str, Any]:
-        """Return it as the API shows it."""
-        return {"todos": render(self.todos), "held": render(self.held)}
+        """Return it for `to_json`, which takes one todo at a time: a parsed payload is many times its text."""
+        return {"todos": map(Todo.as_json, self.todos), "held": render(self.held)}
 
 
 @dataclass

@@ -1,5 +1,6 @@
 """The operations of the work queue. `service.py` decides what each one does."""
 
+from collections.abc import Iterable
 from typing import Annotated, Any, NotRequired
 
 from pydantic import Field
@@ -40,7 +41,7 @@ class Finished(TypedDict):
     """For each outcome None or its error, and on request its todo."""
 
     results: list[Any]
-    todos: NotRequired[list[Todo | None]]
+    todos: NotRequired[Iterable[Todo | None]]
 
 
 @operation("POST /v1/todos", status=201, is_new=lambda todo, _: todo.created)
@@ -110,7 +111,7 @@ async def finish(
             raise each
     return {
         "results": [None if isinstance(each, Todo) else each.as_json()["error"] for each in answers],
-        "todos": [render(each) if isinstance(each, Todo) else None for each in answers],
+        "todos": (render(each) if isinstance(each, Todo) else None for each in answers),  # one payload at a time
     }
 
 

@@ -31,6 +31,12 @@ class Upkeep:
     async def end_leases(self, longest_gap_ms: float, *, embedded: bool) -> None:
         """End the leases that have expired, or whose agents have gone."""
         gone = set(self.agents.gone)
+        while await self._end_some_leases(gone, longest_gap_ms, embedded):
+            pass
+        self.agents.gone -= gone
+
+    async def _end_some_leases(self, gone: set[str], longest_gap_ms: float, embedded: bool) -> bool:
+        """Return whether agents that have gone may hold more."""
 
         async def end(tx: TodoTransaction) -> tuple[list[Row], list[Row], list[Change]]:
             store = TodoStore(tx)
@@ -44,11 +50,11 @@ class Upkeep:
             return released, expired, reminders
 
         released, expired, reminders = await self.transitions.transaction(end)
-        self.agents.gone -= gone
         metrics.ended((queue, "released") for _, queue, _, _ in released)
         metrics.ended((queue, "expired") for _, queue, _, _ in expired)
         self.transitions.publish(released + expired)
         self.transitions.db.signals.publish(reminders)
+        return bool(released)
 
     async def unblock(self) -> None:
         """Unblock the todos whose dependency has ended or whose subject is idle."""

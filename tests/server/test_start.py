@@ -1,0 +1,22 @@
+"""The daemon's start leaves out what its first requests may never need."""
+
+import subprocess
+import sys
+
+SCRIPT = """
+import asyncio, pathlib, sys
+import postroom.server.serve
+from postroom.core.settings import Settings
+
+async def start(app):
+    async with app.router.lifespan_context(app):
+        print("mcp" in sys.modules, *(each.path for each in app.routes if "dependant" in vars(each)))
+
+settings = Settings(data=pathlib.Path.cwd(), config=pathlib.Path("postroom.toml"))
+asyncio.run(start(postroom.server.serve.create_app(settings)))
+"""
+
+
+def test_neither_the_tools_nor_the_routes_are_loaded(tmp_path):
+    said = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=tmp_path, text=True, timeout=60)
+    assert said.split() == ["False", "/openapi.json", "/health"]
