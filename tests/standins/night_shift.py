@@ -19,7 +19,7 @@ name = "{name}"
 queues = ["{queue}"]
 program = '{folder}/claude'
 repository = '{folder}/shop'
-environment = {{ RELAY = '{folder}/relay' }}
+environment = {{ RELAY = '{folder}/relay', CLAUDE_CONFIG_DIR = '{folder}/{name}' }}  # a limit pauses one account
 copy = [".env"]
 check = "sh test.sh"
 at_once = 2
