@@ -20,7 +20,7 @@ from postroom.core.db.signals import Signals
 from postroom.errors import Conflict, Unavailable
 from postroom.queue.queues.model import QueueChanges
 from postroom.queue.queues.store import QueueStore
-from postroom.queue.todos.model import NewTodo, TodoFilter
+from postroom.queue.todos.model import Draft, NewTodo, TodoFilter
 from postroom.queue.todos.service import Todos
 
 
@@ -82,11 +82,9 @@ async def test_a_statement_that_fails_harms_no_other(database_url: str) -> None:
     database = await connect(database_url)
     todos = Todos(database, Agents(database))
     await QueueStore(database).add(["a"])
-    new = [vars(NewTodo(queue=queue, title="x")) | {"created_by": "anna"} for queue in ("a", "unknown", "a")]
-    creates: list[Any] = [lambda row: todos.store.create([row]), todos.create_one]
-    for number, create in enumerate(creates):
-        rows = [row | {"id": f"td_{number}{place}"} for place, row in enumerate(new)]
-        answers = await asyncio.gather(*[create(row) for row in rows], return_exceptions=True)
+    for create in (lambda draft: todos.store.create([draft.row()]), todos.create_one):
+        drafts = [Draft(todo=NewTodo(queue=queue, title="x"), created_by="anna") for queue in ("a", "unknown", "a")]
+        answers = await asyncio.gather(*map(create, drafts), return_exceptions=True)
         assert [isinstance(answer, Exception) for answer in answers] == [False, True, False]
     assert len(await todos.store.find(["a"], TodoFilter())) == 4
     await database.close()
