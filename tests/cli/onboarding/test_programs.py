@@ -66,7 +66,7 @@ def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init
     unit, key = tmp_path / ".config/systemd/user/postroom.service", {"ANTHROPIC_API_KEY": "s3cret"}
     cloud = {"AWS_PROFILE": "shop", "CLOUD_ML_REGION": "eu", "CLAUDE_CODE_CLIENT_CERT": "/cert"}
     assert "✗ accounts fixer: claude uses the API key" in init(tmp_path, name="doctor", **key)[1]
-    path = f"{tmp_path}:{os.environ['PATH']}"
+    path = f"{tmp_path}/bin:{os.environ['PATH']}"
     with serve(tmp_path / "d", HOME=str(tmp_path), PATH=path, ANTHROPIC_AUTH_TOKEN="", **key):
         _, said = init(tmp_path, name="doctor")
         assert "✗ accounts fixer: claude uses the API key in ANTHROPIC_API_KEY" in said
