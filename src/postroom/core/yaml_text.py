@@ -8,16 +8,20 @@ import yaml
 
 from postroom.core.text import MAX_LEVELS, read_json
 
+_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
+_NUMBER_SIGN = re.compile(r"[ \t]+#\d")
 _LITERAL = re.compile(r"true|false|null|-?(0|[1-9][0-9]*)(\.[0-9]+)?")
 
 
 def read_yaml(text: str, *, max_values: int) -> Any:
     """Raise ValueError for a mistake, a repeated key, an alias, a tag, several documents or too many values."""
-    events = _count(yaml.parse(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)), max_values)
+    events = _check(yaml.parse(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)), _BREAK.split(text), max_values)
     try:
         documents = [_read(next(events), events, 0) for each in events if isinstance(each, yaml.DocumentStartEvent)]
     except yaml.MarkedYAMLError as error:
-        raise ValueError(f"line {error.problem_mark.line + 1 if error.problem_mark else 1}: {error.problem}") from None
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        advice = "; quote a text that contains a colon" if "mapping values" in str(error.problem) else ""
+        raise ValueError(f"line {line}: {error.problem}{advice}") from None
     except yaml.YAMLError as error:
         raise ValueError(str(error).partition("\n")[0]) from None
     if len(documents) != 1:
@@ -25,10 +29,14 @@ def read_yaml(text: str, *, max_values: int) -> Any:
     return documents[0]
 
 
-def _count(events: Iterator[yaml.Event], most: int) -> Iterator[yaml.Event]:
+def _check(events: Iterator[Any], lines: list[str], most: int) -> Iterator[yaml.Event]:
     for number, event in enumerate(events):
         if number > most:
             raise ValueError(f"more than {most:,} keys and values")
+        end = event.end_mark
+        is_plain = isinstance(event, yaml.ScalarEvent) and not event.style and end.line < len(lines)
+        if is_plain and _NUMBER_SIGN.match(lines[end.line], end.column):
+            raise ValueError(f"line {end.line + 1}: # begins a comment; quote a text that names an issue")
         yield event
 
 

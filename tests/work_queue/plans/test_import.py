@@ -68,6 +68,36 @@ def test_a_step_that_was_changed_in_both_places_is_accepted(importer):
     assert importer.client.get(importer.todo("Write the docs")).after[0].title == "Send the mail"
 
 
+def test_an_edited_plan_is_never_doubled(importer):
+    steps = [{"ref": ref, "title": ref} for ref in "abc"]
+    edited = [each | {"title": "The " + each["title"]} for each in steps]
+    importer("plan.json", steps)
+    importer("login.json", {"title": "Login", "steps": [{"title": "Add form"}]})
+    assert "is different here, in title" in importer("plan.json", edited, run=refuse)
+    assert "is different here, in queue" in importer("plan.json", [each | {"queue": "r"} for each in steps], run=refuse)
+    other = {"title": "Login", "steps": [{"title": "Add the form"}]}
+    assert "'Add form'" in importer("login.json", other, run=refuse)
+    assert "Created 1 of 1" in importer("plan.json", [TEST])
+    importer.client.complete(importer.client.claim(importer.todo("Add form")))
+    assert "Created 1 of 1" in importer("login.json", other)
+
+
+def test_cancelled_steps_make_room_for_their_changed_versions(importer):
+    a, b, c, d = (
+        {"title": title, "after": list(after)} for title, after in zip("abcd", ("", "a", "a", "c"), strict=True)
+    )
+    importer("plan.json", [a, c, d])
+    changed = [a, b, c | {"after": ["b"]}, d]
+    assert "is different here, in after" in importer("plan.json", changed, run=refuse)
+    importer.client.cancel(importer.todo("c"))
+    assert "still waits for the cancelled 'c'" in importer("plan.json", changed, run=refuse)
+    importer.client.cancel(importer.todo("d"))
+    assert "Created 3 of 4" in importer("plan.json", changed)
+    assert "exist already" in importer("plan.json", changed)
+    order = [importer.client.complete(*importer.client.claim_next(limit=9)).title for _ in range(4)]
+    assert (order, importer.client.list_plans().plans[0].state) == (list("abcd"), "done")
+
+
 def test_a_cancelled_plan_says_so_and_needs_a_key(importer):
     importer("plan.json", STEPS)
     postroom(importer.data, "plan", "cancel", importer.client.list_plans().plans[0].id)
@@ -111,6 +141,8 @@ def test_yaml_keeps_text_that_only_looks_like_something_else():
         ("a: &a [1]\nsteps: *a", "line 2: aliases"),
         ("a: " + "[" * 100_000, "nesting depth"),
         ("- title: a\n after: b", "YAML: line 2"),
+        ("- title: Grüße  # fine\r\n- title: Grüße für #12 in cart", "line 2: # begins a comment; quote"),
+        ("- title: Fix: the login", "quote a text that contains a colon"),
     ],
 )
 def test_a_plan_that_cannot_be_read_names_its_form(text, advice):

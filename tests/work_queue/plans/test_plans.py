@@ -41,7 +41,7 @@ async def test_importing_again_adds_only_new_steps(post, anna, monkeypatch):
     assert (await create(anna, longer, reuse=True))["counts"] == {"done": 4, "waiting": 1}
     with pytest.raises(Conflict, match=r"its step 'd' \(td_.*\) is different"):
         await create(anna, [*longer[:4], {"ref": "d", "title": "Changed"}], reuse=True)
-    assert (await create(anna, [DIAMOND[0], {"ref": "b", "title": "Unrelated"}], reuse=True))["added"] == 2
+    assert (await create(anna, [DIAMOND[0], {"ref": "b", "title": "Unrelated"}], key="other"))["added"] == 2
     assert [(await create(anna, reuse=True, key="again"))["added"] for _ in range(2)] == [4, 0]
     await drain(anna)
     await post.let_pass(15 * 86_400)

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from graphlib import TopologicalSorter
 from typing import Any
 
 from pydantic_core import from_json
@@ -11,18 +12,22 @@ from postroom.queue.plans.model import NewPlan, NewStep
 from postroom.queue.plans.resolve import Named
 from postroom.queue.plans.store import Member, PlanStore
 
+LIVE = ("running", "stuck")
+FIELDS = ("queue", "title", "kind", "payload", "priority", "assignee", "subject", "after")
+
 
 @dataclass(kw_only=True)
 class Match:
     """How a stored plan compares with the steps of a request."""
 
     id: str
-    size: int = 0
-    """How many steps the stored plan has."""
     stored: dict[str, Member] = field(default_factory=dict)
     """The steps that both have, by their refs in the request."""
     mended: dict[str, str] = field(default_factory=dict)
     """Of these, the ones that were changed in the same way on both sides, with their stored refs."""
+    replaced: list[str] = field(default_factory=list)
+    """The stored refs of cancelled steps whose place a step of the request takes."""
+    shares_a_ref: bool = False
     problem: str = ""
 
 
@@ -39,7 +44,7 @@ async def identify(store: PlanStore, token: str, new: NewPlan, named: Mapping[st
     if not (match := await _find(store, token, new, named)):
         return None
     if match.problem:
-        hint = f"change the todo likewise with `postroom todo update`, or cancel it; for a separate plan, {separate}"
+        hint = f"cancel that todo, or change it likewise with `postroom todo update`; for a separate plan, {separate}"
         raise Conflict(f"this is the stored plan {match.id}, but {match.problem}", hint=hint)
     if new.reuse and await _is_cancelled(store, match):
         raise Conflict(f"this is the plan {match.id}, which was cancelled", hint=f"to start it again, {separate}")
@@ -52,9 +57,10 @@ async def _find(store: PlanStore, token: str, new: NewPlan, named: Mapping[str, 
         return await _compare(store, found[0], named) if found else None
     if not new.reuse:
         return None
-    for id in await store.ids("by_title", token=token, title=new.title, origin=new.origin):
-        match = await _compare(store, id, named)
-        if match.stored and not (match.problem and 2 * len(match.stored) < match.size):  # else the title was used again
+    titled = await store.ids("by_title", token=token, title=new.title, origin=new.origin)
+    for match in sorted([await _compare(store, id, named) for id in titled], key=lambda each: bool(each.problem)):
+        # With nothing in common, a title is free again when its plan has ended, and a file's name at once.
+        if match.stored or ((match.shares_a_ref or not new.origin) and await _state(store, match) in LIVE):
             return match
     digests = [each.digest for each in named.values()]
     for id in await store.ids("by_steps", token=token, digests=digests) if new.origin else ():
@@ -69,11 +75,9 @@ async def _find(store: PlanStore, token: str, new: NewPlan, named: Mapping[str, 
 async def _compare(store: PlanStore, id: str, named: Mapping[str, Named]) -> Match:
     members = await store.members(id)
     same = {ref: each for ref, each in members.items() if ref in named and named[ref].digest == each.digest}
-    match, others = (
-        Match(id=id, size=len(members), stored=same),
-        {ref: each for ref, each in members.items() if ref not in same},
-    )
-    contents = await _read_contents(store, [each.todo_id for each in others.values()])
+    others = {ref: each for ref, each in members.items() if ref not in same}
+    match = Match(id=id, stored=same, shares_a_ref=not members.keys().isdisjoint(named))
+    contents = await _read_contents(store, [each.todo_id for each in members.values()] if others else [])
     by_title = {each.step.title: ref for ref, each in named.items() if ref not in members}
     present = {}
     for ref, member in others.items():  # a step without a ref of its own is renamed with its title
@@ -81,16 +85,36 @@ async def _compare(store: PlanStore, id: str, named: Mapping[str, Named]) -> Mat
         if name := ref if ref in named else by_title.pop(content.fields[1] if content else "", None):
             present[ref] = name
     ids = {present.get(ref, ref): member.todo_id for ref, member in members.items()}
+    cancelled = {
+        ref
+        for ref, each in members.items()
+        if (contents[each.todo_id].is_cancelled if each.todo_id in contents else each.outcome == "cancelled")
+    }
     for ref, member in others.items():
-        content = contents.get(member.todo_id)
+        content, step = contents.get(member.todo_id), f"its step {ref!r} ({member.todo_id})"
         if ref not in present:
-            if not (content.is_cancelled if content else member.outcome == "cancelled"):
-                match.problem = match.problem or f"its step {ref!r} ({member.todo_id}) is missing here"
-        elif content and _says_the_same(named[present[ref]].step, content, ids):
+            match.problem = match.problem or ("" if ref in cancelled else f"{step} is missing here")
+        elif content and not (difference := _first_difference(named[present[ref]].step, content, ids)):
             match.stored[present[ref]], match.mended[present[ref]] = member, ref
+        elif ref in cancelled:
+            match.replaced.append(ref)
         else:
-            match.problem = match.problem or f"its step {ref!r} ({member.todo_id}) is different here"
+            match.problem = match.problem or f"{step} is different here" + (f", in {difference}" if content else "")
+    if match.replaced:
+        _replace_dependents(match, named, {present[ref] for ref in match.replaced}, cancelled)
     return match
+
+
+def _replace_dependents(match: Match, named: Mapping[str, Named], gone: set[str], cancelled: set[str]) -> None:
+    """A stored step waits for a todo, not for a ref, so it cannot stay behind a step that is replaced."""
+    for ref in TopologicalSorter({ref: each.step.after for ref, each in named.items()}).static_order():
+        if ref in match.stored and (earlier := gone.intersection(named[ref].step.after)):
+            stored_ref, member = match.mended.pop(ref, ref), match.stored.pop(ref)
+            if stored_ref not in cancelled:
+                why = f"its step {stored_ref!r} ({member.todo_id}) still waits for the cancelled {min(earlier)!r}"
+                match.problem = match.problem or why
+            match.replaced.append(stored_ref)
+            gone.add(ref)
 
 
 async def _read_contents(store: PlanStore, ids: list[str]) -> dict[str, _Content]:
@@ -101,17 +125,22 @@ async def _read_contents(store: PlanStore, ids: list[str]) -> dict[str, _Content
     return contents
 
 
-def _says_the_same(step: NewStep, content: _Content, ids: Mapping[str, str]) -> bool:
+def _first_difference(step: NewStep, content: _Content, ids: Mapping[str, str]) -> str | None:
     queue, title, kind, payload, *rest = content.fields
-    said = (step.queue, step.title, step.kind, step.payload, step.priority or 0, step.assignee, step.subject)
     edges = {(ids.get(each, each), step.on_failure, step.wait_for) for each in step.after}
-    return said == (queue, title, kind, from_json(payload or "null"), *rest) and edges == content.edges
+    said = (step.queue, step.title, step.kind, step.payload, step.priority or 0, step.assignee, step.subject, edges)
+    stored = (queue, title, kind, from_json(payload or "null"), *rest, content.edges)
+    return next((name for name, one, other in zip(FIELDS, said, stored, strict=True) if one != other), None)
+
+
+async def _state(store: PlanStore, match: Match) -> str:
+    [stored] = await store.plans("get", id=match.id)
+    return (await store.summarize(stored, trusted_only=False)).shown
 
 
 async def _is_cancelled(store: PlanStore, match: Match) -> bool:
     """Return whether the plan has ended, and the request still has one of its cancelled steps."""
-    [stored] = await store.plans("get", id=match.id)
-    if (await store.summarize(stored, trusted_only=False)).shown != "cancelled":
+    if await _state(store, match) != "cancelled":
         return False
     steps = await store.db.run("plans.steps", ids=[each.todo_id for each in match.stored.values()])
     return "cancelled" in {*(status for *_, status in steps), *(each.outcome for each in match.stored.values())}
