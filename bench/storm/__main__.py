@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+import re
 import shutil
 import sqlite3
 import sys
@@ -87,7 +88,9 @@ def plant_all(seconds: int) -> str:
     for plant, engine in product(PLANTS, ENGINES):
         found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in (1, 2, 3))
         seed, story = next((each for each in found if each[1]), None) or sys.exit(f"Not found: {plant}, on {engine}")
-        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {story[0].rstrip(':').partition(' ls_')[0]} |")
+        said = re.sub(r"(?<=lease) ls_\S+", "", story[0].rstrip(":"))
+        said = re.sub(r"ls_\S+", "a lease", said)
+        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {said} |")
         print(rows[-1], flush=True)
     return "\n".join(rows)
 

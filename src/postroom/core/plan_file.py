@@ -22,6 +22,7 @@ OTHER_NAMES = {
 """What other tools call a field."""
 _FENCE = re.compile(r"^(`{3,}|~{3,})[\w ]*\n(.*?)^\1[ \t]*$", re.MULTILINE | re.DOTALL)
 _COMMENT = re.compile(r"^[ \t]*(#|//).*", re.MULTILINE)
+_ODD_SPACE = re.compile(r"^[ \t\xa0-]+|(?<=:)\xa0", re.MULTILINE)
 _MARKDOWN = re.compile(r"^\s*([-*+] \[[ xX]\] |[*+] |\d+[.)] )", re.MULTILINE)
 
 
@@ -78,13 +79,16 @@ def _unfence(text: str) -> str:
 def _read_yaml(text: str) -> Any:
     from postroom.core.yaml_text import read_yaml
 
-    problem, value = "", None
-    try:
-        value = read_yaml(text, max_values=MAX_VALUES)
-    except ValueError as error:
-        problem = f"is not usable YAML: {error}"
-    if isinstance(value, dict) or (isinstance(value, list) and all(isinstance(each, dict) for each in value)):
-        return value
+    problem = ""
+    # The second reading is for an editor that indents with tabs, or text copied from a web page.
+    for each in dict.fromkeys((text, _ODD_SPACE.sub(lambda odd: odd[0].expandtabs(2).replace("\xa0", " "), text))):
+        try:
+            value = read_yaml(each, max_values=MAX_VALUES)
+        except ValueError as error:
+            problem = f"is not usable YAML: {error}"
+            continue
+        if isinstance(value, dict) or (isinstance(value, list) and all(isinstance(step, dict) for step in value)):
+            return value
     if _MARKDOWN.search(text) or not problem:
         problem = "looks like Markdown or plain text"
     raise Invalid(f"the plan {problem}; {EXAMPLE}")

@@ -120,6 +120,12 @@ def test_a_plan_as_people_write_it(text):
     assert plan_file.parse(text).fields == {"steps": STEPS}
 
 
+def test_tabs_and_no_break_spaces_indent_yaml_too():
+    clean = "title: Cards\nsteps:\n  - title: a\n    after: [b]\n"
+    for typed in (clean.replace("  ", "\t"), clean.replace(" ", "\xa0")):
+        assert plan_file.parse(typed).fields == plan_file.parse(clean).fields
+
+
 def test_yaml_keeps_text_that_only_looks_like_something_else():
     [step] = plan_file.parse("title: no\npayload: {on: 2027-01-05, at: 1:30, zip: 01234, n: 2, x: '2', y: }").fields[
         "steps"
