@@ -3,6 +3,7 @@
 import asyncio
 import os
 import sys
+import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -12,9 +13,12 @@ import psycopg
 
 import report
 from storm.__main__ import ENGINES
+from storm.clients import BACKLOG
 from storm.world import World
+from testbed import count
 
 MIB = 2**20
+MAX_BACKLOG = 300
 PARTS = 12
 """The number of samples."""
 
@@ -60,12 +64,27 @@ def find_growth(samples: list[Sample]) -> list[str]:
     ]
 
 
+async def hold_back(world: World, seconds: float) -> None:
+    """For this long, pause the creators whenever the others fall behind: a backlog is growth, but no leak."""
+    url, flag = (
+        world.postgres.url if world.postgres else f"sqlite:///{world.folder}/daemon-0/postroom.db",
+        world.folder / BACKLOG,
+    )
+    end = time.monotonic() + seconds
+    while (left := end - time.monotonic()) > 0:
+        await asyncio.sleep(min(left, 3))
+        if await asyncio.to_thread(count, url, "todos where state = 'pending' and available_at is null") > MAX_BACKLOG:
+            flag.touch()
+        else:
+            flag.unlink(missing_ok=True)
+
+
 async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
     """Let everybody work for this time, and return samples from equal parts of it."""
     samples = []
     async with World(folder, engine, 1, STORM_KEEP_MS="60000").run() as world:
         for part in range(1, PARTS + 1):
-            await asyncio.sleep(seconds / PARTS)
+            await hold_back(world, seconds / PARTS)
             samples.append(measure(world, part * seconds / PARTS / 60))
             print(samples[-1], flush=True)
     return samples

@@ -31,6 +31,9 @@ RECIPIENTS = 3 * ("reader-0", "reader-1") + 2 * ("pane-0", "pane-1") + ("session
 SECRET = "whsec_c3Rvcm0gc3Rvcm0gc3Rvcm0gc3Rvcm0="
 LEASE_S = 4
 SCHEDULE = "/v1/schedules/storm"
+CREATING = ("/v1/todos", "/v1/todos/batch", "/v1/plans", "/hooks/shop")
+BACKLOG = "backlog"
+"""While a file of this name exists, nobody creates todos."""
 
 
 class Agent:
@@ -53,6 +56,8 @@ class Agent:
 
     async def ask(self, method: str, path: str, body: Facts | None = None, **headers: str) -> Any:
         """Return the answer, or None if the request is refused."""
+        while path in CREATING and (self.folder / BACKLOG).exists():
+            await asyncio.sleep(0.1)
         while True:
             client = self.client()
             client.http.headers.update({key.replace("_", "-"): value for key, value in headers.items()})
