@@ -40,6 +40,10 @@ class Qwen(AcpProgram):
             *((f"--include-directories={self.attachments}",) if self.attachments else ()),
         ]
 
+    def _variables(self) -> dict[str, str]:
+        """By default it connects to MCP servers in the background, and a first turn may lack Postroom's tools."""
+        return {"QWEN_CODE_LEGACY_MCP_BLOCKING": "1"}
+
     def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
         if (model := self._find_model(outside)).key:
             yield Account(description=f"the key in {model.variable}", identity=(model.url, model.key))
