@@ -95,6 +95,7 @@ class Codex(Program):
             "mcp_servers.postroom_run.args": MCP_COMMAND[1:],
             "mcp_servers.postroom_run.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
             "mcp_servers.postroom_run.default_tools_approval_mode": "approve",
+            "mcp_servers.postroom_run.required": True,  # or a turn starts without the tools of a slow server
             "mcp_servers.postroom.enabled": False,
             "mcp_servers.postroom.command": MCP_COMMAND[0],  # even a disabled entry needs a command
             "plugins.postroom@postroom.enabled": False,
