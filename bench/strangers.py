@@ -201,7 +201,7 @@ async def run(plan: Plan) -> list[dict[str, float]]:
     with serve(folder, PYTHONPATH=str(folder), **ports) as daemon:
         async with client(folder, "worker") as agent:
             token = (await agent.request("POST", "/v1/tokens", {"name": "noise", "queues": ["noise"]}))["token"]
-            await agent.http.post("/mcp", json={})  # loads the tools, which is no leak
+            await agent.http.post("/mcp", json={})  # waits for the tools, whose memory is no leak
 
             async def note(length: float, goes_on: Callable[[], bool] = lambda: False) -> None:
                 end = time.monotonic() + length

@@ -1,8 +1,8 @@
-"""`/mcp`, which is loaded for its first caller: the MCP library would be a third of the daemon's start."""
+"""`/mcp`, which is loaded just after the daemon's start: the MCP library would be a third of that time."""
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from importlib import import_module
 
 from starlette.requests import Request
@@ -10,6 +10,9 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from postroom.agents.identity.routes import identify
 from postroom.core.db.tasks import stop_tasks
+
+DELAY_S = 0.25
+"""The first requests go before. The tools do not wait for a caller, since agent programs have little patience."""
 
 
 class LazyTools:
@@ -26,7 +29,7 @@ class LazyTools:
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:
-        """Be ready to load the tools, and end their calls afterwards."""
+        """Load the tools in the background, and end their calls afterwards."""
         self.wanted, self.loaded = asyncio.Event(), asyncio.get_running_loop().create_future()
         serving = asyncio.create_task(self._serve())
         try:
@@ -35,7 +38,9 @@ class LazyTools:
             await stop_tasks([serving])
 
     async def _serve(self) -> None:
-        await self.wanted.wait()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(DELAY_S):
+                await self.wanted.wait()
         try:
             server = await asyncio.to_thread(lambda: import_module("postroom.server.tools").build_server())
         except Exception as error:  # its callers would wait for ever
