@@ -19,15 +19,6 @@ from standins.opencode import FakeOpencode
 from standins.terminal import Terminal
 
 TIMES = 30
-RUNNER = """
-[[runner]]
-name = "fixer"
-queues = ["fixes"]
-program = "touch"
-arguments = ["{data}/has-run"]
-repository = "{data}"
-runs_an_hour = 1000
-"""
 SOURCES = '[[source]]\nname = "github"\nprovider = "github"\nsecrets = ["the secret"]\n[[opencode]]\nurl = "{url}"\n'
 SAMPLE = "/v1/sources/github/sample"
 """Takes the same way as a webhook from GitHub, with a signature too."""
@@ -38,11 +29,10 @@ COMMAND = "command: `postroom todo list`"
 BRIDGE = "`postroom mcp` startup to first response"
 HOOK = "agent hook with an empty inbox (p95)"
 CLAIM = "create response to long-poll claim response"
-RUN = "new todo to runner program start"
 PROMPT = "webhook to opencode prompt"
 NEXT_TURN = "end of opencode turn to next queued prompt (p95)"
 PANE = "webhook to tmux pane"
-GOALS_MS = {COMMAND: 120, BRIDGE: 200, HOOK: 60, CLAIM: 5, RUN: 500, PROMPT: 50, NEXT_TURN: 300, PANE: 600}
+GOALS_MS = {COMMAND: 120, BRIDGE: 200, HOOK: 60, CLAIM: 5, PROMPT: 50, NEXT_TURN: 300, PANE: 600}
 
 found: defaultdict[str, list[float]] = defaultdict(list)
 
@@ -60,14 +50,12 @@ async def measure(data: Path, url: str) -> dict[str, float]:
     found.clear()
     file, pane = data / "postroom.toml", Terminal(data)
     try:
-        file.write_text(RUNNER.format(data=data))
         with serve(data, POSTROOM_DATABASE=url):
             async with client(data, "boss") as boss, client(data, "anna") as anna:
                 await asyncio.to_thread(measure_programs, data)
                 await measure_claims(boss, anna)
-                await measure_runs(boss, data)
         async with FakeOpencode() as opencode:
-            file.write_text(SOURCES.format(url=opencode.url))  # without runners, for whom notices would wait
+            file.write_text(SOURCES.format(url=opencode.url))
             with serve(data, POSTROOM_DATABASE=url):
                 async with client(data, "boss") as boss:
                     session = opencode.session("a")
@@ -108,22 +96,6 @@ async def measure_claims(boss: Client, anna: Client) -> None:
         await boss.create("q", f"The todo {number}")
         with note(CLAIM):
             await waiting
-
-
-async def measure_runs(boss: Client, data: Path) -> None:
-    """Measure how soon a runner's program runs."""
-    git = ["git", "-C", str(data), "-c", "user.name=ann", "-c", "user.email=ann@shop"]
-    for command in (["init", "--quiet"], ["commit", "--quiet", "--allow-empty", "--message=first"]):
-        await asyncio.to_thread(subprocess.run, [*git, *command], check=True)
-    for _ in range(TIMES // 3):
-        with note(RUN):
-            todo = await boss.create("fixes", "Fix it")
-            while not (data / "has-run").exists():
-                await asyncio.sleep(0.002)
-        while (await boss.get(todo["id"]))["state"] != "done":
-            await asyncio.sleep(0.1)
-        (data / "has-run").unlink()
-        await asyncio.sleep(0.3)  # until the runner waits again
 
 
 async def measure_next_turn(boss: Client, opencode: FakeOpencode) -> None:
