@@ -26,6 +26,8 @@ class Followed(Project):
         await self.change()
         await (self.state.polling.poll_now("forge") if poll else self.add())
         assert await settle(self.post) == []
+        if poll:  # the push has made a poll due, which would see half of what the test does next
+            await self.state.polling.poll_now("forge")
         [pull] = self.hosted.pulls()
         self.ref, self.branch = pull.ref, pull.head
         return self
