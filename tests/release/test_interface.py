@@ -55,6 +55,13 @@ def test_every_released_module_still_imports():
             assert found[last] is import_module(name), name
 
 
+@pytest.mark.parametrize("part", ["messages", "plans", "queues", "reservations", "schedules", "todos"])
+def test_a_module_of_operations_still_has_its_router(part):
+    module = import_module(f"postroom.{part}.routes")
+    assert module.router is module.router
+    assert f"/v1/{part}" in {route.path for route in module.router.routes}
+
+
 def test_an_old_path_gives_the_same_module():
     assert import_module("postroom.todos.service") is import_module("postroom.queue.todos.service")
     assert import_module("postroom.webhooks.sources") is import_module("postroom.sources.settings")

@@ -106,6 +106,8 @@ MOVED_NAMES = {
     "runners.supervision.steps": {"runners.supervision.shell": "MAX_COMMAND_OUTPUT MAX_TAIL"},
     "server.app": {"server.tools": "INSTRUCTIONS TOOLS"},
     "server.embedded.wire": {"core.operations": "Operation render"},
+    **{f"{part}.routes": {} for part in ("agents.messages", "queue.plans", "queue.queues")},  # for their `router`
+    **{f"{part}.routes": {} for part in ("queue.reservations", "queue.schedules")},
     "cli.message": {"cli.main": "run_pigeon"},
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
     "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
@@ -182,6 +184,9 @@ class _Loader:
             _import(TRANSLATIONS[self.name])
 
     def find_moved(self, name: str) -> Any:
+        if name == "router" and self.name.endswith(".routes"):
+            module = _import(self.name)
+            return vars(module).setdefault(name, _import("compat.python.routers").router_of(module.operation))
         for home, names in MOVED_NAMES[self.name].items():
             if name in names.split():
                 return getattr(_import(home), name)
