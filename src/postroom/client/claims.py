@@ -27,7 +27,7 @@ class ClaimVerbs(TodoVerbs):
 
         Args:
             queues: One queue or several; all by default.
-            limit: How many todos at most, up to 500.
+            limit: How many todos at most, up to 500. A claim also ends once it has 16 MiB of payloads.
             wait_s: How long to wait for the first todo, up to 50 seconds.
             lease_s: Whole seconds that the claim lasts without a heartbeat. By default the queue's setting applies,
                 and any call by the agent renews the lease.

@@ -32,6 +32,7 @@ BATCH = re.compile(r"{batch by ([\w, ]+): ([^}]*)}")
 """`{batch by payload: from todos where …}` selects the first ids: at most BATCH_ROWS, and about BATCH_BYTES."""
 BATCH_ROWS = 1000
 BATCH_BYTES = 16 * 1024 * 1024
+"""`{batch bytes}`, for a statement that selects its own batch."""
 IN_LIST = re.compile(r"{in (\w+)}")
 
 
@@ -140,7 +141,7 @@ def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
         sql = ILIKE.sub(marks.ilike, sql)
         sql = IN_LIST.sub(marks.in_list, sql)
         sql = TABLE.sub(lambda table: marks.rows([column.split() for column in table[1].split(",")]), sql)
-        return BATCH.sub(_select_batch, sql)
+        return BATCH.sub(_select_batch, sql).replace("{batch bytes}", str(BATCH_BYTES))
 
     return {
         f"{file.stem}.{name}": fill(sql)

@@ -1,0 +1,28 @@
+"""Batches of todos end at their bytes, long before their rows."""
+
+from postroom.queue.todos.store import TodoStore
+
+PAYLOAD = "x" * 1_000_000
+FIT = 17
+"""The todo that crosses 16 MiB is the last of its batch."""
+
+
+async def create_large(client, **fields):
+    return [(await client.create("q", "large", payload=PAYLOAD, **fields)).id for _ in range(FIT + 2)]
+
+
+async def test_a_claim_ends_at_its_bytes_and_the_next_one_goes_on(anna):
+    ids = await create_large(anna)
+    first, second = await anna.claim_next(limit=500), await anna.claim_next(limit=500)
+    assert ([todo.id for todo in first], [todo.id for todo in second]) == (ids[:FIT], ids[FIT:])
+
+
+async def test_delays_end_in_batches(post, anna):
+    await create_large(anna, delay_s=3600)
+    database = post.app.state.database
+
+    async def end_delays(tx):
+        await tx.execute("update todos set available_at = 1")
+        return [len(await TodoStore(tx).make_available()) for _ in range(3)]
+
+    assert await database.transaction(end_delays) == [FIT, 2, 0]
