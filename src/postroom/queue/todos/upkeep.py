@@ -12,6 +12,8 @@ from postroom.queue.todos.transitions import TodoTransaction, Transitions
 
 BUDGET_S = 2.0
 """The rest of a backlog is left to the next tick."""
+LEASES_LIMIT_S = 120.0
+"""All leases are moved or renewed before any expires. SQLite needs about 2 s for each GB of claimed payloads."""
 
 
 class Upkeep:
@@ -49,7 +51,7 @@ class Upkeep:
             await self.transitions.report_rows(tx, released + expired)
             return released, expired, reminders
 
-        released, expired, reminders = await self.transitions.transaction(end)
+        released, expired, reminders = await self.transitions.transaction(end, LEASES_LIMIT_S)
         metrics.ended((queue, "released") for _, queue, _, _ in released)
         metrics.ended((queue, "expired") for _, queue, _, _ in expired)
         self.transitions.publish(released + expired)
