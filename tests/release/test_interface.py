@@ -7,6 +7,8 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from fastapi import FastAPI
+from httpx2 import ASGITransport, AsyncClient
 
 import postroom
 from interface import breaking_changes, list_interface
@@ -75,3 +77,18 @@ def test_an_old_path_gives_the_same_module():
 def test_the_client_has_its_old_spellings_whatever_is_imported_first(first):
     program = f"import postroom.{first}, postroom.client; postroom.client.Client.put_queue"
     subprocess.run([sys.executable, "-c", program], check=True, timeout=60)
+
+
+async def test_tools_can_still_be_mounted_in_any_app():
+    old, app, callers = import_module("postroom.edges.mcp"), FastAPI(), []
+    server = old.ToolServer("own")
+    server.add_tool(lambda: "pong", name="ping")
+
+    async def identify(request):
+        callers.append(request.headers["x-name"])
+
+    old.mount(app, server, identify)
+    headers = {"x-name": "ann", "accept": "application/json, text/event-stream"}
+    async with server.session_manager.run(), AsyncClient(transport=ASGITransport(app), headers=headers) as http:
+        answer = await http.post("http://localhost/mcp", json={"jsonrpc": "2.0", "id": 1, "method": "tools/list"})
+    assert ([tool["name"] for tool in answer.json()["result"]["tools"]], callers) == (["ping"], ["ann"])

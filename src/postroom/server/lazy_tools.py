@@ -46,6 +46,7 @@ class LazyTools:
         except Exception as error:  # its callers would wait for ever
             self.loaded.set_exception(error)
             return
-        async with server.serving() as app:
+        app = server.as_app()
+        async with server.session_manager.run():
             self.loaded.set_result(app)
             await asyncio.Event().wait()

@@ -101,6 +101,7 @@ MOVED_NAMES = {
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
     # 0.3
     "cli.onboarding.commands": {"runners.trial.candidates": "CHECKS NODE_INSTALLS"},
+    "core.http.mcp": {"compat.python.mcp": "mount"},
     "runners.programs.claude_rules": {"compat.python.runners": "repository_rules"},
     "runners.workspaces.generated": {"compat.python.runners": "find_unstaged"},
     "runners.supervision.steps": {"runners.supervision.shell": "MAX_COMMAND_OUTPUT MAX_TAIL"},

@@ -3,8 +3,7 @@
 import asyncio
 import codecs
 import json
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import suppress
 from functools import cache, cached_property
 from typing import Any
 
@@ -98,16 +97,14 @@ class ToolServer(MCPServer):
         """Refuse any prompt: there is none. The SDK would write each refusal into the log."""
         raise MCPError(INVALID_PARAMS, f"there is no prompt {name}")
 
-    @asynccontextmanager
-    async def serving(self) -> AsyncIterator[ASGIApp]:
-        """Provide the ASGI app of the tools, for requests whose `state.caller` is set.
+    def as_app(self) -> ASGIApp:
+        """Return the ASGI app of the tools, for requests with a `state.caller`, while `session_manager` runs.
 
         There are no sessions, so that no client has to notice when the daemon is restarted.
         """
         security = TransportSecuritySettings(enable_dns_rebinding_protection=False)  # `http.LocalOnly` does it
         self.streamable_http_app(json_response=True, stateless_http=True, transport_security=security)
-        async with self.session_manager.run():
-            yield self._serve
+        return self._serve
 
     async def _serve(self, scope: Scope, receive: Receive, send: Send) -> None:
         request = LimitedRequest(scope, receive)
