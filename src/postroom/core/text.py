@@ -94,6 +94,10 @@ def explain(mistake: Mapping[str, Any]) -> str:
             return "cannot be empty"
         case "string_pattern_mismatch":
             return explain_mismatch(str(mistake["input"]), mistake["ctx"]["pattern"])
+        case "string_type" if isinstance(mistake["input"], int | float):
+            return f"must be text; put {json.dumps(mistake['input'])} in quotes"
+        case "model_type" | "model_attributes_type" if isinstance(mistake["input"], str):
+            return "must have named fields, not just text"
         case "extra_forbidden":
             return "there is no such field"
     return str(mistake["msg"]).removeprefix("Value error, ")

@@ -180,3 +180,15 @@ async def test_limits_are_said_in_plain_words(anna):
 def test_a_command_names_its_own_flag(importer):
     said = refuse(importer.data, "reservation", "add", "a.py", "--reason", "x", "--ttl", "2d")
     assert "--ttl: can be at most 86,400 s (24h)" in said
+
+
+def test_a_missing_option_is_in_the_hint(importer):
+    assert "fix: postroom reservation add --reason TEXT PATHS..." in refuse(importer.data, "reservation", "add", "a.py")
+
+
+@pytest.mark.parametrize(
+    ("steps", "advice"),
+    [([{"title": 2024}], "title: must be text; put 2024 in quotes"), (["Add it"], "step 1: must have named fields")],
+)
+def test_a_value_of_the_wrong_type_is_explained(importer, steps, advice):
+    assert advice in importer("plan.json", {"title": "Cards", "steps": steps}, run=refuse)
