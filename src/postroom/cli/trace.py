@@ -1,6 +1,7 @@
 """`postroom trace`: the history of a todo, message or event."""
 
 from datetime import datetime
+from urllib.parse import quote
 
 import click
 
@@ -8,13 +9,14 @@ from postroom.cli import output
 from postroom.cli.command import Command, Id, remember
 from postroom.cli.output import Column, short
 from postroom.core.request import call
+from postroom.errors import NotFound
 
 
 @click.command(cls=Command)
 @click.argument("id", type=Id("any"))
 def trace(id: str) -> None:
-    """Show what happened to a todo, message or event."""
-    found = call("GET", f"/v1/trace/{id}")
+    """Show what happened to a todo, message or event. ID may also be an issue, such as acme/shop#7."""
+    found = call("GET", f"/v1/trace/{_latest_todo(id) if '/' in id else id}")
     columns = [
         Column("TIME", lambda step: f"{datetime.fromisoformat(step['at']).astimezone():%H:%M:%S}"),
         Column("WHAT", lambda step: step["what"]),
@@ -28,3 +30,9 @@ def trace(id: str) -> None:
         for url in dict.fromkeys(step["url"] for step in found["story"] if step["url"]):
             click.echo(f"  {output.clean(url)}")
     remember(found["id"])
+
+
+def _latest_todo(issue: str) -> str:
+    if not (rounds := call("GET", f"/v1/issues/{quote(issue, safe='')}")["rounds"]):
+        raise NotFound(f"{issue} has no todo", hint="postroom issues")
+    return str(rounds[-1]["todo_id"])

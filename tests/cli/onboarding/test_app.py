@@ -37,6 +37,7 @@ async def test_an_app_opens_the_pull_request_and_renews_its_token(github, init, 
             tokens = github.server.tokens
             await until(lambda first=tokens["fixer[bot]"]: tokens["fixer[bot]"] != first, 60)
             listed, shown = (init(shop, *words, name="issues")[1] for words in ([], ["show", f"{github.name}{issue}"]))
+            assert "created" in init(shop, f"{github.name}{issue}", name="trace")[1]
     assert (github.items[github.pulls()[0].ref].by, b"Pull request for" in posts[0]) == ("fixer[bot]", True)
     assert ("ready for review" in listed, "Adds cart" in shown) == (True, True), shown
 
