@@ -22,6 +22,6 @@ def measure(bed: Testbed, results: Results, systems: Collection[str]) -> None:
         for number in range(1 + STARTS * bed.rounds):
             for name in [name for name in PYTHONS if name in systems]:
                 started = time.perf_counter()
-                with serve(Path(folder, name), python=PYTHONS[name], HOME=folder):
+                with serve(Path(folder, name), python=PYTHONS[name], warm=False, HOME=folder):
                     if number:
                         results.add("start", name, 60 / (time.perf_counter() - started))

@@ -20,9 +20,12 @@ fork_server = ForkServer()
 
 @contextmanager
 def serve(
-    data: Path, *flags: str, python: str = sys.executable, **environment: str
+    data: Path, *flags: str, python: str = sys.executable, warm: bool = True, **environment: str
 ) -> Iterator[subprocess.Popen[bytes] | Forked]:
-    """Run `postroom serve` on this data folder, and give its process when it answers. It is killed at the end."""
+    """Run `postroom serve` on this data folder, and give its process when it answers. It is killed at the end.
+
+    Outside tests, a `warm` daemon has also loaded its MCP tools, which would slow the first second of a measurement.
+    """
     settings = {"POSTROOM_DATA": str(data), "POSTROOM_PORT": "0", "POSTROOM_HOOKS_PORT": "0", **environment}
     deadline = time.monotonic() + 5
     while _listens(data / SOCKET) and time.monotonic() < deadline:
@@ -34,6 +37,9 @@ def serve(
             assert daemon.poll() is None, "the daemon has ended"
             assert time.monotonic() < deadline, "the daemon does not answer"
             time.sleep(0.02)
+        if warm and "PYTEST_CURRENT_TEST" not in os.environ:
+            token = (data / ADMIN_TOKEN).read_text().strip()
+            _answers(data / SOCKET, "POST /mcp", f"authorization: Bearer {token}\r\ncontent-length: 0\r\n")
         yield daemon
     finally:
         if daemon.poll() is None:
@@ -59,12 +65,12 @@ def _listens(path: Path) -> bool:
         return connection.connect_ex(str(path)) == 0
 
 
-def _answers(path: Path) -> bool:
+def _answers(path: Path, request: str = "GET /health", headers: str = "") -> bool:
     """A daemon accepts connections early, but answers only when its services and its other sockets are ready."""
     with suppress(OSError), socket.socket(socket.AF_UNIX) as connection:
         connection.settimeout(30)
         connection.connect(str(path))
-        connection.sendall(b"GET /health HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
+        connection.sendall(f"{request} HTTP/1.1\r\nhost: localhost\r\n{headers}connection: close\r\n\r\n".encode())
         return bool(connection.recv(4096))
     return False
 
