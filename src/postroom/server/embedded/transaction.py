@@ -53,7 +53,8 @@ async def create_in_transaction(
 ) -> list[Created]:
     """Create all todos or none, leaving the transaction usable. psycopg's errors reach the caller unchanged."""
     if not isinstance(todos.db, PostgreSQL):
-        raise Invalid("only PostgreSQL can join your transaction", field="connection")
+        hint = "on SQLite, create the todo after your commit, without `connection`"
+        raise Invalid("only PostgreSQL can join your transaction", field="connection", hint=hint)
     connection = await unwrap_any(connection)
     if not isinstance(connection, psycopg.Connection | psycopg.AsyncConnection):
         hint = "Django's connection and SQLAlchemy's session work too, if their driver is psycopg 3"
