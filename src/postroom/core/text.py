@@ -95,7 +95,7 @@ def explain(mistake: Mapping[str, Any]) -> str:
         case "string_pattern_mismatch":
             return explain_mismatch(str(mistake["input"]), mistake["ctx"]["pattern"])
         case "string_type" if isinstance(mistake["input"], int | float):
-            return f"must be text; put {json.dumps(mistake['input'])} in quotes"
+            return "must be text; put it in quotes"
         case "model_type" | "model_attributes_type" if isinstance(mistake["input"], str):
             return "must have named fields, not just text"
         case "extra_forbidden":

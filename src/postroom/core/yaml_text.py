@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from itertools import takewhile
 from typing import Any
 
 import yaml
@@ -9,7 +10,8 @@ import yaml
 from postroom.core.text import MAX_LEVELS, read_json
 
 _BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
-_NUMBER_SIGN = re.compile(r"[ \t]+#\d")
+_NUMBER_SIGN = re.compile(r"[ \t]+#( ?\d|[^\s#])")
+"""More likely an issue, a channel or a colour than a comment."""
 _LITERAL = re.compile(r"true|false|null|-?(0|[1-9][0-9]*)(\.[0-9]+)?")
 
 
@@ -20,7 +22,8 @@ def read_yaml(text: str, *, max_values: int) -> Any:
         documents = [_read(next(events), events, 0) for each in events if isinstance(each, yaml.DocumentStartEvent)]
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
-        advice = "; quote a text that contains a colon" if "mapping values" in str(error.problem) else ""
+        has_colon = "mapping values" in str(error.problem)
+        advice = "; quote a text that contains a colon, or check the indentation" if has_colon else ""
         raise ValueError(f"line {line}: {error.problem}{advice}") from None
     except yaml.YAMLError as error:
         raise ValueError(str(error).partition("\n")[0]) from None
@@ -36,7 +39,7 @@ def _check(events: Iterator[Any], lines: list[str], most: int) -> Iterator[yaml.
         end = event.end_mark
         is_plain = isinstance(event, yaml.ScalarEvent) and not event.style and end.line < len(lines)
         if is_plain and _NUMBER_SIGN.match(lines[end.line], end.column):
-            raise ValueError(f"line {end.line + 1}: # begins a comment; quote a text that names an issue")
+            raise ValueError(f"line {end.line + 1}: # begins a comment; quote a text that contains it")
         yield event
 
 
@@ -50,14 +53,15 @@ def _read(event: Any, events: Iterator[Any], level: int) -> Any:
         return read_json(event.value.strip("~") or "null")
     if level == MAX_LEVELS:
         raise ValueError(f"more than {MAX_LEVELS} levels")
-    items: list[Any] = []
-    while not isinstance(child := next(events), yaml.CollectionEndEvent):
-        is_key = isinstance(event, yaml.MappingStartEvent) and len(items) % 2 == 0
-        if is_key and not isinstance(child, yaml.ScalarEvent):
-            raise ValueError(f"{place}: a key must be text")
-        items.append(child.value if is_key else _read(child, events, level + 1))
+    children: Iterator[Any] = takewhile(lambda child: not isinstance(child, yaml.CollectionEndEvent), events)
     if isinstance(event, yaml.SequenceStartEvent):
-        return items
-    if len(found := dict(zip(items[::2], items[1::2], strict=True))) < len(items) // 2:
-        raise ValueError(f"{place}: a key occurs twice")
+        return [_read(child, events, level + 1) for child in children]
+    found: dict[str, Any] = {}
+    for key in children:
+        place = f"line {key.start_mark.line + 1}"
+        if not isinstance(key, yaml.ScalarEvent):
+            raise ValueError(f"{place}: a key must be text")
+        if key.value in found:
+            raise ValueError(f"{place}: the key {key.value[:100]!r} occurs twice")
+        found[key.value] = _read(next(events), events, level + 1)
     return found

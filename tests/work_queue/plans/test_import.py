@@ -88,7 +88,9 @@ def test_cancelled_steps_make_room_for_their_changed_versions(importer):
     )
     importer("plan.json", [a, c, d])
     changed = [a, b, c | {"after": ["b"]}, d]
-    assert "is different here, in after" in importer("plan.json", changed, run=refuse)
+    said = importer("plan.json", changed, run=refuse)
+    assert ("is different here, in after" in said, "todo update" in said) == (True, False)
+    assert f"cancel {importer.todo('c').id}, {importer.todo('d').id};" in said
     importer.client.cancel(importer.todo("c"))
     assert "still waits for the cancelled 'c'" in importer("plan.json", changed, run=refuse)
     importer.client.cancel(importer.todo("d"))
@@ -143,7 +145,10 @@ def test_yaml_keeps_text_that_only_looks_like_something_else():
         ("Add the table\nAdd the API", "plain text"),
         ("- title: a\n  depends_on: [b]", "step 1, depends_on.*use after"),
         ('{"title": "a"}\n{"title": "b", "description": "c"}', "line 2, description.*use payload"),
-        ("- title: a\n  title: b", "line 1: a key occurs twice"),
+        ("- title: a\n  title: b", "line 2: the key 'title' occurs twice"),
+        ("- title: Join the #general channel", "line 1: # begins a comment"),
+        ("- title: Fix bug # 12 in the cart", "line 1: # begins a comment"),
+        ("- title: a\n- title: b\n  after: #a", "line 3: # begins a comment"),
         ("a: &a [1]\nsteps: *a", "line 2: aliases"),
         ("a: " + "[" * 100_000, "nesting depth"),
         ("- title: a\n after: b", "YAML: line 2"),
@@ -188,7 +193,7 @@ def test_a_missing_option_is_in_the_hint(importer):
 
 @pytest.mark.parametrize(
     ("steps", "advice"),
-    [([{"title": 2024}], "title: must be text; put 2024 in quotes"), (["Add it"], "step 1: must have named fields")],
+    [([{"title": 2024}], "title: must be text; put it in quotes"), (["Add it"], "step 1: must have named fields")],
 )
 def test_a_value_of_the_wrong_type_is_explained(importer, steps, advice):
     assert advice in importer("plan.json", {"title": "Cards", "steps": steps}, run=refuse)

@@ -13,6 +13,8 @@ from postroom.queue.plans.resolve import Named
 from postroom.queue.plans.store import Member, PlanStore
 
 LIVE = ("running", "stuck")
+MAX_NAMED = 10
+UPDATABLE = ("title", "payload", "priority", "assignee")
 FIELDS = ("queue", "title", "kind", "payload", "priority", "assignee", "subject", "after")
 
 
@@ -29,6 +31,10 @@ class Match:
     """The stored refs of cancelled steps whose place a step of the request takes."""
     shares_a_ref: bool = False
     problem: str = ""
+    to_cancel: list[str] = field(default_factory=list)
+    """The todos whose cancellation would end every problem."""
+    can_update: bool = False
+    """The problem is in a field that a pending todo may change."""
 
 
 @dataclass(kw_only=True)
@@ -44,7 +50,10 @@ async def identify(store: PlanStore, token: str, new: NewPlan, named: Mapping[st
     if not (match := await _find(store, token, new, named)):
         return None
     if match.problem:
-        hint = f"cancel that todo, or change it likewise with `postroom todo update`; for a separate plan, {separate}"
+        rest = len(match.to_cancel) - MAX_NAMED
+        todos = ", ".join(match.to_cancel[:MAX_NAMED]) + (f" and {rest:,} more" if rest > 0 else "")
+        update = "change it likewise with `postroom todo update`, or " if match.can_update else ""
+        hint = f"{update}cancel {todos}; for a separate plan, {separate}"
         raise Conflict(f"this is the stored plan {match.id}, but {match.problem}", hint=hint)
     if new.reuse and await _is_cancelled(store, match):
         raise Conflict(f"this is the plan {match.id}, which was cancelled", hint=f"to start it again, {separate}")
@@ -98,23 +107,35 @@ async def _compare(store: PlanStore, id: str, named: Mapping[str, Named]) -> Mat
             match.stored[present[ref]], match.mended[present[ref]] = member, ref
         elif ref in cancelled:
             match.replaced.append(ref)
-        else:
-            match.problem = match.problem or f"{step} is different here" + (f", in {difference}" if content else "")
-    if match.replaced:
-        _replace_dependents(match, named, {present[ref] for ref in match.replaced}, cancelled)
+        elif not match.problem:
+            match.problem = f"{step} is different here" + (f", in {difference}" if content else "")
+            match.can_update = content is not None and difference in UPDATABLE
+    mended = set(match.mended.values())
+    changed = [ref for ref in others if ref not in mended]
+    behind = _find_dependents(match, named, {present[ref] for ref in changed if ref in present})
+    in_the_way = [*changed, *(match.mended.get(ref, ref) for ref in behind)]
+    match.to_cancel = [members[ref].todo_id for ref in in_the_way if ref not in cancelled]
+    for ref, earlier in _find_dependents(match, named, {present[ref] for ref in match.replaced}).items():
+        stored_ref, member = match.mended.pop(ref, ref), match.stored.pop(ref)
+        if stored_ref not in cancelled:
+            why = f"its step {stored_ref!r} ({member.todo_id}) still waits for the cancelled {earlier!r}"
+            match.problem = match.problem or why
+        match.replaced.append(stored_ref)
     return match
 
 
-def _replace_dependents(match: Match, named: Mapping[str, Named], gone: set[str], cancelled: set[str]) -> None:
-    """A stored step waits for a todo, not for a ref, so it cannot stay behind a step that is replaced."""
-    for ref in TopologicalSorter({ref: each.step.after for ref, each in named.items()}).static_order():
+def _find_dependents(match: Match, named: Mapping[str, Named], gone: set[str]) -> dict[str, str]:
+    """Return the stored steps behind these, each with one that it waits for.
+
+    A stored step waits for a todo, not for a ref, so it cannot stay behind a step that is replaced.
+    """
+    found = {}
+    graph = {ref: each.step.after for ref, each in named.items()} if gone else {}
+    for ref in TopologicalSorter(graph).static_order():
         if ref in match.stored and (earlier := gone.intersection(named[ref].step.after)):
-            stored_ref, member = match.mended.pop(ref, ref), match.stored.pop(ref)
-            if stored_ref not in cancelled:
-                why = f"its step {stored_ref!r} ({member.todo_id}) still waits for the cancelled {min(earlier)!r}"
-                match.problem = match.problem or why
-            match.replaced.append(stored_ref)
+            found[ref] = min(earlier)
             gone.add(ref)
+    return found
 
 
 async def _read_contents(store: PlanStore, ids: list[str]) -> dict[str, _Content]:
