@@ -15,7 +15,7 @@ from pydantic import TypeAdapter
 import postroom
 from postroom import Client, NewTodo, Queue, SyncClient, Todo
 from postroom.queue.queues.model import QueueChanges
-from postroom.queue.todos import model
+from postroom.queue.todos import model, requests
 
 
 def test_a_todo_is_a_real_dictionary():
@@ -33,7 +33,7 @@ def test_a_todo_is_a_real_dictionary():
 def test_the_types_cover_the_fields_of_the_api():
     served = TypeAdapter(model.Todo).json_schema(mode="serialization")["properties"]
     assert {name.replace("_time", "_at") for name in Todo.__annotations__} == {*served, "created"}
-    accepted = set(model.NewTodo.model_fields)
+    accepted = set(requests.NewTodo.model_fields)
     assert accepted == {field.name for field in fields(NewTodo)}
     assert accepted <= set(inspect.signature(Client.create).parameters)
     assert set(QueueChanges.model_fields) <= {*inspect.signature(Client.update_queue).parameters} & {

@@ -24,7 +24,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import Database, connect
 from postroom.errors import Unauthenticated
 from postroom.queue.queues.model import QueueChanges
-from postroom.queue.todos.model import NewTodo, Outcome
+from postroom.queue.todos.requests import NewTodo, Outcome
 from postroom.queue.todos.service import Todos
 from postroom.sources.model import Received
 from postroom.sources.signatures import WebhookRequest, hex_sha256

@@ -4,7 +4,7 @@ from postroom.queue.plans.model import NewPlan
 from postroom.queue.plans.service import Plans
 from postroom.queue.schedules.model import Definition
 from postroom.queue.schedules.service import Schedules
-from postroom.queue.todos.model import Outcome
+from postroom.queue.todos.requests import Outcome
 
 STEPS = {
     "table": ("Add the gift card table", []),

@@ -4,7 +4,7 @@ import hashlib
 from dataclasses import replace
 
 from postroom.queue.todos.changes import TodoChanges
-from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.sources.intake import Intake, RuleTodo
 from postroom.sources.model import EventTodo, Facts, OpenTodo
 from postroom.sources.providers.provider import values

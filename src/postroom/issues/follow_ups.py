@@ -12,7 +12,7 @@ from postroom.issues.publishing.replies import Replies
 from postroom.issues.store import IssueStore
 from postroom.queue.notifications.model import Item, excerpt
 from postroom.queue.notifications.service import Notifications
-from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.intake import Intake, RuleTodo

@@ -11,7 +11,7 @@ from postroom.issues.publishing.replies import Replies
 from postroom.issues.state import comment_key
 from postroom.issues.store import IssueStore, look_soon
 from postroom.queue.todos.changes import TodoChanges
-from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.arrival import Arrival

@@ -6,7 +6,7 @@ from pydantic_core import to_json
 
 from postroom.core.auth.model import Caller, RunScope
 from postroom.errors import Conflict, Forbidden, PostroomError
-from postroom.queue.todos.model import Lease, Outcome
+from postroom.queue.todos.requests import Lease, Outcome
 from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import Progress, Report, Run

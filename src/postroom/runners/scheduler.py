@@ -16,7 +16,8 @@ from postroom.core.auth.service import digest_of
 from postroom.core.db import Change
 from postroom.core.settings import Runner
 from postroom.errors import Conflict, NotFound, Unavailable
-from postroom.queue.todos.model import Outcome, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.runners import launch, sandbox
 from postroom.runners.environment import Secrets

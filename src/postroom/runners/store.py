@@ -6,7 +6,8 @@ from datetime import date, timedelta
 
 from postroom.core.db import Database, Transaction
 from postroom.core.settings import Runner
-from postroom.queue.todos.model import Outcome, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import Outcome
 from postroom.runners.job import Inherited, Job
 from postroom.runners.lineup import name_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from postroom.core.fields import Input, Key, QueueName, Time
 from postroom.forges.model import Action
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 
 SourceName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._-]{0,63}$")]
 Code = Literal["own", "fork", "unknown"]

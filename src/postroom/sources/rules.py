@@ -12,7 +12,8 @@ from typing import Annotated, Any, ClassVar, NamedTuple, TypeVar
 
 from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field
 
-from postroom.queue.todos.model import MaxAttempts, NewTodo, Priority
+from postroom.queue.queues.model import MaxAttempts
+from postroom.queue.todos.requests import NewTodo, Priority
 from postroom.sources.model import FACTS, Facts
 from postroom.sources.providers.provider import first_line, prose
 

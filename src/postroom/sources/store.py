@@ -12,7 +12,7 @@ from pydantic_core import from_json, to_json
 from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
 from postroom.forges.model import Action
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Event, EventTodo, IssueState, OpenTodo, Refusal
 from postroom.sources.signatures import WebhookRequest

@@ -20,7 +20,7 @@ from postroom.core.db.signals import Signals
 from postroom.errors import Conflict, Unavailable
 from postroom.queue.queues.model import QueueChanges
 from postroom.queue.queues.store import QueueStore
-from postroom.queue.todos.model import Draft, NewTodo, TodoFilter
+from postroom.queue.todos.requests import Draft, NewTodo, TodoFilter
 from postroom.queue.todos.service import Todos
 
 

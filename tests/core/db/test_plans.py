@@ -3,7 +3,7 @@
 import pytest
 
 from postroom.core.db import connect, connections
-from postroom.queue.todos.model import Claim, Outcome
+from postroom.queue.todos.requests import Claim, Outcome
 from postroom.queue.todos.store import TodoStore
 
 FILL = """

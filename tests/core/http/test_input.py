@@ -8,7 +8,7 @@ import pytest
 
 from postroom.core.auth.model import Caller
 from postroom.core.text import explain
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 
 sqlite_only = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 TODO = {"queue": "q", "title": "t"}

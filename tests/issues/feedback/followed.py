@@ -7,7 +7,7 @@ from issues.test_lifecycle import complete
 from postroom.issues.publishing.effects import DAEMON
 from postroom.issues.publishing.origin import facts_of
 from postroom.issues.publishing.pulls import OwnPulls
-from postroom.queue.todos.model import TodoFilter
+from postroom.queue.todos.requests import TodoFilter
 
 sqlite = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
 

@@ -5,7 +5,7 @@ import asyncio
 import tomlkit
 
 from postroom.issues.publishing.effects import DAEMON
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 
 FIX = "echo $POSTROOM_RUN >> cart; echo Fixed the cart."
 STATUS_MARKER = "<!-- postroom:status -->"

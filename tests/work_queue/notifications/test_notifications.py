@@ -11,7 +11,7 @@ from postroom.core.problem import Problem
 from postroom.queue.notifications import service
 from postroom.queue.notifications.sender import Sender
 from postroom.queue.outbox.model import EffectFailed, PermanentFailure
-from postroom.queue.todos.model import Outcome
+from postroom.queue.todos.requests import Outcome
 from postroom.server.monitoring.watcher import ProblemWatcher
 from processes import client, free_port, serve, until
 from work_queue.outbox.test_outbox import PERSON, add, handle, problems, reaches, sqlite_only

@@ -9,7 +9,7 @@ from postroom.errors import Conflict, Invalid, NotFound
 from postroom.queue.outbox import worker
 from postroom.queue.outbox.model import Effect, EffectFailed, Handler, PermanentFailure, RetryAfter
 from postroom.queue.outbox.service import Outbox
-from postroom.queue.todos.model import Search
+from postroom.queue.todos.requests import Search
 from processes import until
 from server.pages.test_pages import browser, press, read, stranger  # noqa: F401
 

@@ -5,7 +5,7 @@ import pytest
 from cli.test_programs import run
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, NotFound
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 from postroom.queue.todos.service import Todos
 from work_queue.todos.test_todos import act, claim
 

@@ -10,7 +10,8 @@ from postroom.core.db import connect
 from postroom.errors import Conflict, Invalid, NotFound
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.changes import TodoChanges
-from postroom.queue.todos.model import WITHHELD, Claim, NewTodo, Outcome
+from postroom.queue.todos.model import WITHHELD
+from postroom.queue.todos.requests import Claim, NewTodo, Outcome
 from postroom.queue.todos.service import Todos
 
 ANNA = Caller(name="anna", role="admin")

@@ -11,7 +11,7 @@ import psycopg
 import pytest
 
 from postroom.errors import Conflict
-from postroom.queue.todos.model import Claim, Outcome
+from postroom.queue.todos.requests import Claim, Outcome
 from processes import until
 from work_queue.todos.test_dependencies import ANNA, Graph, graph  # noqa: F401 (a fixture)
 

@@ -6,7 +6,7 @@ import pytest
 
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, NotFound
-from postroom.queue.todos.model import Claim, NewTodo, Outcome
+from postroom.queue.todos.requests import Claim, NewTodo, Outcome
 
 AGENTS = [Caller(name=f"agent-{number}", role="admin") for number in range(4)]
 

@@ -14,7 +14,7 @@ from postroom.agents.identity.service import Agents
 from postroom.core.auth.model import Caller
 from postroom.core.db import connect
 from postroom.errors import PostroomError
-from postroom.queue.todos.model import Claim, Lease, NewTodo, Outcome
+from postroom.queue.todos.requests import Claim, Lease, NewTodo, Outcome
 from postroom.queue.todos.service import Todos
 
 AGENTS = {name: Caller(name, "agent") for name in ("anna", "bob")}

@@ -13,7 +13,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import connect
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.queue.todos import service
-from postroom.queue.todos.model import Claim, NewTodo, TodoFilter
+from postroom.queue.todos.requests import Claim, NewTodo, TodoFilter
 from processes import until
 
 ADMIN = Caller("admin", "admin", None, "admin")

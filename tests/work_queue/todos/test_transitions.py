@@ -5,7 +5,7 @@ from typing import get_args
 import pytest
 
 from postroom.core.auth.model import Caller
-from postroom.queue.todos.model import Claim, Draft, NewTodo, Outcome
+from postroom.queue.todos.requests import Claim, Draft, NewTodo, Outcome
 from postroom.queue.todos.transitions import Kind, Observer
 from work_queue.todos.test_blocking import post_to
 from work_queue.todos.test_todos import act, claim

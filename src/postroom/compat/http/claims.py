@@ -15,7 +15,7 @@ from postroom.compat.http.route import Call, Fields, Json, Shared, route
 from postroom.compat.http.todos import TodoConflict, add_todo, explain_conflict, read, show
 from postroom.core.fields import CleanJson, Id, Key, Note, QueueName
 from postroom.errors import Conflict, NotFound, PostroomError
-from postroom.queue.todos import model
+from postroom.queue.todos import model, requests
 
 DEFAULT_LEASE_S = 300
 
@@ -48,18 +48,18 @@ class ClaimNext(ClaimAlso):
 
 
 class Heartbeat(Fields):
-    lease_id: model.LeaseId
+    lease_id: requests.LeaseId
     ttl_s: Ttl | None = None
 
 
 class Ending(Fields):
-    lease_id: model.LeaseId
+    lease_id: requests.LeaseId
     result: CleanJson = None
     error: Note = ""
     note: Note = ""
     retry: bool = True
-    retry_in_s: model.Delay | None = None
-    delay_s: model.Delay | None = None
+    retry_in_s: requests.Delay | None = None
+    delay_s: requests.Delay | None = None
 
 
 class Item(Ending):
@@ -87,7 +87,7 @@ async def claim_next(call: Call, given: ClaimNext) -> Json:
     call.caller.check_not_run()
     todos, worker = call.state.todos, await as_worker(call, given.worker)
     longest_s = max(_lease_s(call, given, queue) for queue in given.queues or call.state.queues.known or [""])
-    wanted = model.Claim(queues=given.queues, limit=given.limit, lease_s=longest_s, claim_key=given.claim_key)
+    wanted = requests.Claim(queues=given.queues, limit=given.limit, lease_s=longest_s, claim_key=given.claim_key)
 
     async def look() -> list[model.Todo]:
         """A worker also takes what is assigned to its token, and holds that under the token's name."""
@@ -101,7 +101,7 @@ async def claim_next(call: Call, given: ClaimNext) -> Json:
     async def with_own_lease(todo: model.Todo) -> model.Todo:
         """One claim gives all todos the same lease, but their queues may differ."""
         if (lease_s := _lease_s(call, given, todo.queue)) != longest_s and todo.lease_id:
-            lease = model.Lease(id=todo.id, lease_id=todo.lease_id, lease_s=lease_s)
+            lease = requests.Lease(id=todo.id, lease_id=todo.lease_id, lease_s=lease_s)
             with suppress(Conflict):  # cancelled meanwhile
                 todo = await todos.heartbeat_one(await as_own(call, todo.owner), lease)
         return todo
@@ -128,7 +128,7 @@ async def heartbeat(call: Call, given: Heartbeat) -> Json:
     todo = await read(call, call.path["id"])
     left_s = min((todo.lease_expires_at or 0) / 1000 - time.time(), 86_400)
     lease_s = math.ceil(max(given.ttl_s, left_s)) if given.ttl_s else None  # 0.1 never shortened a lease
-    lease = model.Lease(id=todo.id, lease_id=given.lease_id, lease_s=lease_s)
+    lease = requests.Lease(id=todo.id, lease_id=given.lease_id, lease_s=lease_s)
     async with explain_conflict(call):
         return {"todo": show(await call.state.todos.heartbeat_one(await as_own(call, todo.owner), lease))}
 
@@ -140,7 +140,7 @@ async def _finish(call: Call, items: Sequence[Item]) -> list[PostroomError | boo
     if results and not call.caller.run:
         await call.query("keep_results", rows=results)
     outcomes = [
-        model.Outcome(
+        requests.Outcome(
             id=item.id,
             lease_id=item.lease_id,
             outcome=OUTCOMES[item.verb],

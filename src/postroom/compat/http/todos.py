@@ -16,7 +16,8 @@ from postroom.core import fields
 from postroom.core.auth.model import Caller
 from postroom.core.ids import new_id
 from postroom.errors import Conflict, Invalid, NotFound
-from postroom.queue.todos import model, scope
+from postroom.queue.queues.model import MaxAttempts
+from postroom.queue.todos import model, requests, scope
 
 
 class NewTodo(Fields):
@@ -24,11 +25,11 @@ class NewTodo(Fields):
     title: fields.Line
     kind: Annotated[str, Field(max_length=128, pattern=r"^[\w.:/-]*$")] = ""
     payload: fields.Json = None
-    priority: model.Priority | None = None
+    priority: requests.Priority | None = None
     assignee: Owner | None = None
     idempotency_key: fields.Key | None = None
-    max_attempts: model.MaxAttempts | None = None
-    delay_s: model.Delay = 0
+    max_attempts: MaxAttempts | None = None
+    delay_s: requests.Delay = 0
     available_at: fields.GivenTime | None = None
 
 
@@ -46,14 +47,14 @@ class Filter(Fields):
     queue: fields.QueueName | None = None
     state: Literal[model.State, "parked", "dead", "cancelled"] | None = None
     assignee: Owner | None = None
-    cursor: model.TodoId | None = None
+    cursor: requests.TodoId | None = None
     limit: Limit = 50
 
 
 class Update(Fields):
     title: fields.Line | None = None
     payload: fields.Json = None
-    priority: model.Priority | None = None
+    priority: requests.Priority | None = None
     assignee: Owner | None = None
     available_at: fields.GivenTime | None = None
 
@@ -108,7 +109,7 @@ async def _create(call: Call, given: Sequence[NewTodo], worker: str | None) -> l
         if record.is_finished:
             return [{"todo": show(await read(call, id)), "created": new, "replayed": True} for id, new in record.ids]
         drafts = [
-            model.NewTodo.model_construct(**vars(each) | {"id": id, "assignee": assignees[each.assignee]})
+            requests.NewTodo.model_construct(**vars(each) | {"id": id, "assignee": assignees[each.assignee]})
             for id, each in zip(record.ids, given, strict=True)
         ]
         created = await scope.create(call.state.todos, caller, drafts) if drafts else []

@@ -95,7 +95,11 @@ MOVED_NAMES = {
     "server.pages.todos": {"server.pages.timeline": "LONG_MS Moment Part WORDS", "server.pages.runs": "show_log"},
     "runners.service": {"runners.launch": "KEEP_S", "runners.scheduler": "LEASE_S"},
     "runners.supervisor": {"runners.supervision.processes": "GRACE_S"},
-    "queue.todos.model": {"queue.queues.model": "Queue QueueChanges"},
+    "queue.todos.model": {
+        "queue.queues.model": "Queue QueueChanges MaxAttempts",
+        "queue.todos.requests": "MAX_PREDECESSORS Subject Text TodoId LeaseId Delay LeaseSeconds Priority Content "
+        "NewTodo Draft Changes TodoFilter Search Claim Lease Ending Outcome",
+    },
     "queue.todos.routes": {"queue.queues.routes": "list_queues update_queue"},
     "queue.todos.service": {"queue.todos.search": "PAGE"},
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},

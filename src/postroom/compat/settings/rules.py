@@ -16,7 +16,7 @@ from pydantic import AfterValidator, ConfigDict, Field, model_validator
 from postroom.compat.settings.facts import bare_number, changed_label, event_title
 from postroom.core.fields import QueueName
 from postroom.core.settings import AgentName
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 from postroom.sources.model import FACTS, Facts
 from postroom.sources.providers.provider import first_line
 from postroom.sources.rules import Patterns, Rule, make_payload

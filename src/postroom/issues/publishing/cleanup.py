@@ -12,7 +12,7 @@ from postroom.issues.publishing.origin import Origin, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.outbox.model import Attempt, RetryAfter
 from postroom.queue.outbox.service import Outbox
-from postroom.queue.todos.model import TodoFilter
+from postroom.queue.todos.requests import TodoFilter
 from postroom.runners.checkout import FETCH_TIMEOUT_S, Checkout
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections

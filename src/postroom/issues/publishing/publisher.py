@@ -29,7 +29,8 @@ from postroom.issues.store import IssueStore
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
-from postroom.queue.todos.model import NewTodo, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import NewTodo
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout, Leaked, Pushed, remote_branch
 from postroom.runners.model import Run

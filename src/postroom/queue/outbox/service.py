@@ -8,7 +8,7 @@ from pydantic_core import from_json, to_json
 from postroom.core.text import printable
 from postroom.queue.outbox.model import Effect, Handler, Stuck
 from postroom.queue.queues.model import OUTBOX
-from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition
 

@@ -13,7 +13,8 @@ from postroom.errors import Unavailable
 from postroom.queue.outbox.model import Attempt, EffectFailed, PermanentFailure, RetryAfter
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
-from postroom.queue.todos.model import Claim, Lease, Outcome, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import Claim, Lease, Outcome
 
 CONCURRENCY = 8
 LEASE_S = 15

@@ -7,7 +7,8 @@ from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
 from postroom.core.plan_file import MAX_STEPS, show_state
-from postroom.queue.todos.model import MAX_PREDECESSORS, Blocked, NewTodo
+from postroom.queue.todos.model import Blocked
+from postroom.queue.todos.requests import MAX_PREDECESSORS, NewTodo
 
 UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
 

@@ -11,7 +11,7 @@ from postroom.errors import Conflict, Invalid
 from postroom.queue.plans.model import NewPlan, NewStep
 from postroom.queue.plans.store import Member
 from postroom.queue.todos.dependencies import check_graph
-from postroom.queue.todos.model import NewTodo
+from postroom.queue.todos.requests import NewTodo
 
 
 @dataclass(kw_only=True, slots=True)

@@ -19,7 +19,7 @@ from postroom.queue.plans.store import PlanStore
 from postroom.queue.todos import scope
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Draft, NewTodo
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 

@@ -16,7 +16,8 @@ from postroom.errors import Invalid, TooLarge
 from postroom.queue.plans.model import NewPlan
 from postroom.queue.plans.service import Plans
 from postroom.queue.todos import scope
-from postroom.queue.todos.model import NewTodo, OnFailure, WaitFor
+from postroom.queue.todos.model import OnFailure, WaitFor
+from postroom.queue.todos.requests import NewTodo
 
 STEPS = "Create a plan instead: [{ref, title, payload, after: [refs]}]. Other arguments are defaults for its steps."
 

@@ -10,7 +10,7 @@ from postroom.errors import Invalid
 from postroom.queue.schedules.model import Stored
 from postroom.queue.schedules.store import ScheduleStore
 from postroom.queue.schedules.timing import MAX_CATCH_UP
-from postroom.queue.todos.model import Draft
+from postroom.queue.todos.requests import Draft
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 

@@ -7,8 +7,9 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from postroom.core.fields import AgentName, Input, Key, Line, QueueName, Time
+from postroom.queue.queues.model import MaxAttempts
 from postroom.queue.schedules.timing import Cron, Interval, read_timing
-from postroom.queue.todos.model import Content, MaxAttempts, NewTodo, Subject
+from postroom.queue.todos.requests import Content, NewTodo, Subject
 
 ScheduleName = AgentName
 Missed = Literal["one", "skip", "all"]

@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from postroom.core.db import Batch, Row, Transaction, UniqueViolation
 from postroom.queue.todos import metrics
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Claim, Lease, Outcome, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import Claim, Lease, Outcome
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction, Transition, Transitions
 

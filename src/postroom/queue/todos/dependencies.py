@@ -7,7 +7,8 @@ from graphlib import CycleError, TopologicalSorter
 
 from postroom.core.db import Database, Row, Transaction
 from postroom.errors import Invalid, NotFound
-from postroom.queue.todos.model import Created, NewTodo, Predecessor, Todo
+from postroom.queue.todos.model import Created, Predecessor, Todo
+from postroom.queue.todos.requests import NewTodo
 
 MAX_DEPENDENCIES = 50_000
 """In one request."""

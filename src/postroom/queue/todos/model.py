@@ -1,57 +1,28 @@
-"""The nouns of the work queue: what is stored, and what clients say.
+"""What the work queue stores and answers. What clients say is in `requests.py`.
 
 Times are milliseconds since 1970 by the database's clock, and durations are seconds.
 """
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Annotated, Any, Literal
 
-from pydantic import BeforeValidator, Field, StringConstraints
-from pydantic_core import from_json, to_json
+from pydantic import Field
+from pydantic_core import from_json
 
-from postroom.core.fields import (
-    AGENT_NAME,
-    MAX_NOTE,
-    AgentName,
-    CleanJson,
-    GivenTime,
-    Id,
-    Input,
-    Json,
-    Key,
-    Line,
-    Note,
-    QueueName,
-    StoredJson,
-    Time,
-    show_time,
-)
-from postroom.core.ids import new_id
+from postroom.core.fields import StoredJson, Time, show_time
 from postroom.core.operations import render
-from postroom.core.text import clean
-from postroom.queue.queues.model import MaxAttempts as MaxAttempts
 
 State = Literal["pending", "claimed", "done", "failed"]
 Blocked = Literal["approval", "answer", "dependency", "subject"]
 OnFailure = Literal["hold", "cancel", "run"]
 WaitFor = Literal["merge", "done"]
 MergeState = Literal["open", "merged", "closed"]
-MAX_PREDECESSORS = 1000
 WITHHELD = "(withheld until approved)"
 NEVER = 253_370_764_800_000
 """The stored `available_at` of a blocked todo."""
-Subject = Annotated[Key, Field(description="What the work is about. Todos of one subject run one at a time, in order.")]
-Text = Annotated[
-    str, StringConstraints(strip_whitespace=True, min_length=1, max_length=MAX_NOTE), BeforeValidator(clean)
-]
 Shown = Literal["waiting", "running", "failed", "dead", "done"]
 SHOWN = {"waiting": "pending", "running": "claimed"}
 """What screens say for a state."""
-TodoId = Annotated[str, Field(pattern=r"^td_[A-Za-z0-9._:-]{1,125}$")]
-LeaseId = Annotated[str, Field(pattern=r"^[A-Za-z0-9._:-]{0,128}$")]
-Delay = Annotated[float, Field(ge=0, le=31_536_000)]
-LeaseSeconds = Annotated[int, Field(ge=1, le=86_400, description="Lease duration; the queue's by default.")]
-Priority = Annotated[int, Field(ge=-100, le=100, description="Higher is claimed first; 0 by default.")]
 
 
 @dataclass
@@ -322,101 +293,6 @@ class Page:
     next_cursor: str | None
 
 
-class Content(Input):
-    """What a new todo may say, and what can be updated while it is pending."""
-
-    payload: Json = None
-    priority: Priority | None = None
-
-
-class NewTodo(Content):
-    """A todo to create."""
-
-    id: Annotated[TodoId, Field(description="Makes the request idempotent. Lower ids are claimed first.")] | None = None
-    queue: QueueName
-    title: Line
-    kind: Annotated[str, Field(max_length=128, pattern=r"^[\w.:/-]*$")] = ""
-    assignee: Annotated[AgentName, Field(description="The only agent that may claim it.")] | None = None
-    idempotency_key: Key | None = None
-    max_attempts: MaxAttempts | None = None
-    follows: Annotated[TodoId, Field(description="The todo that has to end first.")] | None = None
-    after: Annotated[
-        tuple[Id, ...], Field(max_length=MAX_PREDECESSORS, description="Todos that must be done first.")
-    ] = ()
-    on_failure: Annotated[OnFailure, Field(description="What happens to it if one of those fails for good.")] = "hold"
-    wait_for: Annotated[WaitFor, Field(description="Whether their pull requests must be merged too.")] = "merge"
-    subject: Subject | None = None
-    trusted: Annotated[bool, Field(description="False makes runners wait for approval.")] = True
-    delay_s: Delay = 0
-    available_at: Annotated[GivenTime, Field(description="The earliest time to claim it.")] | None = None
-
-
-@dataclass(kw_only=True, slots=True)
-class Draft:
-    """A todo to create, with its origin."""
-
-    todo: NewTodo
-    created_by: str
-    source: str | None = None
-    event_id: str | None = None
-    id: str = field(init=False)
-    """The client's, or a new one. It makes a repeated insert idempotent."""
-
-    def __post_init__(self) -> None:
-        self.id = self.todo.id or new_id("td")
-
-    def row(self) -> dict[str, Any]:
-        """Return the values to insert."""
-        origin = {"created_by": self.created_by, "source": self.source, "event_id": self.event_id}
-        row = {**vars(self.todo), "id": self.id, **origin}
-        del row["on_failure"], row["wait_for"]
-        if row.pop("after"):
-            row["linked"] = True
-        return row
-
-    def as_plain_todo(self) -> Todo:
-        """Return a todo without key, subject or predecessor as it will be stored, less what the database decides."""
-        new = self.todo
-        payload = None if new.payload is None else to_json(new.payload).decode()
-        return Todo(
-            self.id, new.queue, new.title, new.kind, self.source, self.event_id, payload, new.priority or 0,
-            new.assignee, None, "pending", None, 0, 0, None, None, None, None, None, None, None, None, None, None, None,
-            self.created_by, 0, 0, None, None, trusted=new.trusted,
-        )  # fmt: skip
-
-
-class Changes(Content):
-    """What to update in a pending todo. Fields that are left out stay as they are."""
-
-    title: Line | None = None
-    assignee: Annotated[str, Field(pattern=f"^$|{AGENT_NAME}", description='"" for any agent.')] | None = None
-
-
-class TodoFilter(Input):
-    """Which todos to list. `dead` are those that failed for good."""
-
-    queue: QueueName | None = None
-    state: Annotated[Literal[State, "dead", "blocked"] | None, BeforeValidator(lambda word: SHOWN.get(word, word))] = (
-        None
-    )
-    assignee: AgentName | None = None
-    subject: Key | None = None
-    cursor: Id | None = None
-    limit: Annotated[int, Field(ge=1, le=200)] = 50
-
-
-class Search(Input):
-    """Which todos a person wants to see. States are those of screens."""
-
-    state: Shown | None = None
-    queue: Note | None = None
-    agent: Note | None = None
-    """Who works on it, did so last, or is to do it."""
-    q: Note | None = None
-    """A part of the title, note or id."""
-    cursor: Id | None = None
-
-
 @dataclass
 class Found:
     """What a search has found."""
@@ -426,40 +302,3 @@ class Found:
     counts: dict[str, int]
     """How many there are in each state. Without a filter only `done` is counted."""
     next_cursor: str | None
-
-
-class Claim(Input):
-    """Which todos to claim."""
-
-    queues: Annotated[tuple[QueueName, ...], Field(description="All that you may use by default.")] = ()
-    limit: Annotated[int, Field(ge=1, le=500, description="How many todos at most.")] = 1
-    wait_s: Annotated[float, Field(ge=0, le=50, description="How long to wait for the first one.")] = 0
-    lease_s: LeaseSeconds | None = None
-    claim_key: Annotated[Key, Field(description="Makes the claim idempotent.")] | None = None
-    trusted_only: Annotated[bool, Field(description="Skip untrusted todos that are not approved.")] = False
-
-
-class Lease(Input):
-    """A todo that the caller still works on."""
-
-    id: Id
-    lease_id: LeaseId
-    lease_s: LeaseSeconds | None = None
-
-
-class Ending(Input):
-    """How it went, from the agent that holds the todo."""
-
-    lease_id: LeaseId
-    result: CleanJson = None
-    note: Annotated[Note, Field(description="The error, or a note for the next attempt.")] = ""
-    retry: Annotated[bool, Field(description="False for a permanent failure.")] = True
-    delay_s: Annotated[Delay, Field(description="Delay before the next attempt.")] | None = None
-
-
-class Outcome(Ending):
-    """How an attempt on one of several todos ended."""
-
-    id: Id
-    outcome: Literal["done", "failed", "released", "asked"] = "done"
-    """`asked` blocks the todo until a person answers the question in `note`."""

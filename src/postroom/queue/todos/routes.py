@@ -10,24 +10,14 @@ from postroom.core.auth.model import Caller
 from postroom.core.fields import Id, Key, Note
 from postroom.core.operations import Operations, render
 from postroom.errors import Contended, Invalid, PostroomError
-from postroom.queue.todos import model, scope
+from postroom.queue.todos import requests, scope
 from postroom.queue.todos.blocking import Blocking
-from postroom.queue.todos.model import (
-    Claimed,
-    Created,
-    Ending,
-    Lease,
-    LeaseId,
-    LeaseSeconds,
-    NewTodo,
-    Outcome,
-    Page,
-    Todo,
-)
+from postroom.queue.todos.model import Claimed, Created, Page, Todo
+from postroom.queue.todos.requests import Ending, Lease, LeaseId, LeaseSeconds, NewTodo, Outcome
 from postroom.queue.todos.service import Todos
 
 operation = Operations("todos")
-Text = model.Text
+Text = requests.Text
 NewTodos = Annotated[list[NewTodo], Field(max_length=1000)]
 Many = Field(max_length=10_000)
 Results = dict[str, list[Any]]
@@ -58,7 +48,7 @@ async def create_batch(todos: NewTodos, service: Todos, caller: Caller) -> list[
 
 
 @operation("GET /v1/todos", exclude={"todos": {"__all__": NOT_LISTED}})
-async def find(wanted: model.TodoFilter, service: Todos, caller: Caller) -> Page:
+async def find(wanted: requests.TodoFilter, service: Todos, caller: Caller) -> Page:
     """List todos, newest first."""
     return await scope.find(service, caller, wanted)
 
@@ -70,7 +60,7 @@ async def get(id: Id, service: Todos, caller: Caller, wait_s: Annotated[float, F
 
 
 @operation("POST /v1/todos/claim", waits=True)
-async def claim_next(wanted: model.Claim, service: Todos, caller: Caller) -> Claimed:
+async def claim_next(wanted: requests.Claim, service: Todos, caller: Caller) -> Claimed:
     """Claim the next todos, with a long poll for the first one."""
     held = await service.held(caller)
     return Claimed(await service.claim_next(caller, wanted), held)
@@ -134,7 +124,7 @@ async def release(id: Id, ending: Ending, service: Todos, caller: Caller) -> Tod
 
 
 @operation("PATCH /v1/todos/{id}")
-async def update(id: Id, changes: model.Changes, service: Todos, caller: Caller) -> Todo:
+async def update(id: Id, changes: requests.Changes, service: Todos, caller: Caller) -> Todo:
     """Update a pending todo. For its creator and admins."""
     return await service.update(caller, id, changes)
 

@@ -3,7 +3,8 @@
 from dataclasses import replace
 
 from postroom.core.auth.model import Caller
-from postroom.queue.todos.model import Created, NewTodo, Page, Todo, TodoFilter
+from postroom.queue.todos.model import Created, Page, Todo
+from postroom.queue.todos.requests import NewTodo, TodoFilter
 from postroom.queue.todos.service import Todos
 
 

@@ -4,7 +4,8 @@ import re
 from typing import Any
 
 from postroom.core.auth.model import Caller
-from postroom.queue.todos.model import Found, Search, Shown, Todo, TodoFilter
+from postroom.queue.todos.model import Found, Shown, Todo
+from postroom.queue.todos.requests import Search, TodoFilter
 from postroom.queue.todos.service import Todos
 
 PAGE = 50

@@ -18,20 +18,9 @@ from postroom.queue.queues.service import Queues
 from postroom.queue.todos import metrics
 from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.dependencies import Dependencies, check_graph
-from postroom.queue.todos.model import (
-    Changes,
-    Claim,
-    Created,
-    Draft,
-    Held,
-    Lease,
-    NewTodo,
-    Outcome,
-    Page,
-    Todo,
-    TodoFilter,
-)
+from postroom.queue.todos.model import Created, Held, Page, Todo
 from postroom.queue.todos.reader import TodoReader
+from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, NewTodo, Outcome, TodoFilter
 from postroom.queue.todos.retention import Retention
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition, Transitions

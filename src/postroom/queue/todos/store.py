@@ -13,18 +13,8 @@ from postroom.core.db import Database, Row, Transaction, UniqueViolation
 from postroom.core.ids import new_id
 from postroom.errors import Conflict
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import (
-    Attempt,
-    Changes,
-    Claim,
-    Created,
-    Draft,
-    Lease,
-    Outcome,
-    Question,
-    Todo,
-    TodoFilter,
-)
+from postroom.queue.todos.model import Attempt, Created, Question, Todo
+from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, Outcome, TodoFilter
 
 CONTENTION_S = 1.0
 """How long a claim is repeated while all claimable todos are locked by other transactions."""

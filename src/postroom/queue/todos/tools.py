@@ -13,7 +13,8 @@ from postroom.core.fields import Id
 from postroom.core.http.mcp import answer, request_of
 from postroom.core.http.services import services_of
 from postroom.queue.todos import scope
-from postroom.queue.todos.model import Claim, Claimed, Lease, LeaseId, Outcome, State, Text, TodoFilter
+from postroom.queue.todos.model import Claimed, State
+from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Text, TodoFilter
 from postroom.queue.todos.service import Todos
 
 

@@ -7,7 +7,8 @@ from typing import Any
 from postroom.client.backend import Connection, Fields
 from postroom.core.auth.model import Caller
 from postroom.core.operations import Operation, render
-from postroom.queue.todos.model import Claim, Created, NewTodo
+from postroom.queue.todos.model import Created
+from postroom.queue.todos.requests import Claim, NewTodo
 from postroom.server.core_services import OPERATIONS as DECLARED
 from postroom.server.embedded.services import Services
 from postroom.server.embedded.wire import Arguments

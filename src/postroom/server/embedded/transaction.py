@@ -18,7 +18,8 @@ from postroom.core.db.engine import bind
 from postroom.core.db.postgres import PostgreSQL
 from postroom.errors import Invalid
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Created, Draft, NewTodo
+from postroom.queue.todos.model import Created
+from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 

@@ -11,7 +11,8 @@ from postroom.errors import Conflict, NotFound
 from postroom.issues.model import Request
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.store import IssueStore
-from postroom.queue.todos.model import Todo, TodoFilter
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import TodoFilter
 from postroom.queue.todos.service import Todos
 from postroom.runners.service import Runners
 from postroom.server.monitoring.model import Step

@@ -5,7 +5,7 @@ from fastapi.responses import Response
 from postroom.core.fields import Note
 from postroom.issues.publishing.wording import summary_of
 from postroom.issues.store import IssueStore
-from postroom.queue.todos.model import TodoFilter
+from postroom.queue.todos.requests import TodoFilter
 from postroom.server.pages.view import Form, Visit, router
 
 MAX_REQUESTS = 100

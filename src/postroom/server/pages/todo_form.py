@@ -11,7 +11,7 @@ from postroom.core.fields import Id
 from postroom.core.ids import new_id
 from postroom.core.text import printable, read_json
 from postroom.errors import Conflict, Invalid, NotFound
-from postroom.queue.todos.model import MAX_PREDECESSORS, Changes, NewTodo
+from postroom.queue.todos.requests import MAX_PREDECESSORS, Changes, NewTodo
 from postroom.server.pages.view import HEADERS, Form, View, Visit, explain_refusal, router
 
 ID = TypeAdapter(Id)

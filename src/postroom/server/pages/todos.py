@@ -13,7 +13,8 @@ from postroom.core.fields import Id
 from postroom.errors import PostroomError
 from postroom.issues.model import Request
 from postroom.issues.store import IssueStore
-from postroom.queue.todos.model import Search, Text, Todo
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.requests import Search, Text
 from postroom.server.monitoring.model import Status
 from postroom.server.pages.timeline import describe, draw_strip, fold
 from postroom.server.pages.view import HEADERS, Form, Visit, router
