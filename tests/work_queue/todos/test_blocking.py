@@ -139,3 +139,10 @@ async def test_sqlite_finds_the_next_todo_of_a_subject_by_its_index(post):
         plan = str(await database.transaction(lambda tx, sql=sql: tx.execute(sql)))
         assert "idx_todos_next" in plan, name
         assert "idx_todos_blocked" not in plan, name
+
+
+async def test_a_todo_with_a_subject_is_signalled_once(post, anna):
+    with post.app.state.database.signals.watch() as changes:
+        ids = [(await anna.create("q", title, subject="shop#7")).id for title in ("active", "behind it")]
+    signalled = [changes.get_nowait().id for _ in range(changes.qsize())]
+    assert [id for id in signalled if id in ids] == ids

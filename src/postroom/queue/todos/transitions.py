@@ -140,8 +140,10 @@ class Transitions:
         """Count and publish committed todos, and activate those whose subject is idle, also in the given objects."""
         if todos := [*created, *replaced]:
             metrics.created(todo.queue for todo in created)
-            self.publish_todos(todos)
+            self.publish_todos(todo for todo in todos if not todo.subject)
+            # A signal before the activation would wake claimers and notices for nothing.
             active = await self.advance(todo.subject for todo in todos)
+            self.publish_todos(todo for todo in todos if todo.subject and todo.id not in active)
             for todo in todos:
                 if todo.id in active:
                     todo.blocked = None
