@@ -1,12 +1,14 @@
 """Mail and attachments reach the model of the real Claude Code, Codex and opencode (`make test-agents`)."""
 
+import asyncio
 import base64
 import re
 import subprocess
+from functools import partial
 
 import pytest
 
-from postroom.runners.programs import program_for
+from postroom.runners.programs import codex, program_for
 from runners.test_real_programs import COMPLETE, SHELL_TOOLS, Site, only, play, send, shown
 
 pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
@@ -98,3 +100,14 @@ def test_an_attached_image_reaches_the_model(site, tmp_path, is_attached):
     start = program.invocation(environment=site.home.environment | {"PWD": str(site.home.shop)})
     subprocess.run(start.command, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=120)
     assert ("<image " in shown(site, -1)) == (is_attached or site.program == "codex"), shown(site, -1)[-1000:]
+
+
+@only("codex")
+async def test_the_first_turn_waits_for_slow_tools(site, monkeypatch):
+    monkeypatch.setattr(codex, "MCP_COMMAND", ["sh", "-c", 'sleep 4; exec "$@"', "-", *codex.MCP_COMMAND])
+    site.model.script = [("get_todo", {"id": "td_000000"}), "Hello."]
+    async with site.serving():
+        start = program_for("codex").invocation(environment=site.home.environment | {"PWD": str(site.home.shop)})
+        run = partial(subprocess.run, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=120)
+        ended = await asyncio.to_thread(run, start.command, stdout=subprocess.PIPE)
+    assert b'"mcp_tool_call"' in ended.stdout

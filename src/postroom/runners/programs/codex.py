@@ -95,7 +95,8 @@ class Codex(Program):
             "mcp_servers.postroom_run.args": MCP_COMMAND[1:],
             "mcp_servers.postroom_run.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
             "mcp_servers.postroom_run.default_tools_approval_mode": "approve",
-            "mcp_servers.postroom_run.required": True,  # or a turn starts without the tools of a slow server
+            # Or a turn starts without the tools of a slow server. `required` would stop a reviewer, which gets none.
+            "mcp_optional_startup_grace_ms": 30_000,
             "mcp_servers.postroom.enabled": False,
             "mcp_servers.postroom.command": MCP_COMMAND[0],  # even a disabled entry needs a command
             "plugins.postroom@postroom.enabled": False,
