@@ -103,7 +103,8 @@ def test_moved_names_are_the_objects_at_their_new_homes():
 
 
 def test_a_command_loads_no_client():
-    program = "import sys, postroom.cli.main; print({'asyncio', 'postroom.client'} & set(sys.modules))"
+    program = "import sys, postroom.cli.main, postroom.cli.todo; "
+    program += "print({'asyncio', 'dataclasses', 'tomllib', 'postroom.client'} & set(sys.modules))"
     assert subprocess.check_output([sys.executable, "-c", program], text=True) == "set()\n"
 
 

@@ -4,7 +4,6 @@ import codecs
 import os
 import re
 import sys
-import tomllib
 import unicodedata
 from pathlib import Path
 from typing import Any
@@ -32,6 +31,8 @@ def normalize_newlines(text: str) -> str:
 
 def parse_toml(text: str) -> dict[str, Any]:
     """Raise ValueError, which names a non-ASCII character at the mistake: a pasted curly quote is hard to see."""
+    import tomllib  # most commands read no TOML, and start sooner without it
+
     try:
         return tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:

@@ -3,8 +3,7 @@
 import json
 import re
 from collections.abc import Collection
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from postroom.core.text import read_json
 from postroom.errors import Invalid
@@ -26,8 +25,7 @@ _ODD_SPACE = re.compile(r"^[ \t\xa0-]+|(?<=:)\xa0", re.MULTILINE)
 _MARKDOWN = re.compile(r"^\s*([-*+] \[[ xX]\] |[*+] |\d+[.)] )", re.MULTILINE)
 
 
-@dataclass(kw_only=True)
-class PlanFile:
+class PlanFile(NamedTuple):
     """The fields of a request, and where its steps stand."""
 
     fields: dict[str, Any]
