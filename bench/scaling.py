@@ -88,7 +88,7 @@ def main(most: int) -> None:
     It takes 5 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
     """
     work = [["finished todos", "daemons", "creates/s", "claims and completions/s", "claim latency, p95"]]
-    table = [["finished todos", "on disk", "daemon startup", "deleting 1,000 expired todos"]]
+    table = [["finished todos", "on disk", "daemon startup, with its MCP tools", "deleting 1,000 expired todos"]]
     with TemporaryDirectory(prefix="scaling-") as folder, serve_postgres() as url:
         count = 0
         asyncio.run(measure_clean_up(url))  # this also creates the tables

@@ -29,6 +29,7 @@ from processes import client, free_port, serve
 ABOUT = """\
 An agent creates, claims and finishes todos. Meanwhile {:,} MCP connections are opened and dropped at any moment, {:,}
 clients send or read a byte now and then, and others write noise and damaged requests to all ports and sockets.
+Tasks are the daemon's asyncio tasks, without those that run from its start.
 """
 MOST_LEFT = {"memory (MiB)": 40, "descriptors": 5, "tasks": 5, "lines in the log": 10}
 """What may be more afterwards than before."""
