@@ -6,14 +6,18 @@ from postroom.agents.identity.service import Agents
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.db import Change, Row, Transaction
+from postroom.core.db.engine import LIMIT_S
 from postroom.queue.todos import metrics
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction, Transitions
 
 BUDGET_S = 2.0
 """The rest of a backlog is left to the next tick."""
-LEASES_LIMIT_S = 120.0
-"""All leases are moved or renewed before any expires. SQLite needs about 2 s for each GB of claimed payloads."""
+LEASES_LIMIT_S = {"sqlite": 120.0, "postgresql": LIMIT_S}
+"""All leases are moved or renewed before any expires. SQLite needs about 2 s for each GB of claimed payloads.
+
+PostgreSQL does not rewrite payloads, and there the limit also bounds the tick's wait for another client's lock.
+"""
 
 
 class Upkeep:
@@ -51,7 +55,8 @@ class Upkeep:
             await self.transitions.report_rows(tx, released + expired)
             return released, expired, reminders
 
-        released, expired, reminders = await self.transitions.transaction(end, LEASES_LIMIT_S)
+        limit_s = LEASES_LIMIT_S[self.transitions.db.dialect]
+        released, expired, reminders = await self.transitions.transaction(end, limit_s)
         metrics.ended((queue, "released") for _, queue, _, _ in released)
         metrics.ended((queue, "expired") for _, queue, _, _ in expired)
         self.transitions.publish(released + expired)
