@@ -34,12 +34,13 @@ MOVED_MODULES = {
     "edges": "core.http",
     "library": "client",
     "queue.notifications.watcher": "server.monitoring.watcher",
+    "runners.trial.candidates.scripts": "runners.testing.scripts",
     "sessions": "server.hooks",
     "sources.sources": "sources.settings",
     "terminal": "agents.coordination",
     "webhooks": "sources",
 }
-"""The modules and packages of 0.3. The old name gives the same module object as the new one."""
+"""The modules and packages of 0.3 and 0.4. The old name gives the same module object as the new one."""
 
 REMOVED_MODULES = {
     # 0.1

@@ -6,7 +6,7 @@ import shlex
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
-from postroom.runners.trial.candidates import scripts
+from postroom.runners.testing import scripts
 from postroom.runners.trial.candidates.folder import Folder, strings, table
 from postroom.runners.trial.model import Commands
 

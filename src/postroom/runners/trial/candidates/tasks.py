@@ -2,7 +2,7 @@
 
 import re
 
-from postroom.runners.trial.candidates import scripts
+from postroom.runners.testing import scripts
 from postroom.runners.trial.candidates.folder import Folder
 
 _FILES = {"make": ("GNUmakefile", "makefile", "Makefile"), "just": ("justfile", "Justfile", ".justfile")}

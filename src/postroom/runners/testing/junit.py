@@ -1,0 +1,135 @@
+"""Parse JUnit XML within fixed limits. What the entries mean differs by runner: see `dialects`."""
+
+import codecs
+import re
+from typing import NamedTuple, NoReturn
+from xml.parsers import expat
+
+from postroom.runners.testing import text
+from postroom.runners.testing.model import BadReport
+
+MAX_TESTS = 200_000
+MAX_DEPTH = 64
+MAX_NODES = 2_000_000
+"""Elements and attributes."""
+MAX_TAG_MB = 4
+
+_CHUNK = 1024 * 1024
+_MARKS = ("failure", "error", "skipped")
+_CONTROLS = bytes(range(32)).translate(None, b"\t\n\r\x1b")
+_ESCAPE = "\U0010fffd"
+"""Stands for the escape character, which runners write although XML forbids it."""
+_FORBIDDEN = re.compile(
+    rb"&#(?:x0*(?:[0-8bcef]|1[\da-f]|d[89a-f][\da-f]{2}|fff[ef])|0*(?:[0-8]|1[124-9]|2\d|3[01]|5[5-7]\d{3}));"
+    rb"|\xef\xbf[\xbe\xbf]",
+    re.IGNORECASE,
+)
+_CUT_OFF = {
+    expat.errors.XML_ERROR_NO_ELEMENTS,
+    expat.errors.XML_ERROR_UNCLOSED_TOKEN,
+    expat.errors.XML_ERROR_UNCLOSED_CDATA_SECTION,
+}
+
+
+class Mark(NamedTuple):
+    """A `<failure>`, `<error>` or `<skipped>`."""
+
+    tag: str
+    type: str
+    reason: str
+    trace: str
+
+
+class Entry(NamedTuple):
+    """A `<testcase>`."""
+
+    suites: tuple[str, ...]
+    classname: str
+    name: str
+    file: str
+    marks: dict[str, Mark]
+    """The first of each tag."""
+
+
+class Document:
+    def __init__(self, data: bytes) -> None:
+        self.entries: list[Entry] = []
+        self.root: dict[str, str] = {}
+        """The attributes of the outermost element."""
+        self.totals: dict[str, int] = {}
+        """Node writes them in comments, such as `<!-- fail 2 -->`."""
+        self._open: list[tuple[str, dict[str, str]]] = []
+        self._suites: tuple[str, ...] = ()
+        self._marks: dict[str, Mark] = {}
+        self._text: list[str] = []
+        self._nodes = 0
+        self._parse(_repair(data))
+
+    def _parse(self, data: bytes) -> None:
+        parser = expat.ParserCreate("utf-8")
+        parser.buffer_text = True
+        parser.StartDoctypeDeclHandler = _refuse_doctype
+        parser.StartElementHandler = self._start
+        parser.EndElementHandler = self._end
+        parser.CharacterDataHandler = self._text.append
+        parser.CommentHandler = self._comment
+        try:
+            for start in range(0, len(data), _CHUNK):
+                if start - parser.CurrentByteIndex > MAX_TAG_MB * _CHUNK:
+                    raise BadReport(f"it has a tag larger than {MAX_TAG_MB} MB")
+                parser.Parse(data[start : start + _CHUNK])
+            parser.Parse(b"", True)
+        except expat.ExpatError as error:
+            is_cut = expat.errors.messages[error.code] in _CUT_OFF
+            raise BadReport("it is cut off" if is_cut else "it is not valid XML") from None
+
+    def _start(self, tag: str, attributes: dict[str, str]) -> None:
+        self._nodes += 1 + len(attributes)
+        if self._nodes > MAX_NODES:
+            raise BadReport(f"it has more than {MAX_NODES:,} elements and attributes")
+        if len(self._open) >= MAX_DEPTH:
+            raise BadReport(f"it is nested more than {MAX_DEPTH} levels deep")
+        if not self._open:
+            if tag not in ("testsuites", "testsuite"):
+                raise BadReport("it is not a test report")
+            self.root = attributes
+        if tag == "testsuite":
+            self._suites += (text.name(_restore(attributes.get("name", ""))),)
+        self._open.append((tag, attributes))
+        self._text.clear()
+
+    def _end(self, tag: str) -> None:
+        _, attributes = self._open.pop()
+        if tag == "testsuite":
+            self._suites = self._suites[:-1]
+        elif tag == "testcase":
+            if len(self.entries) >= MAX_TESTS:
+                raise BadReport(f"it has more than {MAX_TESTS:,} tests")
+            classname, name, file = (_restore(attributes.get(key, "")) for key in ("classname", "name", "file"))
+            self.entries.append(Entry(self._suites, classname, name, file, self._marks))
+            self._marks = {}
+        elif tag in _MARKS and tag not in self._marks and any(parent == "testcase" for parent, _ in self._open):
+            reason, trace = _restore(attributes.get("message", "")), _restore("".join(self._text))
+            self._marks[tag] = Mark(tag, attributes.get("type", ""), reason, trace)
+
+    def _comment(self, comment: str) -> None:
+        if total := re.fullmatch(r" (tests|fail|cancelled) (\d{1,9}) ", comment):
+            self.totals[total[1]] = int(total[2])
+
+
+def _repair(data: bytes) -> bytes:
+    """Replace what XML forbids, so that one odd character in a message does not spoil a whole report."""
+    chunks = (data[start : start + _CHUNK] for start in range(0, len(data), _CHUNK))
+    data = b"".join(each.encode() for each in codecs.iterdecode(chunks, "utf-8", "replace"))
+    data = data.translate(bytes.maketrans(_CONTROLS, b"?" * len(_CONTROLS)))
+    for escape in (b"\x1b", b"&#x1B;", b"&#x1b;", b"&#27;"):
+        data = data.replace(escape, _ESCAPE.encode())
+    return _FORBIDDEN.sub(b"?", data)
+
+
+def _restore(value: str) -> str:
+    return value.replace(_ESCAPE, "\x1b")
+
+
+def _refuse_doctype(*_: object) -> NoReturn:
+    raise BadReport("it has a document type declaration")

@@ -1,0 +1,128 @@
+"""Read what a target of make or a recipe of just runs. Nothing is executed."""
+
+import re
+import shlex
+from pathlib import Path
+
+from postroom.runners.testing.files import read_settings
+
+FILES = {"make": ("GNUmakefile", "makefile", "Makefile"), "just": ("justfile", "Justfile", ".justfile")}
+UNKNOWN = "${?}"
+"""Stands for a value that only make or just can compute."""
+
+_MAX_LINE = 10_000
+_VARIABLE = re.compile(r"(export +|override +)?([\w.-]++) *+([:?+!]*)= *(.*)")
+_RULE = re.compile(r"@?([^\s:=#][^:=#]*+)::?(?!=)([^#]*).*")
+_UNCLEAR = re.compile(
+    r"(-?include|import|define|set|mod)\b|export *$|\.(ONESHELL|IGNORE|EXPORT_ALL)|MAKEFLAGS|\[(?!group|doc|priv)"
+)
+_USE = {
+    "make": re.compile(r"\$(?:[({]([\w.-]+)[)}]|\((?:[^()]|\([^()]*+\))*+\)|.)"),
+    "just": re.compile(r"\{\{([^{}]*)\}\}"),
+}
+
+
+class Recipes:
+    def __init__(self, folder: Path, program: str, overrides: dict[str, str]) -> None:
+        self._program = program
+        self._variables = {"MAKE": "make", "CURDIR": "$${PWD}"}
+        self._exported: list[str] = []
+        self._needs: dict[str, list[str]] = {}
+        self._lines: dict[str, list[str]] = {}
+        self._unclear: set[str] = set()
+        """The targets whose lines may not be all that happens. "" stands for all."""
+        self._read(next(filter(None, (read_settings(folder, name) for name in FILES[program])), ""))
+        self._variables |= overrides
+
+    def __contains__(self, target: str) -> bool:
+        return target in self._needs
+
+    def needs(self, target: str) -> list[str]:
+        return [word for word in self._fill(" ".join(self._needs[target])).split() if word != "|"]
+
+    def lines(self, target: str) -> list[str]:
+        lines = (self._fill(line).lstrip("@+- \t") for line in self._lines[target])
+        return [line for line in lines if line and not line.startswith("#")]
+
+    def environment(self) -> list[str]:
+        """Return the exported variables as the shell's assignments."""
+        values = {name: self._fill(self._variables.get(name, UNKNOWN)) for name in self._exported}
+        return [
+            f'{name}="{value}"' if "$" in value else f"{name}={shlex.quote(value)}" for name, value in values.items()
+        ]
+
+    def is_clear(self, target: str) -> bool:
+        """Return whether the prerequisites, lines and environment are all that there is to a target."""
+        is_odd = any(line.lstrip("@+").startswith(("-", "#!")) for line in self._lines[target])
+        texts = [*self.needs(target), *self.lines(target), *self.environment()]
+        return not (is_odd or self._unclear & {"", target} or any(UNKNOWN in each for each in texts))
+
+    def _read(self, text: str) -> None:
+        targets: list[str] = []
+        conditions = 0
+        for line in re.sub(r"\\\n\s*", " ", text).split("\n"):
+            if targets and line.startswith("\t" if self._program == "make" else ("\t", " ")):
+                for target in targets:
+                    self._lines[target].append(line.strip())
+                self._unclear.update(targets if conditions else [])
+                continue
+            line = line.strip()
+            if condition := re.match(r"ifn?(eq|def)\b|endif\b", line):
+                conditions += -1 if condition[0] == "endif" else 1
+            elif _UNCLEAR.match(line):
+                self._unclear.add("")
+            elif variable := _VARIABLE.match(line):
+                self._assign(*variable.groups(""), is_conditional=bool(conditions))
+            elif line.startswith("export "):
+                self._exported += line.split()[1:]
+            elif rule := _RULE.match(line if self._program == "make" else re.sub(r"""=(""|'')""", "", line)):
+                targets = self._add_rule(rule[1].split()[:20], rule[2])
+
+    def _assign(self, export: str, name: str, kind: str, value: str, *, is_conditional: bool) -> None:
+        value = value.partition("#")[0].strip()
+        if self._program == "just":
+            value = value[1:-1] if re.fullmatch(r"""'[^']*'|"[^"\\]*\"""", value) else UNKNOWN
+        if is_conditional or kind == "!":
+            value = UNKNOWN
+        if kind == "+":
+            value = f"{self._variables.get(name, '')} {value}"[:_MAX_LINE]
+        if kind != "?" or name not in self._variables:
+            self._variables[name] = value
+        if export.startswith("export") or name == "PATH":
+            self._exported.append(name)
+
+    def _add_rule(self, targets: list[str], needs: str) -> list[str]:
+        if self._program == "just":  # the other words are parameters
+            self._variables |= {name[1:]: "" for name in targets[1:] if name.startswith("*")}
+            targets = targets[:1]
+        for target in targets:
+            self._lines.setdefault(target, [])
+            self._needs.setdefault(target, [])
+            if re.search(r"[=;&]", needs):  # a variable for this target, a line, or what just runs afterwards
+                self._unclear.add(target)
+            else:
+                self._needs[target].append(needs)
+        return targets
+
+    def _fill(self, text: str) -> str:
+        """Replace the variables. One that make does not define comes from the environment, as in the shell."""
+        room = _MAX_LINE
+        filling: list[str] = []
+
+        def value(use: re.Match[str]) -> str:
+            nonlocal room
+            name = (use[1] or "").strip()
+            if use[0] == "$$":
+                return "$"
+            if name not in self._variables or name in filling:
+                is_inherited = name.isidentifier() and self._program == "make" and "" not in self._unclear
+                return f"${{{name}}}" if is_inherited else UNKNOWN
+            room -= 100 + len(self._variables[name])
+            if room < 0:
+                raise ValueError("the variables are too long")
+            filling.append(name)
+            filled = _USE[self._program].sub(value, self._variables[name])
+            filling.pop()
+            return filled
+
+        return _USE[self._program].sub(value, text)

@@ -1,0 +1,47 @@
+"""Turn what a test runner writes into plain text of a bounded length."""
+
+import re
+import zlib
+
+from postroom.core.text import clean, printable
+
+MAX_NAME = 300
+MAX_MESSAGE = 2000
+
+_ESCAPE = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b\n]*(?:\x07|\x1b\\)|[ -/]*[0-~])")
+_FOREIGN_FRAME = re.compile(
+    r"\s*(at|\u276f) (.*(node_modules/|\bnode:|\(<anonymous>\))|"
+    r"(\S*/)?(java|jdk|sun|org\.(junit|gradle|apache\.maven))\.)"
+)
+
+
+def plain(text: str) -> str:
+    """Return terminal output without escape codes. Of a line that was redrawn, the last state is kept."""
+    lines = _ESCAPE.sub("", text).split("\n")
+    return printable(clean("\n".join(line.rstrip("\r").rpartition("\r")[2] for line in lines)))
+
+
+def name(text: str) -> str:
+    """Return a name on one line. A long one ends with a checksum, so that it stays distinct."""
+    if not text.isprintable():
+        text = printable(clean(re.sub(r"[\t\r\n]", " ", _ESCAPE.sub("", text))))
+    return text if len(text) <= MAX_NAME else f"{text[: MAX_NAME - 9]}…{zlib.crc32(text.encode()):08x}"
+
+
+def message(reason: str, trace: str = "", *, innermost_last: bool = False) -> str:
+    """Return the reason, then the end of the traceback where the failure happened, without the frames of libraries."""
+    window = 10 * MAX_MESSAGE
+    lines = plain(trace[-window:] if innermost_last else trace[:window]).split("\n")
+    trace = "\n".join(line for line in lines if not _FOREIGN_FRAME.match(line)).strip()
+    reason = plain(reason[:window]).strip()
+    if not innermost_last and reason.partition("\n")[0] in trace.partition("\n")[0]:
+        return _start(trace or reason, MAX_MESSAGE)
+    reason = _start(reason, MAX_MESSAGE // 2)
+    room = MAX_MESSAGE - len(reason) - 1
+    if innermost_last and len(trace) > room:
+        trace = "…\n" + trace[2 - room :].split("\n", 1)[-1]
+    return f"{reason}\n{_start(trace, room)}".strip()
+
+
+def _start(text: str, most: int) -> str:
+    return text if len(text) <= most else f"{text[: most - 1]}…"
