@@ -24,15 +24,22 @@ class Package:
     """A glob pattern of where Debian puts the program, if that is not on a user's PATH."""
     conda_version: str = ""
     """For a program that Debian lacks: the version to install from conda-forge, under CONDA_ROOT."""
+    newer_of: str = ""
+    """The name on conda-forge, if this is a newer version of a program that the machine has too."""
+
+    @property
+    def conda_name(self) -> str:
+        return self.newer_of or self.name
 
     @property
     def conda_prefix(self) -> str:
-        return f"{CONDA_ROOT}/{self.name}-{self.conda_version}"
+        return f"{CONDA_ROOT}/{self.conda_name}-{self.conda_version}"
 
     def find(self) -> str | None:
         """Return the program's path, or None if it is missing."""
         if self.conda_version:
-            return shutil.which(self.program, path=f"{self.conda_prefix}/bin") or shutil.which(self.program)
+            installed = shutil.which(self.program, path=f"{self.conda_prefix}/bin")
+            return installed if self.newer_of else installed or shutil.which(self.program)
         fallback = os.pathsep.join(sorted(glob(self.directories), reverse=True))
         return shutil.which(self.program) or shutil.which(self.program, path=fallback)
 
@@ -42,7 +49,9 @@ PACKAGES = [
     Package(name="chromium", program="chromium"),
     Package(name="curl", program="curl"),
     Package(name="git", program="git"),
+    Package(name="git-crypt", program="git-crypt"),
     Package(name="git-lfs", program="git-lfs"),
+    Package(name="git-newest", program="git", conda_version="2.56", newer_of="git"),
     Package(name="gitea", program="gitea", conda_version="1.25.5"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
@@ -50,6 +59,7 @@ PACKAGES = [
     Package(name="openssh-client", program="ssh-keygen"),
     Package(name="pgbouncer", program="pgbouncer", directories="/usr/sbin"),
     Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
+    Package(name="pre-commit", program="pre-commit"),
     Package(name="procps", program="ps"),
     Package(name="tmux", program="tmux"),
 ]
@@ -83,7 +93,7 @@ def _by_source(names: Iterable[str]) -> tuple[list[str], list[list[str]]]:
     wanted = set(names)
     conda = [package for package in PACKAGES if package.conda_version and package.name in wanted]
     create = ["micromamba", "create", "-y", "--override-channels", "-c", "conda-forge", "-p"]
-    commands = [[*create, package.conda_prefix, f"{package.name}={package.conda_version}"] for package in conda]
+    commands = [[*create, package.conda_prefix, f"{package.conda_name}={package.conda_version}"] for package in conda]
     return sorted(wanted - {package.name for package in conda}), commands
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 
 @pytest.fixture
 def shop(tmp_path):

@@ -15,6 +15,8 @@ from runners.test_runners import create, git, wait_for_end
 from standins.forges.web import Reply
 from standins.forges.web import serve as serve_web
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 FETCH = """fetch() { "$PYTHON" -I -c '
 import http.client, os, sys, urllib.parse
 url, proxy = (urllib.parse.urlsplit(each) for each in (sys.argv[1], os.environ["HTTP_PROXY"]))

@@ -10,6 +10,8 @@ from processes import until
 from runners.repositories import BRANCH, files, make_repository, sh, workspace
 from runners.rig import on_sqlite
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 INSTALL = "mkdir -p .venv cache; touch .venv/pyvenv.cfg cache/wheel"
 
 
