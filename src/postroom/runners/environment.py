@@ -5,27 +5,24 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
-from urllib.parse import unquote
 
 from postroom.core.caller import SESSIONS
 from postroom.core.files import expand_path, read_text
 from postroom.runners.job import Environment
-from postroom.runners.redaction import Redactor
+from postroom.runners.redaction import SECRET_NAME, Redactor, find_in_setting, find_passwords
 
 _WITHHELD = re.compile(
     r"POSTROOM_.*|PG[A-Z]+|APPRISE_.*|.*WEBHOOK.*|SSH_AUTH_SOCK|(GIT|SSH)_ASKPASS|CLAUDECODE|TMUX|TMUX_PANE"
     r"|(.*_)?(GH|GITHUB|GL|GLAB|GITLAB|CI|GITEA|FORGEJO|BITBUCKET|SLACK|LINEAR|SENTRY|NTFY)"
     r"(_.*)?_(TOKEN|PAT|SECRET|PASSWORD|KEY)"
 )
-_SECRET_NAME = re.compile(r"(token|secrets?|password|_key|_pat)$", re.IGNORECASE)
-_PASSWORD = re.compile(r"://[^/:@\s]*:([^@\s]+)@|\bpassword=([^&\s]+)")
 
 
 class Secrets:
     """The secrets that the daemon's settings hold or refer to. Those of earlier settings are remembered."""
 
     def __init__(self) -> None:
-        self._values: set[str] = set()
+        self._values: dict[str, str] = {}
         self._variables: set[str] = set()
         self.files: set[str] = set()
         """The files that hold secrets."""
@@ -40,11 +37,11 @@ class Secrets:
             case list():
                 for value in setting:
                     self.learn(value, path)
-            case str() if _SECRET_NAME.search(path) or path.endswith(("url", "urls", ".database")):
+            case str() if SECRET_NAME.search(path) or path.endswith(("url", "urls", ".database")):
                 for value in self._resolve(setting):
-                    self._values.update(_passwords(value))
-                    if _SECRET_NAME.search(path) or path.startswith((".notif", ".database")):
-                        self._values.add(value)
+                    is_whole = SECRET_NAME.search(path) or path.startswith((".notif", ".database"))
+                    values = [*find_passwords(value), *([value] if is_whole else [])]
+                    self._values |= dict.fromkeys(values, f"the value of the setting {path[1:]}")
 
     def environment(self, configured: Mapping[str, str]) -> Environment:
         """Return what a run gets, given its runner's `environment` setting."""
@@ -59,10 +56,11 @@ class Secrets:
             name: os.environ.get(value.removeprefix("env:"), "") if value.startswith("env:") else value
             for name, value in configured.items()
         }
-        secrets = set(self._values)
-        for name, value in (*os.environ.items(), *own.items()):
-            secrets.update([value] if _SECRET_NAME.search(name) else _passwords(value))
-        return Environment(variables=inherited | own, secrets=sorted(secrets), configured=list(own))
+        secrets = dict(self._values)
+        for name, value in (*os.environ.items(), *own.items()):  # an inherited value may look random and be no secret
+            found = find_in_setting(name, value) if name in own or SECRET_NAME.search(name) else find_passwords(value)
+            secrets |= dict.fromkeys(found, f"the value of the variable {name}")
+        return Environment(variables=inherited | own, secrets=secrets, configured=list(own))
 
     def _resolve(self, setting: str) -> list[str]:
         kind, _, place = setting.partition(":")
@@ -82,8 +80,3 @@ def find_unset(configured: Mapping[str, str]) -> list[str]:
     """Return the variables that `env:NAME` values refer to and that the daemon lacks."""
     names = [value.removeprefix("env:") for value in configured.values() if value.startswith("env:")]
     return [name for name in names if name not in os.environ]
-
-
-def _passwords(url: str) -> list[str]:
-    found = ["".join(groups) for groups in _PASSWORD.findall(url)]
-    return [*found, *map(unquote, found)]

@@ -115,7 +115,8 @@ class Environment:
     """A run's variables, and the values to redact from its output. Passed on stdin, and never stored."""
 
     variables: dict[str, str]
-    secrets: list[str]
+    secrets: dict[str, str]
+    """Each value with its source."""
     fetch_variables: dict[str, str] = field(default_factory=dict)
     """For the supervisor's `git fetch` only."""
     configured: list[str] = field(default_factory=list)

@@ -1,9 +1,11 @@
 """Recognize secrets, and replace them in what a run prints or reports."""
 
 import json
+import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
+from urllib.parse import unquote
 
 MIN_LENGTH = 6
 _WORD = re.compile(r"[a-z]{,10}|\d{,10}")
@@ -28,20 +30,92 @@ _TOKENS = [
 ]
 _PRIVATE_KEY = re.compile(r"-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----((?:(?:\s|\\[rn])+-?[A-Za-z0-9+/=]{40,})+)")
 _PLACEHOLDER = re.compile(r"EXAMPLE|(.)\1{9}")
+_STAND_IN = re.compile(
+    r"[a-z_-]{,12}|(?i:[a-z_-]*(dummy|placeholder|example|change.?(me|this)|not.?(needed|required|used)|no.?key|your[_-])[a-z_-]*)"
+)
+
+SECRET_NAME = re.compile(
+    r"(token|secrets?|passw(or)?d|passphrase|[_.-](key|pat|pass|pwd|salt)|apikey|(?-i:[a-z]Key))$", re.IGNORECASE
+)
+_URL_PASSWORD = re.compile(r"://[^/:@\s]*:([^@\s]+)@|\bpassword=([^&\s]+)")
+_ASSIGNMENT = re.compile(
+    r"""(?<![\w.-])([\w.-]{1,100})["']?[ \t]*(?:=>?|:(?!//))[ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\s{\["'].*))"""
+)
+_LONG_WORD = re.compile(r"[\w+/=-]{20,}", re.ASCII)
+_RANDOM = re.compile(r"(?<![A-Za-z0-9+])(?=[A-Za-z+]*\d)(?=[\d+]*[A-Za-z])[A-Za-z0-9+]{16}")
+_PATH_OR_REFERENCE = re.compile(r"[~.]{,2}/[\w./-]*|\$\{.*\}|\$[A-Z_]+|<.*>|\{\{.*\}\}")
+_MIN_CONFIDENTIAL_LINE = 32
+
+
+def is_placeholder(value: str) -> bool:
+    """Whether a value, such as `lm-studio`, only stands in for a secret. It is redacted, but holds no work."""
+    return bool(_STAND_IN.fullmatch(value))
+
+
+def find_passwords(url: str) -> list[str]:
+    found = ["".join(groups) for groups in _URL_PASSWORD.findall(url)]
+    return [*found, *map(unquote, found)]
+
+
+def find_in_setting(name: str, value: str) -> list[str]:
+    """Return the secret parts of a setting: all if its name says so, passwords in URLs, and words that look random."""
+    if _PATH_OR_REFERENCE.fullmatch(value) and not (SECRET_NAME.search(name) and _RANDOM.search(value)):
+        return []
+    whole = [value] if SECRET_NAME.search(name) else []
+    return [*whole, *find_passwords(value), *filter(_RANDOM.search, _LONG_WORD.findall(value))]
+
+
+def find_in_file(path: str, text: str, *, is_confidential: bool = False) -> dict[str, str]:
+    """Return the secrets in a file of settings or keys, with their sources. If it is confidential, prose counts too."""
+    found: dict[str, str] = {}
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    for line in lines:
+        settings = [(each[1], each[2] or each[3] or _bare(each[4] or "")) for each in _ASSIGNMENT.finditer(line)]
+        for name, value in settings:
+            found |= dict.fromkeys(find_in_setting(name, value), f"the value of {name} from {path}")
+        is_token = len(lines) == 1 and not settings and " " not in line
+        values = find_in_setting(f"_{os.path.basename(path).removesuffix('.txt')}" if is_token else "", line)
+        if (
+            is_confidential
+            and not settings
+            and len(line) >= _MIN_CONFIDENTIAL_LINE
+            and not line.startswith(("#", "--"))
+        ):
+            values.append(line)
+        names = {name for name, _ in settings if not _RANDOM.search(name)}
+        for value in values:  # a word such as NAME=value is covered above
+            if not any(value.startswith(f"{name}=") for name in names):
+                found.setdefault(value, f"a value from {path}")
+    return found
+
+
+def _bare(value: str) -> str:
+    return value.partition(" #")[0].strip().removesuffix(",")
 
 
 class Redactor:
     """Finds the given secrets, also inside JSON strings, and tokens with a well-known prefix."""
 
     def __init__(self, secrets: Iterable[str]) -> None:
-        lines = {line.strip() for secret in secrets for line in secret.splitlines()}
-        forms = {line for line in lines if len(line) >= MIN_LENGTH and not _WORD.fullmatch(line)}
-        forms |= {json.dumps(form, ensure_ascii=escaped)[1:-1] for form in forms for escaped in (True, False)}
-        self._forms = sorted(forms, key=len, reverse=True)
+        self.secrets: dict[str, str] = {}
+        """The values, each with its source, as in "the value of API_KEY"."""
+        self.learn(secrets)
+
+    def learn(self, secrets: Iterable[str]) -> None:
+        """Add values, or a mapping of values to their sources."""
+        named = secrets if isinstance(secrets, Mapping) else dict.fromkeys(secrets, "a secret of this machine")
+        self.secrets = {**named, **self.secrets}
+        forms: dict[str, str] = {}
+        for secret, source in self.secrets.items():
+            for line in map(str.strip, secret.splitlines()):
+                if len(line) >= MIN_LENGTH and not _WORD.fullmatch(line):
+                    quoted = (json.dumps(line, ensure_ascii=escaped)[1:-1] for escaped in (True, False))
+                    forms |= dict.fromkeys([line, *quoted], source)
+        self._forms = sorted(forms.items(), key=lambda form: -len(form[0]))
 
     def find(self, text: str) -> Iterator[tuple[str, str]]:
-        """Yield the kind and the value of each secret in a text."""
-        yield from (("a secret of this machine", form) for form in self._forms if form in text)
+        """Yield the source or kind, and the value, of each secret in a text."""
+        yield from ((source, form) for form, source in self._forms if form in text)
         for kind, pattern in _TOKENS:
             yield from ((kind, each) for each in set(pattern.findall(text)) if not _PLACEHOLDER.search(each))
         for body in _PRIVATE_KEY.findall(text):

@@ -86,7 +86,7 @@ class Scheduler:
         member = self.fleet.members.get(runner)
         configured = [each.environment for each in variants(member.settings)] if member else [{}]
         found = [self.secrets.environment(each) for each in configured]
-        secrets = sorted({secret for each in found for secret in each.secrets})
+        secrets = {value: source for each in found for value, source in each.secrets.items()}
         return replace(found[min(position, len(found) - 1)], secrets=secrets)
 
     def _environment_of(self, run: Run) -> Environment:
@@ -187,7 +187,7 @@ class Scheduler:
         secrets = self.environment(runner.name).secrets  # the settings may have changed meanwhile
         environment = self.secrets.environment(runner.environment)
         environment = replace(
-            environment, secrets=[*environment.secrets, *secrets], fetch_variables=decision.fetch_variables
+            environment, secrets=environment.secrets | secrets, fetch_variables=decision.fetch_variables
         )
         await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
         await asyncio.to_thread(launch.delete_old_files, self.data)
