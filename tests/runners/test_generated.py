@@ -7,6 +7,8 @@ from requirements import require
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 from runners.rig import on_sqlite
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 
 def branches(rig):
     return sh(rig.shop, "git branch --list 'postroom/*'").split()
@@ -108,3 +110,15 @@ def test_a_file_with_the_same_content_is_not_changed_by_a_command(tmp_path):
     space.begin_command()
     sh(space.folder, "cp cart copy; mv copy cart; touch -t 202001010000 cart")
     assert space.end_command() == []
+
+
+def test_a_visit_switches_converted_files_and_keeps_the_edits_of_setup(tmp_path):
+    sh(shop := make_repository(tmp_path), "commit .gitattributes '* text'; commit version")
+    space = workspace(shop)
+    space.prepare()
+    space.begin_command()
+    sh(space.folder, "echo built > version")
+    space.end_command()
+    sh(space.folder, "commit cart fixed")
+    space.visits.begin(space.save("Work", "fixer").base_commit)
+    assert sh(space.folder, "cat cart version").split() == ["cart", "built"]

@@ -5,7 +5,8 @@ import string
 
 import pytest
 
-from postroom.runners.redaction import Redactor
+from postroom.runners.environment import Secrets
+from postroom.runners.redaction import Redactor, find_in_file
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.leaks import Search
 from runners.repositories import make_repository, sh
@@ -62,3 +63,30 @@ def test_a_scanner_of_the_user_reads_the_patches_outside_the_repository(tmp_path
     sh(shop := make_repository(tmp_path), "commit cart password")
     leaks = Search(scanner=scanner).find(Repository(shop), "main", published=["main~"])
     assert [each.what for each in leaks] == [f"an objection of `secret_scanner` (exit code {code})"] * bool(code)
+
+
+def test_only_what_the_change_adds_is_a_finding(tmp_path):
+    lines = [noise(64 + number) for number in range(125)]
+    keys = [f"-----BEGIN PRIVATE {'KEY'}-----\n" + "\n".join(lines[start::5]) for start in range(5)]
+    (shop := make_repository(tmp_path)).joinpath("keys").write_text("\n".join(keys))
+    sh(shop, "git add keys; git commit -m keys; echo >> keys; git add keys; commit guide 'Use lm-studio or s3cret-1'")
+    secrets = Secrets().environment({"OPENAI_API_KEY": "lm-studio", "SHOP_TOKEN": "s3cret-1"}).secrets
+    leaks = Search(secrets=secrets).find(Repository(shop), "main", published=["main~"])
+    assert [each.what for each in leaks] == ["the value of the variable SHOP_TOKEN in guide"]
+
+
+@pytest.mark.parametrize(
+    ("text", "secrets"),
+    [
+        ("DEBUG=true\nHOST=localhost\nURL=http://localhost:8000/api/v1\nMODEL=claude-3-5-sonnet-20241022", []),
+        ("TOKEN_URL=https://example.com/token\nSSH_KEY=~/.ssh/id\nDB_PASSWORD=${PASSWORD}\nPASSWORD_LENGTH=12", []),
+        ("export DB_PASSWORD='two w0rds' # local\nSMTP_PASS=hunter2! # old", ["two w0rds", "hunter2!"]),
+        ("DATABASE_URL=postgres://shop:tr0ub4dor@localhost/shop", ["tr0ub4dor"]),
+        ('{"port": "5432", "db": {"clientSecret": "a-b-c-1", "apiKey": "d-e-f-2"}}', ["a-b-c-1", "d-e-f-2"]),
+        ("mail:\n  password: hunter2!\n  host: mail.example.com", ["hunter2!"]),
+        (f"SECRET_KEY_BASE={'a1b2' * 8}", ["a1b2" * 8]),
+        ("a1b2" * 8, ["a1b2" * 8]),
+    ],
+)
+def test_secrets_are_told_from_ordinary_settings(text, secrets):
+    assert list(find_in_file(".env", text)) == secrets

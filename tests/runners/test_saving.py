@@ -7,6 +7,8 @@ import pytest
 from postroom.runners.workspaces.git import Git
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 
 @pytest.fixture
 def shop(tmp_path):
@@ -123,9 +125,9 @@ LIST_COMMITS = "for d in . lib nested-*; do git -C $d rev-list --no-walk --ignor
 LIST_BLOBS = "find . -name .git -prune -o -type f -print | git hash-object --stdin-paths"
 
 
-@pytest.mark.parametrize("seed", range(10))
-def test_no_sequence_of_git_commands_loses_work(tmp_path, seed):
-    choose = random.Random(seed)
+@pytest.mark.parametrize("seed", range(5))
+def test_no_sequence_of_git_commands_loses_work(tmp_path, seed, each_git):
+    choose = random.Random(seed if each_git == "git" else seed + 5)
     shop = make_repository(tmp_path, submodule=True)
     users_view = "git rev-parse main release HEAD; git stash list; git status -s; git -C lib rev-parse main HEAD"
     before, tip = sh(shop, users_view), "main"
@@ -169,7 +171,7 @@ def test_a_save_that_is_killed_after_each_ref_update_gives_the_same_result(shop,
         return output
 
     monkeypatch.setattr(Git, "read", read_and_die)
-    for second in range(5):
+    for second in range(3):
         monkeypatch.setenv("GIT_COMMITTER_DATE", f"2030-01-01T00:00:0{second}Z")
         with pytest.raises(SystemExit):
             workspace(shop).save("Fix", "fixer")

@@ -11,6 +11,8 @@ from postroom.runners.workspaces.remotes import list_remotes
 from postroom.runners.workspaces.workspace import GitError, diff
 from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
 
+pytestmark = pytest.mark.usefixtures("each_git")
+
 
 @pytest.fixture
 def shop(tmp_path):
@@ -46,7 +48,7 @@ def test_kinds_of_repository(shop, script):
 def test_hooks_run_for_the_agent_only(shop):
     hooks = "post-checkout prepare-commit-msg post-index-change reference-transaction"
     sh(shop / ".git/hooks", f"for hook in {hooks}; do echo 'exit 1' > $hook; chmod +x $hook; done")
-    attempt(shop, "if commit fix; then exit 1; fi")
+    attempt(shop, "if commit fix; then exit 1; fi", settings="copied")
     assert "fix" in files(shop)
 
 
@@ -67,17 +69,6 @@ def test_programs_configured_by_the_agent_do_not_run(tmp_path):
     space.prepare(merge=["release"])
     assert not (tmp_path / "ran").exists()
     assert sh(shop, f"git show {BRANCH}:note") == "QUIET"
-
-
-def test_a_link_out_of_the_git_directory_is_refused(shop):
-    space = workspace(shop)
-    space.prepare()
-    sh(space.folder, f'echo x > draft; ln -s {shop}/.git/logs "$(git rev-parse --git-dir)/logs"')
-    with pytest.raises(GitError, match="is a link"):
-        space.save("Work", "fixer")
-    assert "not removed" in space.remove()[0]
-    assert "kept in" in space.prepare().warnings[-1]
-    assert list(space.folder.parent.glob("*/td_1/draft"))
 
 
 @pytest.mark.skipif(not shutil.which("bwrap"), reason="needs bubblewrap")

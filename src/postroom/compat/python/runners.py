@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from postroom.runners.programs import claude_settings
+from postroom.runners.workspaces.clone import Clone
 from postroom.runners.workspaces.generated import Unstaged
 from postroom.runners.workspaces.git import Repository
 
@@ -16,4 +17,4 @@ def repository_rules(repository: str, environment: Mapping[str, str]) -> list[st
 
 def find_unstaged(source: Repository, *, folder: Path, git_dir: Path, tracked: bool = True) -> Iterator[Path]:
     """Yield the unignored files that differ from the index."""
-    yield from Unstaged().search(source, folder=folder, git_dir=git_dir, tracked=tracked).files
+    yield from Unstaged().search(Clone(source=source, folder=folder, git_dir=git_dir), tracked=tracked).files

@@ -1,19 +1,26 @@
 """An agent's private clone: its own refs, stash and configuration, with objects borrowed from the source."""
 
+import hashlib
 import os
 import re
 import shutil
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Literal
 
 from postroom.core.repository import repository_name
-from postroom.runners.workspaces import conversions
-from postroom.runners.workspaces.git import DOMAIN, Git, GitError, Repository
+from postroom.runners.workspaces import conversions, hooks
+from postroom.runners.workspaces.filters import Filters
+from postroom.runners.workspaces.git import DOMAIN, Git, Repository, is_lfs
+from postroom.runners.workspaces.gitdir import GitDirectory
+from postroom.runners.workspaces.intake import Intake
 
 SHARED_REFS = ("refs/heads", "refs/remotes", "refs/tags")
-_UPLOAD_PACK = "GIT_ALLOW_PROTOCOL= git -c core.fsmonitor=false upload-pack --strict"
-_NOT_COPIED = ("include.", "includeif.", "extensions.", "core.repositoryformatversion", "core.worktree")
+_NOT_COPIED = (
+    *("include.", "includeif.", "extensions."),
+    *("core.repositoryformatversion", "core.worktree", "core.hookspath"),
+)
 _BYPRODUCTS = ("__pycache__", "*.egg-info")
 """Folders that are ignored, except where they are tracked."""
 
@@ -25,15 +32,57 @@ An included file can be hidden by a wrapper, but Claude Code then leaves the git
 
 
 class Clone:
-    def __init__(self, *, source: Repository, folder: Path, git_dir: Path) -> None:
+    """With `indexes`, a folder out of the agent's reach, Postroom keeps an index of its own there."""
+
+    def __init__(self, *, source: Repository, folder: Path, git_dir: Path, indexes: Path | None = None) -> None:
         self.source = source
         self.folder = folder
         self.git_dir = git_dir
-        self.untrusted = Git(git_dir, GIT_DIR=str(git_dir), GIT_WORK_TREE=str(git_dir), GIT_ALLOW_PROTOCOL="")
-        """Reads the agent's configuration, so it is only for plumbing on refs, which starts no other program."""
-        self.git = source.working_on(folder).using(GIT_OBJECT_DIRECTORY=str(git_dir / "objects"))
-        """The clone's files and objects under the source's configuration and refs."""
-        self.indexed = self.git.using(GIT_INDEX_FILE=str(git_dir / "index"))
+        self.files = GitDirectory(git_dir)
+        self.intake = Intake(source, git_dir / "objects")
+        self.filters = Filters(source)
+        self._indexes = indexes
+        self.index = self.index_of(folder) or git_dir / "index"
+        self.git = source.working_on(folder)
+        """The clone's files under the source's configuration, refs and objects."""
+        self.indexed = self.git.using(GIT_INDEX_FILE=str(self.index))
+        self._trees: dict[str, str] = {}
+        self._forks: dict[tuple[str, str], str] = {}
+
+    def inner(self, *, source: Repository, folder: Path, git_dir: Path) -> "Clone":
+        """Return the clone of a submodule or nested repository."""
+        return Clone(source=source, folder=folder, git_dir=git_dir, indexes=self._indexes)
+
+    def index_of(self, folder: Path) -> Path | None:
+        """Return where our index of this clone, or of one inside it, is kept."""
+        return self._indexes and self._indexes / hashlib.sha256(os.fsencode(folder)).hexdigest()
+
+    def as_new(self, author: str) -> Git:
+        """Return a git that moves the clone's own refs. Only for a git directory that `create` has just written."""
+        objects = str(self.source.git_dir / "objects")
+        return self.indexed.using(GIT_DIR=str(self.git_dir), GIT_OBJECT_DIRECTORY=objects).by(author)
+
+    def tree_of(self, commit: str) -> str:
+        """Return the tree of a commit, given by its id."""
+        if commit not in self._trees:
+            self._trees[commit] = self.git("rev-parse", f"{commit}^{{tree}}")
+        return self._trees[commit]
+
+    def fork(self, base: str, commit: str) -> str:
+        """Return the newest commit of a base that `commit` contains, or else the base. Both are given by id."""
+        if (base, commit) not in self._forks:
+            self._forks[base, commit] = base if base == commit else self.git.query("merge-base", base, commit) or base
+        return self._forks[base, commit]
+
+    def independent(self, commits: Iterable[str]) -> list[str]:
+        """Return those commits that no other of them contains, in their order."""
+        commits = list(dict.fromkeys(commits))
+        needed = self.git("merge-base", "--independent", *commits).split() if len(commits) > 1 else commits
+        return [each for each in commits if each in needed]
+
+    def commit(self, tree: str, parents: Iterable[str], message: str, *, author: str) -> str:
+        self._trees[commit := self.git.by(author).commit(tree, parents, message)] = tree
+        return commit
 
     def create(self, *, head: str, refs: dict[str, str], settings: Settings = "included", committer: str = "") -> None:
         """Write the git directory. `git clone` would drop the user's remotes, settings and local branches.
@@ -41,16 +90,17 @@ class Clone:
         With a `committer`, the agent's commits are provisional, and get their signature when they are published.
         """
         shared, config = self.source.git_dir, self.source.config
-        for name in ("objects/info", "refs", "info"):
-            (self.git_dir / name).mkdir(parents=True, exist_ok=True)
-        for name in ("shallow", "info/exclude", "info/attributes"):
+        for folder in (self.git_dir / "refs", self.git_dir / "info", self.index.parent):
+            folder.mkdir(parents=True, exist_ok=True)
+        for name in ("shallow", "info/attributes"):
             if (shared / name).exists():
                 shutil.copyfile(shared / name, self.git_dir / name)
+        self._write("info/exclude", map(_read_patterns, (_global_ignore_file(self.source), shared / "info/exclude")))
+        is_open = settings == "copied"
         defaults = {
             "core.repositoryFormatVersion": "1",
             "extensions.objectFormat": config.get("extensions.objectformat"),
-            "core.hooksPath": config.get("core.hookspath", str(shared / "hooks")),
-            "lfs.storage": str(shared / "lfs"),
+            "lfs.storage": str(shared / "lfs") if is_open else None,
             "include.path": str(shared / "config") if settings == "included" else None,
         }
         overrides = {
@@ -59,12 +109,15 @@ class Clone:
             "user.email": config.get("user.email"),
             "committer.email": committer + DOMAIN if committer else None,
             "commit.gpgSign": "false" if committer else None,
+            "core.hooksPath": hooks.provide(self.source, self.git_dir, copy=is_open),
             "core.bare": "false",
             "core.logAllRefUpdates": "true",
             "core.splitIndex": "false",
             "gc.auto": "0",
         }
-        entries = [*defaults.items(), *(self._local_settings() if settings == "copied" else []), *overrides.items()]
+        if is_open:  # a filter looks for its keys in the user's git directory
+            overrides |= {key: command for key, command in self.source.filters.items() if not is_lfs(config[key])}
+        entries = [*defaults.items(), *(self._local_settings() if is_open else []), *overrides.items()]
         self._write("config", (_config_entry(key, value) for key, value in entries if value is not None))
         self._write("packed-refs", (f"{commit} {ref}" for ref, commit in refs.items()))
         self._write("HEAD", [head])
@@ -76,76 +129,35 @@ class Clone:
     def check_out(self, commit: str, *, index: Path | None = None) -> None:
         """Write the files of a commit, unless an `index` says that they are there already."""
         if index:
-            index.rename(self.git_dir / "index")
+            self.adopt_index(index)
         else:
-            git = self.source.working_on(self.folder).using(GIT_INDEX_FILE=str(self.git_dir / "index"))
             workers = self.source.config.get("checkout.workers", str(min(os.cpu_count() or 1, 8)))
-            git.configured({"checkout.workers": workers})("read-tree", "--reset", "-u", commit)
+            self.indexed.configured({"checkout.workers": workers})("read-tree", "--reset", "-u", commit)
             self.settle()
 
     def settle(self) -> None:
         """Call this after git has written files."""
-        conversions.settle(self.indexed, self.git_dir / "index")
+        conversions.settle(self.indexed, self.index)
+        self.files.replace_index(self.index)
+
+    def adopt_index(self, index: Path, *, share: bool = True) -> None:
+        """Make a snapshot's index ours and, with `share`, the agent's."""
+        self.index.parent.mkdir(exist_ok=True)
+        Path(shutil.copy2(index, self.index.with_suffix(".new"))).replace(self.index)
+        if share:
+            self.files.replace_index(index)
 
     def ignore_byproducts(self) -> None:
         globs = [f"*{name.lstrip('*')}/*" for name in _BYPRODUCTS]
         files = self.indexed.using(GIT_LITERAL_PATHSPECS="0").records("ls-files", "--", *globs)
         tracked = {str(each) for file in files for each in Path(file).parents if any(map(each.match, _BYPRODUCTS))}
         patterns = [*(f"{name}/" for name in _BYPRODUCTS), *(f"!{_pattern(path)}" for path in sorted(tracked))]
-        self._write("info/exclude", [*patterns, self.read("info/exclude")])
+        self._write("info/exclude", [*patterns, self.files.read("info/exclude")])
 
     def reclaim(self) -> None:
-        """Take the git directory over from the agent: drop stale locks, and refuse links that lead elsewhere."""
-        for parent, folders, files in os.walk(self.git_dir):
-            for path in (Path(parent, name) for name in folders + files):
-                is_plain = not path.is_symlink() and (path.is_file() or path.is_dir())
-                if path == self.git_dir / "commondir" or not (is_plain or path.parent == self.git_dir / "hooks"):
-                    raise GitError(f"{path} is a link or special file, so {self.folder} is not saved")
-                if path.suffix == ".lock" and path.is_file():
-                    path.unlink()
+        """Take the git directory over from the agent, so that no path in it leads elsewhere."""
+        self.files.reclaim()
         self._write("objects/info/alternates", [str(self.source.git_dir / "objects")])
-
-    def read(self, name: str) -> str:
-        """Return a file of the git directory, or "" if it is missing."""
-        path = self.git_dir / name
-        return os.fsdecode(path.read_bytes()).strip() if path.is_file() else ""
-
-    def export(self, *commits: str) -> None:
-        """Copy commits into the source repository."""
-        options = ("--quiet", "--no-tags", "--no-write-fetch-head", "--stdin", f"--upload-pack={_UPLOAD_PACK}")
-        self.source.using(GIT_ALLOW_PROTOCOL="file")("fetch", *options, str(self.git_dir), stdin="\n".join(commits))
-        # Fetch only warns when it rejects incomplete history.
-        self.source("rev-list", "--quiet", *commits, "--not", "--branches", "--remotes", "--")
-
-    def unsaved(self, commits: Iterable[str], known: Iterable[str]) -> list[str]:
-        """Return the fewest of `commits` that cover all history missing from `known` and the source's branches."""
-        revisions = "".join([*(f"{commit}\n" for commit in commits if commit), *(f"^{commit}\n" for commit in known)])
-        listed = self.git(
-            "rev-list", "--parents", "--ignore-missing", "--stdin", "--not", "--branches", stdin=revisions
-        )
-        rows = [line.split() for line in listed.splitlines()]
-        parents = {parent for row in rows for parent in row[1:]}
-        return [row[0] for row in rows if row[0] not in parents]
-
-    def rescue(self, *, prefix: str, commit: str, known: Sequence[str], author: str) -> list[str]:
-        """Put `commit` and all else that exists only here on new branches of the source, and return their names.
-
-        Each branch and stash entry gets a branch. Commits that were amended, reset or abandoned share one.
-        """
-        stashes = [line.split()[1] for line in self.read("logs/refs/stash").split("\n") if line]
-        stashes += [self.read(name) for name in ("MERGE_AUTOSTASH", "rebase-merge/autostash", "rebase-apply/autostash")]
-        fetched = self.untrusted.refs("refs/remotes").values()
-        branches = [tip for tip in self.untrusted.refs("refs/heads").values() if tip not in fetched]
-        tips = self.unsaved([commit, *branches, *stashes], known)
-        rescued = {f"{prefix}-saved-{tip[:10]}": tip for tip in tips}
-        visited = self.untrusted("rev-list", "--no-walk", "--all", "--reflog").split()
-        if dropped := self.unsaved(visited, [*known, *tips, *fetched]):
-            tip = self.git.by(author).commit(dropped[0], dropped, "Keep commits that were amended, reset or abandoned")
-            rescued[f"{prefix}-reflog-{tip[:10]}"] = tip
-        for branch, tip in rescued.items():
-            self.export(tip)
-            self.source("update-ref", f"refs/heads/{branch}", tip, "")
-        return list(rescued)
 
     def _local_settings(self) -> list[tuple[str, str]]:
         """Return what including the source's configuration would add. A key without a value means true."""
@@ -155,25 +167,31 @@ class Clone:
         return [(key, value if sign else "true") for key, sign, value in records if not key.startswith(_NOT_COPIED)]
 
     def _write(self, name: str, lines: Iterable[str]) -> None:
-        (self.git_dir / name).write_bytes(os.fsencode("".join(f"{line}\n" for line in lines)))
+        self.files.write(name, "".join(f"{line}\n" for line in lines))
 
 
 def ignore(git_dir: Path, paths: Sequence[str]) -> None:
     """Make a clone's git ignore these paths."""
-    if paths and (file := _exclude_file(git_dir)):
-        with file.open("ab") as output:
-            output.write(os.fsencode("".join(f"\n{_pattern(path)}\n" for path in paths)))
+    if paths:
+        GitDirectory(git_dir).append("info/exclude", "".join(f"\n{_pattern(path)}\n" for path in paths))
 
 
-def exclude_options(git_dir: Path) -> list[str]:
+def exclude_options(git_dir: Path, scratch: Path) -> list[str]:
     """Return the options with which our `ls-files` ignores what the clone's own git does."""
-    file = _exclude_file(git_dir)
-    return ["--exclude-standard", *([f"--exclude-from={file}"] if file else [])]
+    (scratch / "exclude").write_bytes(os.fsencode(GitDirectory(git_dir).read("info/exclude")))
+    return ["--exclude-standard", f"--exclude-from={scratch / 'exclude'}"]
 
 
-def _exclude_file(git_dir: Path) -> Path | None:
-    file = git_dir / "info/exclude"
-    return file if file.is_file() and file.resolve() == file else None
+def _global_ignore_file(source: Repository) -> Path:
+    """A git in the sandbox has another home, and would commit what this file ignores."""
+    default = f"{os.environ.get('XDG_CONFIG_HOME') or '~/.config'}/git/ignore"
+    return source.folder / os.path.expanduser(source.config.get("core.excludesfile", default))
+
+
+def _read_patterns(file: Path) -> str:
+    with suppress(OSError):
+        return os.fsdecode(file.read_bytes())
+    return ""
 
 
 def _pattern(path: str) -> str:

@@ -1,16 +1,23 @@
 """Tell the files that setup and check wrote from the agent's work, by their modification time and size."""
 
 import os
+import re
 import shutil
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.runners.workspaces import conversions
-from postroom.runners.workspaces.clone import exclude_options, ignore
-from postroom.runners.workspaces.git import Git, Repository
-from postroom.runners.workspaces.submodules import GITLINK
+from postroom.runners.workspaces.clone import Clone, exclude_options, ignore
+from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.submodules import list_submodules
+
+_CACHE = re.compile(
+    r"__pycache__|.*\.(pyc|egg-info|tsbuildinfo)|\.[\w-]*cache|\.coverage(\..*)?|\.DS_Store"
+    r"|\.(git|gradle|hypothesis|nox|nyc_output|tox|turbo)"
+)
 
 
 def stamp(file: Path) -> str:
@@ -39,11 +46,24 @@ class Unstaged:
     environments: list[Path] = field(default_factory=list)
     """Untracked folders of installed packages. They are ignored from now on, and their files are not listed."""
 
-    def search(self, source: Repository, *, folder: Path, git_dir: Path, tracked: bool = True) -> "Unstaged":
+    def search(self, clone: Clone, *, tracked: bool = True) -> "Unstaged":
         """Add what a clone and its submodules have. `tracked` applies only outside submodules."""
-        git = source.working_on(folder).using(GIT_INDEX_FILE=str(git_dir / "index"))
-        others = ("ls-files", "--others", *exclude_options(git_dir))
-        if tracked:  # the agent may edit `.gitignore`, so ignored environments count too
+        git, folder, git_dir = clone.indexed, clone.folder, clone.git_dir
+        links = list_submodules(clone)
+        with TemporaryDirectory() as scratch:
+            self._add_untracked(git, git_dir, exclude_options(git_dir, Path(scratch)), with_ignored=tracked)
+        if tracked:  # a conflict is not the command's doing, and the agent's to save
+            edited = {path for path, kind in _list_changes(git, clone.index, links).items() if kind != "U"}
+            self.files += [folder / path for path in edited - conversions.unedited(git, edited)]
+        for inner in (folder / path for path in links):
+            found = clone.inner(source=clone.source, folder=inner, git_dir=inner / ".git")
+            if found.index.is_file() and inner.is_dir() and inner.resolve() == inner:
+                self.search(found)
+        return self
+
+    def _add_untracked(self, git: Git, git_dir: Path, excludes: list[str], *, with_ignored: bool) -> None:
+        folder, others = git.folder, ("ls-files", "--others", *excludes)
+        if with_ignored:  # the agent may edit `.gitignore`, so ignored environments count too
             untracked = [path for path in git.records("ls-files", "--others", "--directory") if path.endswith("/")]
             self._add_environments(
                 [folder / path for path in untracked if is_environment(folder / path)], folder, git_dir
@@ -57,24 +77,34 @@ class Unstaged:
                 paths += git.records(*others, "--", os.path.commonpath(rest))
         for path in set(paths):
             self.files += _list_nested(folder / path, self.environments) if path.endswith("/") else [folder / path]
-        if tracked:  # a conflict is not the command's doing, and the agent's to save
-            edited = {path for path, kind in _list_changes(git, git_dir / "index").items() if kind != "U"}
-            self.files += [folder / path for path in edited - conversions.unedited(git, edited)]
-        for record in git.records("ls-files", "--stage") if (folder / ".gitmodules").exists() else []:
-            if record.startswith(GITLINK):
-                index = folder / record.partition("\t")[2] / ".git/index"
-                if index.is_file() and index.resolve() == index:
-                    self.search(source, folder=index.parents[1], git_dir=index.parent)
-        return self
 
     def _add_environments(self, environments: list[Path], folder: Path, git_dir: Path) -> None:
         self.environments += environments
         ignore(git_dir, [str(each.relative_to(folder)) for each in environments])
 
 
-def _list_changes(git: Git, index: Path) -> dict[str, str]:
-    """Compare contents. A git in the sandbox may have written the index with the owner that files have there."""
-    command = ("diff-files", "--ignore-submodules=dirty", "-0")
+def list_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[str]:
+    """Return the ignored files that were modified since a time, without installed packages and caches of tools."""
+    with TemporaryDirectory() as scratch:
+        options = exclude_options(clone.git_dir, Path(scratch))
+        listed = clone.indexed.records("ls-files", "--others", "--ignored", "--directory", *options)
+    pending, found, omitted = [path.removesuffix("/") for path in listed], set(), set(omit)
+    while pending:
+        file = clone.folder / (path := pending.pop())
+        with suppress(OSError):
+            if path in omitted or _CACHE.fullmatch(file.name):
+                continue
+            if file.is_symlink() or not file.is_dir():
+                found.update([path] if file.lstat().st_mtime_ns >= since_ns else [])
+            elif not (is_environment(file) or (file / "CACHEDIR.TAG").exists()):
+                pending += [f"{path}/{name}" for name in os.listdir(file)]
+    return sorted(found)
+
+
+def _list_changes(git: Git, index: Path, submodules: Iterable[str]) -> dict[str, str]:
+    """Compare contents, since a command may write a file without changing it."""
+    git = git.using(GIT_LITERAL_PATHSPECS="0")
+    command = ("diff-files", "-0", "--", *(f":(exclude,literal){path}" for path in submodules))
     if not git.changes(*command):
         return {}
     with TemporaryDirectory() as scratch:

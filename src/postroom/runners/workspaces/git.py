@@ -6,8 +6,8 @@ import signal
 import subprocess
 import tempfile
 import threading
-from collections.abc import Iterable
-from contextlib import suppress
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
 from typing import IO, Self
@@ -15,6 +15,9 @@ from typing import IO, Self
 TIMEOUT_S = 600.0
 FETCH_TIMEOUT_S = 120.0
 ERROR_BYTES = 1000
+MAX_OUTPUT_BYTES = 128 * 1024 * 1024
+MAX_MEMORY_KIB = 1024 * 1024
+"""For a git that reads objects or an index that an agent wrote."""
 DOMAIN = "@postroom.localhost"
 """Ends the address of a committer whose commits are provisional. See `commits.py`."""
 _SETTINGS = {
@@ -32,6 +35,8 @@ _SETTINGS = {
     "merge.verifySignatures": "false",
     "protocol.version": "2",
     "submodule.recurse": "false",
+    # Hooks that the user's configuration defines, which `core.hooksPath` does not cover.
+    **{f"hook.{event}.enabled": "false" for event in ("pre-push", "reference-transaction")},
 }
 _IGNORED_VARIABLES = {
     "GIT_CONFIG",
@@ -51,6 +56,8 @@ class GitError(OSError):
 class Git:
     """Git commands in one folder, with extra settings and environment variables."""
 
+    _command: tuple[str, ...] = ("git",)
+
     def __init__(self, folder: str | Path, settings: dict[str, str] | None = None, /, **variables: str) -> None:
         self.folder = Path(folder)
         self._settings = settings or {}
@@ -69,7 +76,7 @@ class Git:
             GIT_AUTHOR_NAME=author, GIT_AUTHOR_EMAIL=email, GIT_COMMITTER_NAME=author, GIT_COMMITTER_EMAIL=email
         )
 
-    def __call__(self, *arguments: str, stdin: str = "", timeout_s: float = TIMEOUT_S) -> str:
+    def __call__(self, *arguments: str, stdin: str | IO[bytes] = "", timeout_s: float = TIMEOUT_S) -> str:
         """Return the output without its final newline, or raise GitError."""
         return os.fsdecode(self.read(*arguments, stdin=stdin, timeout_s=timeout_s)).removesuffix("\n")
 
@@ -87,16 +94,35 @@ class Git:
         return dict(zip(records[1::2], records[::2], strict=True))
 
     def read(
-        self, *arguments: str, stdin: str = "", timeout_s: float = TIMEOUT_S, limit: int = -1, ok: Iterable[int] = (0,)
+        self,
+        *arguments: str,
+        stdin: str | IO[bytes] = "",
+        timeout_s: float = TIMEOUT_S,
+        limit: int | None = None,
+        ok: Iterable[int] = (0,),
     ) -> bytes:
-        """Return the raw output, and stop git after `limit` bytes."""
-        with tempfile.TemporaryFile() as source, tempfile.TemporaryFile() as errors:
-            source.write(os.fsencode(stdin))
-            source.seek(0)
+        """Return the raw output, and stop git after `limit` bytes. Without a limit, too much output is an error."""
+        with self.stream(*arguments, stdin=stdin, timeout_s=timeout_s, ok=ok) as pipe:
+            output = pipe.read(MAX_OUTPUT_BYTES if limit is None else limit)
+            if limit is None and len(output) == MAX_OUTPUT_BYTES:
+                raise GitError(f"git {arguments[0]} printed more than {MAX_OUTPUT_BYTES // 2**20} MiB")
+            if len(output) == limit:
+                pipe.close()
+        return output
+
+    @contextmanager
+    def stream(
+        self, *arguments: str, stdin: str | IO[bytes] = "", timeout_s: float = TIMEOUT_S, ok: Iterable[int] = (0,)
+    ) -> Iterator[IO[bytes]]:
+        """Yield the output as a pipe. Read it to its end, or close it to stop git without an error."""
+        with tempfile.TemporaryFile() as text, tempfile.TemporaryFile() as errors:
+            if isinstance(stdin, str):
+                text.write(os.fsencode(stdin))
+                text.seek(0)
             with subprocess.Popen(
-                ["git", "-C", self.folder, *arguments],
+                [*self._command, "-C", self.folder, *arguments],
                 env=self._environment(),
-                stdin=source,
+                stdin=text if isinstance(stdin, str) else stdin,
                 stdout=subprocess.PIPE,
                 stderr=errors,
                 start_new_session=True,
@@ -105,9 +131,9 @@ class Git:
                 deadline = threading.Timer(timeout_s, _kill, [process.pid])
                 deadline.start()
                 try:
-                    output: bytes = process.stdout.read(limit)
-                    if len(output) == limit or process.wait() in ok:
-                        return output
+                    yield process.stdout
+                    if process.stdout.closed or process.wait() in ok:
+                        return
                 finally:
                     deadline.cancel()
                     if process.poll() is None:
@@ -143,6 +169,23 @@ class Git:
         return variables
 
 
+class Confined(Git):
+    """A git for data that an agent wrote. It has little memory and no network, and uses no cache beside the objects."""
+
+    _command = ("/bin/sh", "-c", f'ulimit -d {MAX_MEMORY_KIB} 2>/dev/null; exec git "$@"', "git")
+
+    def __init__(self, source: "Repository", **variables: str) -> None:
+        settings = dict.fromkeys(("core.commitGraph", "core.multiPackIndex", "pack.useBitmaps"), "false")
+        offline = {"GIT_ALLOW_PROTOCOL": "", "GIT_NO_LAZY_FETCH": "1", "GIT_NO_REPLACE_OBJECTS": "1"}
+        super().__init__(source.folder, settings, GIT_DIR=str(source.git_dir), **offline, **variables)
+
+    def kinds(self, ids: Iterable[str]) -> dict[str, str]:
+        """Map those of these objects that exist to their types."""
+        stdin = "".join(f"{id}\n" for id in ids)
+        lines = self("cat-file", "--batch-check=%(objectname) %(objecttype)", stdin=stdin) if stdin else ""
+        return {id: kind for id, kind in map(str.split, lines.splitlines()) if kind != "missing"}
+
+
 class Repository(Git):
     """A repository that a sandboxed agent cannot write to, so its configuration is trusted."""
 
@@ -165,31 +208,54 @@ class Repository(Git):
         """Whether the user has turned a setting on. The key is in lower case."""
         return self.config.get(key, "no").lower() in ("", "true", "yes", "on", "1")
 
+    @cached_property
+    def filters(self) -> dict[str, str]:
+        """The user's filter commands by their keys, changed so that they read no script or setting of a workspace.
+
+        They start in this repository, so a relative path names the user's copy of a script. Git LFS starts in an
+        empty folder, since it takes a file's size from whatever has that name there.
+        """
+        commands = {}
+        for key, command in self.config.items():
+            if command and key.startswith("filter.") and key.endswith((".clean", ".smudge", ".process")):
+                start = f"cd {shlex.quote(str(self.folder.absolute()))}"
+                if is_lfs(command):
+                    empty, git_dir = (shlex.quote(str(self.git_dir / name)) for name in ("postroom/empty", ""))
+                    start = f"mkdir -p {empty} && cd {empty} && export GIT_DIR={git_dir} GIT_WORK_TREE={empty}"
+                commands[key] = f"unset {' '.join(sorted(_IGNORED_VARIABLES))}; {start} || exit; {command}"
+        return commands
+
     def working_on(self, folder: Path) -> Git:
         """Apply this repository's configuration to an agent's files, without running any of those files.
 
-        Filters must still run, since they may encrypt. They start in this repository, so a relative path names the
-        user's copy of a script. Git LFS runs no scripts and needs the real folder.
+        Filters must still run, since they may encrypt.
         """
-        settings = {}
+        settings = dict(self.filters)
         for key, command in self.config.items():
-            if key.startswith("filter.") and key.endswith((".clean", ".smudge", ".process")):
-                if command and not command.startswith(("git-lfs ", "git lfs ")):
-                    settings[key] = f"cd {shlex.quote(str(self.folder.absolute()))} || exit; {command}"
-            elif key.startswith("merge.") and key.endswith(".driver") and command != "true":
+            if key.startswith("merge.") and key.endswith(".driver") and command != "true":
                 settings[key] = "git merge-file %A %O %B"
+            elif key.startswith("hook.") and key.endswith(".event"):
+                settings[f"{key.removesuffix('.event')}.enabled"] = "false"
+            elif key.startswith("filter.") and key.endswith(".required"):
+                settings[key] = command or "true"
         return Git(folder, settings, GIT_DIR=str(self.git_dir), GIT_WORK_TREE=str(folder))
 
     def advance(self, branch: str, commit: str) -> bool:
         """Create or fast-forward a branch. Return False if it has diverged or is checked out."""
         ref = f"refs/heads/{branch}"
-        old = self.resolve(ref)
+        listed = self("for-each-ref", "--format=%(refname) %(objectname) %(worktreepath)", ref).split(" ", 2)
+        old, worktree = listed[1:] if listed[0] == ref else ("", "")
         if old == commit:
             return True
-        if old and (not self.contains(commit, old) or self("for-each-ref", "--format=%(worktreepath)", ref)):
+        if old and (worktree or not self.contains(commit, old)):
             return False
         self("update-ref", "-m", "postroom: save", ref, commit, old)
         return True
+
+
+def is_lfs(command: str) -> bool:
+    """Whether a filter's command is that of Git LFS."""
+    return command.startswith(("git-lfs ", "git lfs "))
 
 
 def _read_ends(errors: IO[bytes]) -> bytes:

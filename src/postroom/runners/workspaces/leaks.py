@@ -1,22 +1,29 @@
 """Search unpublished commits for secrets. No result holds the value that was found."""
 
 import os
+import shutil
 import signal
 import subprocess
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import groupby
 from tempfile import TemporaryDirectory, TemporaryFile
 from typing import NamedTuple
 
-from postroom.runners.redaction import Redactor
+from postroom.runners.redaction import Redactor, find_in_file, is_placeholder
 from postroom.runners.workspaces import lfs, objects
+from postroom.runners.workspaces.filters import Filters
 from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.secret_files import MAX_VALUES
 
 SCANNER_TIMEOUT_S = 120
 MAX_REPORT = 4000
-MAX_COMPARED = 100
-"""So many values are looked for in the published files. Further ones count as new."""
+MAX_FOUND = 20_000
+"""With more matches, the search ends, and that is a finding."""
+SAMPLE_LINES = 100
+SAMPLE_WIDTH = 200
 
 
 class Leak(NamedTuple):
@@ -28,35 +35,60 @@ class Leak(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Search:
-    secrets: Sequence[str] = field(default=(), repr=False)
+    secrets: Collection[str] = field(default=(), repr=False)
+    """The values, or a mapping of them to their sources. The search reads the decrypted files itself."""
     scanner: str = ""
     """A shell command that reads patches, and fails if they have a secret."""
 
     def find(self, git: Repository, commit: str, *, published: Sequence[str]) -> list[Leak]:
         """Search every new file and message. A value that the published files have already is no leak."""
-        redactor, places = Redactor(self.secrets), dict[str, list[Leak]]()
-        for place, content in _read_texts(git, commit, published):
-            for kind, value in redactor.find(content.replace(b"\0", b"").decode(errors="replace")):  # also UTF-16
-                places.setdefault(value, []).append(Leak(f"{kind} in {redactor.text(place)}"))
-        old = {value for value in list(places)[:MAX_COMPARED] if _is_published(git, value, published)}
-        leaks = {leak for value in places.keys() - old for leak in places[value]}
-        return sorted(leaks) + (self._scan(git, commit, published) if self.scanner else [])
+        filters, redactor = Filters(git), Redactor(self.secrets)
+        samples: dict[str, set[tuple[str, int]]] = {}
+        for path, text in (file for each in dict.fromkeys([commit, *published]) for file in filters.decrypted(each)):
+            redactor.learn(dict(list(find_in_file(path, text, is_confidential=True).items())[:MAX_VALUES]))
+            lines = sorted(_lines(text), key=lambda line: (-len(line), line))[:SAMPLE_LINES]
+            for line in lines:
+                samples.setdefault(line, set()).add((path, len(lines)))
+        found, commits, leaks = set[tuple[str, str]](), [], set[str]()
+        for (id, kind, path), parts in groupby(
+            objects.read_new(git, commit, published=published), lambda part: part[:3]
+        ):
+            commits += [id] if kind == "commit" else []
+            place, copied = {"commit": "a commit message", "tree": "a file name"}.get(kind, path), set[str]()
+            for text in (text for part in parts for text in _texts(git, part.content)):
+                if len(found) <= MAX_FOUND:
+                    found |= {(value, f"{what} in {place}") for what, value in redactor.find(text)}
+                    copied |= _lines(text) & samples.keys() if samples else set()
+            for (origin, total), count in Counter(each for line in copied for each in samples[line]).items():
+                if count > total / 2:
+                    what = f"the decrypted content of {origin} in {place}"
+                    found |= {(line, what) for line in copied if (origin, total) in samples[line]}
+        if len(found) > MAX_FOUND:
+            leaks.add(f"more than {MAX_FOUND:,} possible secrets")
+        new = _unpublished(git, {value for value, _ in found if not is_placeholder(value)}, published)
+        leaks |= {what for value, what in found if value in new}
+        leaks |= {f"{path} without its filter {name}" for path, name in filters.lost(reversed(commits)).items()}
+        scanned = self._scan(git, commit, published) if self.scanner else []
+        return [Leak(what) for what in sorted(set(map(redactor.text, leaks)))] + scanned
 
     def _scan(self, git: Repository, commit: str, published: Sequence[str]) -> list[Leak]:
         """Start the scanner in an empty folder, where no file of the agent can configure it."""
         options = ("--patch", "--cc", "--text", "--no-ext-diff", "--no-textconv", "--no-color", "--format=%B")
-        patches = git.read("log", *options, "--ignore-missing", "--stdin", stdin=objects.revisions(commit, published))
-        with TemporaryDirectory() as folder, TemporaryFile() as report:
+        with TemporaryDirectory() as folder, TemporaryFile() as patches, TemporaryFile() as report:
+            revisions = objects.revisions(commit, published)
+            with git.stream("log", *options, "--ignore-missing", "--stdin", stdin=revisions) as output:
+                shutil.copyfileobj(output, patches)
+            patches.seek(0)
             scanner = subprocess.Popen(
                 ["/bin/sh", "-c", self.scanner],
                 cwd=folder,
-                stdin=subprocess.PIPE,
+                stdin=patches,
                 stdout=report,
                 stderr=report,
                 start_new_session=True,
             )
             try:
-                scanner.communicate(patches, timeout=SCANNER_TIMEOUT_S)
+                scanner.wait(SCANNER_TIMEOUT_S)
             except subprocess.TimeoutExpired:
                 os.killpg(scanner.pid, signal.SIGKILL)
                 scanner.wait()
@@ -66,14 +98,25 @@ class Search:
             return [Leak(what, report.read(MAX_REPORT).decode(errors="replace"))] if scanner.returncode else []
 
 
-def _read_texts(git: Repository, commit: str, published: Sequence[str]) -> Iterator[tuple[str, bytes]]:
-    for each in objects.read_new(git, commit, published=published):
-        yield {"commit": "a commit message", "tree": "a file name"}.get(each.kind, each.path), each.content
-        if id := lfs.pointed_to(each.content):
-            yield from ((each.path, part) for part in lfs.read(git, id))
+def _texts(git: Repository, content: bytes) -> Iterator[str]:
+    yield objects.as_text(content)
+    if id := lfs.pointed_to(content):
+        yield from map(objects.as_text, lfs.read(git, id))
 
 
-def _is_published(git: Repository, value: str, published: Sequence[str]) -> bool:
+def _lines(text: str) -> set[str]:
+    """Return the lines by which a file is recognized. Brackets and the like say nothing."""
+    return {short for line in text.splitlines() if len(short := line.strip()[:SAMPLE_WIDTH]) > 3}
+
+
+def _unpublished(git: Repository, values: set[str], published: Sequence[str]) -> set[str]:
+    """Return the values that no published file has. Of two that overlap, git shows only one at a time."""
+    options = ("--text", "-ohF", "--no-color", "--no-line-number", "--no-column", "-f", "-")
     with suppress(GitError):  # a partial clone may lack the files
-        return bool(published and git.read("grep", "-lF", "-f", "-", *published, "--", stdin=value, ok=(0, 1)))
-    return False
+        while values and published:
+            with git.stream("grep", *options, *published, "--", stdin="\n".join(values), ok=(0, 1)) as output:
+                old = {line[:-1].decode(errors="replace") for line in output} & values
+            if not old:
+                break
+            values = values - old
+    return values

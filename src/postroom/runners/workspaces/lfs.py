@@ -8,7 +8,6 @@ from postroom.runners.workspaces import objects
 from postroom.runners.workspaces.git import Git, GitError, Repository
 
 _POINTER = re.compile(rb"version https://git-lfs\.github\.com/spec/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})\n")
-_OVERLAP = 4096
 
 
 def is_used(git: Git, commits: Sequence[str]) -> bool:
@@ -32,10 +31,7 @@ def read(git: Repository, id: str) -> Iterator[bytes]:
     """Yield an object in overlapping parts, or nothing if it is not here."""
     file = git.git_dir / git.config.get("lfs.storage", "lfs") / "objects" / id[:2] / id[2:4] / id
     with suppress(FileNotFoundError), file.open("rb") as content:
-        end = b""
-        while part := content.read(objects.BATCH_BYTES):
-            yield end + part
-            end = part[-_OVERLAP:]
+        yield from objects.read_parts(content, file.stat().st_size)
 
 
 def find_new(git: Git, commit: str, *, published: Sequence[str]) -> list[str]:

@@ -1,14 +1,18 @@
-"""Read the git objects that a push would transfer."""
+"""Read the git objects that a push would transfer, with bounded memory."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from typing import IO, NamedTuple
 
-from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.git import Git, GitError
 
-BATCH_BYTES = 32 * 1024 * 1024
+PART_BYTES = 2 * 1024 * 1024
+OVERLAP_BYTES = 32 * 1024
 
 
-class Object(NamedTuple):
+class Part(NamedTuple):
+    """An object, or a part of a large one that overlaps the part before it."""
+
+    id: str
     kind: str
     path: str
     """Empty for a commit."""
@@ -20,19 +24,25 @@ def revisions(commit: str, published: Sequence[str]) -> str:
     return "".join([f"{commit}\n", *(f"^{each}\n" for each in published)])
 
 
-def read_new(git: Git, commit: str, *, published: Sequence[str]) -> Iterator[Object]:
-    """Yield the commits, folders and files that only `commit` has, a batch at a time."""
+def read_new(git: Git, commit: str, *, published: Sequence[str]) -> Iterator[Part]:
+    """Yield the commits, folders and files that only `commit` has."""
     listed = git("rev-list", "--objects", "--ignore-missing", "--stdin", stdin=revisions(commit, published))
-    described = git("cat-file", "--batch-check=%(objectname) %(objecttype) %(objectsize) %(rest)", stdin=listed)
-    batches: list[list[list[str]]] = []
-    room = 0
-    for entry in (line.split(" ", 3) for line in described.split("\n") if line):
-        if (room := room - int(entry[2])) < 0 or not batches:
-            batches.append([])
-            room = BATCH_BYTES - int(entry[2])
-        batches[-1].append(entry)
-    for batch in batches:
-        output, at = git.read("cat-file", "--batch=", stdin="".join(f"{each[0]}\n" for each in batch)), 0
-        for _, kind, size, path in batch:  # each has an empty line before it, and a newline after it
-            yield Object(kind, path, output[at + 1 : at + 1 + int(size)])
-            at += int(size) + 2
+    with git.stream("cat-file", "--batch=%(objectname) %(objecttype) %(objectsize) %(rest)", stdin=listed) as output:
+        while line := output.readline():
+            if len(fields := line[:-1].decode(errors="replace").split(" ", 3)) < 4:
+                raise GitError(f"the object {fields[0]} is missing")
+            id, kind, size, path = fields
+            yield from (Part(id, kind, path, part) for part in read_parts(output, int(size)))
+            output.read(1)
+
+
+def read_parts(file: IO[bytes], size: int) -> Iterator[bytes]:
+    end = b""
+    while part := file.read(min(size, PART_BYTES)):
+        yield end + part
+        end, size = part[-OVERLAP_BYTES:], size - len(part)
+
+
+def as_text(content: bytes) -> str:
+    """Decode for a search. Without its zero bytes, UTF-16 is found too."""
+    return content.replace(b"\0", b"").decode(errors="replace")

@@ -31,7 +31,7 @@ def replay(clone: Clone, stale: Stale, *, author: str) -> str:
     In a file that both have changed, the person's version stays. Return what the agent should know.
     """
     source, notice = clone.source, ""
-    git = clone.git.using(GIT_DIR=str(clone.git_dir)).by(author)  # no agent has been here yet
+    git = clone.as_new(author)
     if stale.tip != stale.discarded:
         backup = f"{stale.branch}-replaced-{stale.tip[:10]}"
         source("update-ref", f"refs/heads/{backup}", stale.tip)
@@ -47,7 +47,6 @@ def replay(clone: Clone, stale: Stale, *, author: str) -> str:
         notice += f", except in {', '.join(paths)}. Redo there what still applies." if paths else "."
         notice += f" They were made on `{backup}`."
     head, ref = git.resolve("HEAD"), f"refs/heads/{stale.branch}"
-    clone.export(head)
     if not source("for-each-ref", "--format=%(worktreepath)", ref):
         source("update-ref", "-m", "postroom: follow a rewrite", ref, head, stale.tip)
     return f"A person has rewritten this branch, and you continue from their version. Restore nothing.{notice}"

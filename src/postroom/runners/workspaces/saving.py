@@ -1,8 +1,7 @@
 """Bring everything that an agent left in its clone onto branches of the user's repository."""
 
 import json
-import os
-import shutil
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -10,8 +9,12 @@ from tempfile import mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.generated import untouched
 from postroom.runners.workspaces.git import GitError
+from postroom.runners.workspaces.gitdir import GitDirectory, Refs
+from postroom.runners.workspaces.objects import revisions
+from postroom.runners.workspaces.rescue import MAX_BRANCHES, rescue
 from postroom.runners.workspaces.setups import Setup
 from postroom.runners.workspaces.snapshot import Snapshot
 from postroom.runners.workspaces.submodules import source_of
@@ -34,7 +37,7 @@ class Saved(NamedTuple):
     other_branches: list[str]
     """Further branches with work of this run, from all saves so far."""
     conflict: str | None
-    """What is unresolved, as a sentence for the agent. The conflicted files are not in `commit`."""
+    """What is unresolved or too large, as sentences for the agent. The files that they name are not in `commit`."""
     warnings: list[str]
 
 
@@ -49,7 +52,9 @@ class State:
     refs: dict[str, str]
     """The user's refs when the clone was made."""
     known: list[str] = field(default_factory=list)
-    """Commits that the submodules started with."""
+    """Commits that need no rescue: those that the submodules started with, and those that were squashed."""
+    merged: list[str] = field(default_factory=list)
+    """The commits that `prepare` was to merge."""
     objects: list[str] = field(default_factory=list)
     """Object directories that the submodules borrow from."""
     copied: list[str] = field(default_factory=list)
@@ -74,6 +79,12 @@ class State:
         """The paths that never reach the branch."""
         return [*self.copied, *self.environments]
 
+    @property
+    def trusted(self) -> list[str]:
+        """The commits whose history has not come unchecked from an agent."""
+        fetched = (commit for ref, commit in self.refs.items() if ref.startswith("refs/remotes/"))
+        return [self.tip, self.base, *self.merged, *fetched]
+
     @classmethod
     def read(cls, file: Path) -> "State":
         return cls(**json.loads(file.read_text()))
@@ -82,6 +93,17 @@ class State:
         draft = file.with_suffix(".new")
         draft.write_text(json.dumps(vars(self)))
         draft.replace(file)
+
+
+class _Work(NamedTuple):
+    """A clone as the agent left it."""
+
+    commit: str
+    """Has the folder's files."""
+    parents: list[str]
+    """HEAD and what is being merged into it."""
+    refs: Refs
+    snapshot: Snapshot
 
 
 @dataclass
@@ -105,138 +127,206 @@ class Saver:
     def save(self, *, advance: bool) -> Saved:
         """Save all work; without `advance`, only to other branches."""
         clone, state = self.clone, self.state
-        work, snapshot = self._record(clone, omit=state.omitted, since=[state.tip, state.base])
+        clone.intake.trust(state.tip, state.base)
+        work = self._record(clone, omit=state.omitted, since=[state.tip, state.base])
         if (clone.folder / ".git").is_dir():  # the agent ran `git init` again
-            self._save_inner(clone, ".", is_submodule=False)
-        own = clone.untrusted.resolve(f"refs/heads/{self.branch}")
+            self._save_inner(clone, ".", pinned=None)
+        own = work.refs.named.get(f"refs/heads/{self.branch}", "")
+        own = own if self._take(clone, [own]) else ""
         on_branch = advance and not self._conflicts and self._continues_branch(work, own)
         if on_branch:
-            state.tip = self._forward(work)
-        elif advance and own and not (self._conflicts and snapshot.new_markers(own, since=[state.tip, state.base])):
-            state.tip = self._forward(own)
+            state.tip = self._forward(work.commit, is_raw=self._has_raw_files(work.parents, final=work.commit))
+        elif advance and own:
+            has_markers = self._conflicts and work.snapshot.new_markers(own, since=[state.tip, state.base])
+            if not (has_markers or self._has_raw_files([own], final=own)):
+                state.tip = self._forward(own, is_raw=False)
         state.write(self.state_file)  # before any branch moves, so that a save after a crash reuses the commit
-        branch = self._publish() if advance else None
+        fork = clone.fork(state.base, state.tip)
+        branch = self._publish() if advance and fork != state.tip else None
         if on_branch:
-            self._move_head(clone, state.tip, snapshot)
-        self._publish_named_branches()
-        known = [state.base, state.tip, *state.refs.values()]
-        clone.rescue(prefix=self.branch, commit=work, known=known, author=self.author)
-        rescued = clone.source.refs(*(f"refs/heads/{self.branch}-{kind}-*" for kind in ("saved", "reflog")))
-        state.other_branches += [ref.removeprefix("refs/heads/") for ref in rescued if ref not in state.refs]
+            try:
+                self._move_head(clone, state.tip, work)
+            except OSError as error:
+                state.warnings.append(f"The workspace's HEAD could not be moved to the saved work: {error}")
+        self._publish_named_branches(work.refs)
+        self._rescue(clone, work.refs, work.commit, known=[state.base, state.tip, *state.refs.values()])
         state.other_branches = list(dict.fromkeys(state.other_branches))
         state.warnings = list(dict.fromkeys(state.warnings))
         state.write(self.state_file)
         return Saved(
             branch=branch,
             commit=state.tip,
-            base_commit=clone.git.query("merge-base", state.base, state.tip) or state.base,
+            base_commit=fork,
             changed=state.tip != state.start,
             on_branch=on_branch,
             other_branches=state.other_branches,
-            conflict=" ".join(self._conflicts) or None,
+            conflict=" ".join(dict.fromkeys(self._conflicts)) or None,
             warnings=state.warnings,
         )
 
-    def _record(self, clone: Clone, *, omit: list[str], since: list[str]) -> tuple[str, Snapshot]:
-        """Return a commit of the clone's files on top of its HEAD, and note conflicts."""
+    def _record(self, clone: Clone, *, omit: list[str], since: list[str]) -> _Work:
+        """Commit the clone's files on top of its HEAD, and note conflicts. `since` begins with the last save."""
         clone.reclaim()
         self._recorded.add(clone.git_dir)
-        head = clone.untrusted.resolve("HEAD")
+        refs = clone.files.refs()
+        parents = self._find_parents(clone, refs, fallback=since[:1])
+        head = parents[0] if parents else ""
+        since = since if clone is self.clone else parents[:1]
         place, scratch = clone.folder.relative_to(self.clone.folder), Path(mkdtemp(dir=self.scratch))
         prefix = "" if clone is self.clone else f"{place}/"
         stamps = {
             path.removeprefix(prefix): old for path, old in self.state.generated.items() if path.startswith(prefix)
         }
-        skip = untouched(clone.folder, stamps)
-        snapshot = Snapshot(clone.git, git_dir=clone.git_dir, scratch=scratch, omit=omit, skip=skip)
+        snapshot = Snapshot(clone, head=head, scratch=scratch, omit=omit, skip=untouched(clone.folder, stamps))
         self.snapshots[clone.folder] = snapshot
+        self._save_inner_repositories(clone, snapshot)
+        if since and snapshot.tree() != clone.tree_of(since[0]):
+            snapshot.apply_filters(saved=since[0], base=since[-1])
+        tree = snapshot.tree()
+        clone.adopt_index(snapshot.index, share=False)
+        if paths := snapshot.conflicts(since=since):
+            self._conflicts.append(f"Unresolved conflicts in {', '.join(str(place / path) for path in paths)}.")
+        self._conflicts += [
+            f"A {kind} is unfinished." for name, kind in _UNFINISHED.items() if (clone.git_dir / name).is_dir()
+        ]
+        self._conflicts += [f"In {prefix}: {each}" if prefix else each for each in snapshot.refusals]
+        self.complete &= not snapshot.refusals
+        if len(parents) == 1 and clone.tree_of(head) == tree:
+            return _Work(head, parents, refs, snapshot)
+        key = " ".join([str(place), tree, *parents])
+        if key not in self.state.snapshots:
+            self.state.snapshots[key] = clone.commit(tree, parents, self.message, author=self.author)
+        clone.intake.trust(self.state.snapshots[key])
+        return _Work(self.state.snapshots[key], parents, refs, snapshot)
+
+    def _find_parents(self, clone: Clone, refs: Refs, *, fallback: list[str]) -> list[str]:
+        """Return HEAD and what is being merged or, if those cannot be taken, the commits that they build on."""
+        is_lost = not refs.head and (refs.problem or refs.branch in ("", f"refs/heads/{self.branch}"))
+        parents = [*(fallback if is_lost else filter(None, [refs.head])), *clone.files.ids("MERGE_HEAD")[:MAX_BRANCHES]]
+        if self._take(clone, parents):
+            return parents
+        roots = clone.intake.roots(parents)
+        if parents[0] not in roots and len(roots - set(parents)) == 0:
+            roots.update(fallback)
+        return clone.independent(sorted(roots, key=lambda each: each not in (parents[0], *fallback)))
+
+    def _take(self, clone: Clone, commits: Sequence[str]) -> bool:
+        try:
+            clone.intake.take(*commits)
+        except GitError as error:
+            self.state.warnings.append(f"The agent's commits are left out, and only its files are saved: {error}")
+            return False
+        return True
+
+    def _save_inner_repositories(self, clone: Clone, snapshot: Snapshot) -> None:
         for path in snapshot.submodules:
-            if commit := self._save_inner(clone, path, is_submodule=True):
+            if commit := self._save_inner(clone, path, pinned=snapshot.links[path]):
                 snapshot.set_submodule(path, commit)
         for path in snapshot.nested:
-            self._save_inner(clone, path, is_submodule=False)
+            self._save_inner(clone, path, pinned=None)
         for path in snapshot.worktrees:
             self._keep_folder(f"Uncommitted files in the worktree {path} are not saved.")
+        for path in snapshot.links.keys() - {*snapshot.submodules, *snapshot.nested}:
+            index, folder = clone.index_of(clone.folder / path), clone.folder / path
+            if index and index.exists() and folder.is_dir() and not folder.is_symlink() and any(folder.iterdir()):
+                self._keep_folder(f"The submodule {path} has lost its git directory, so its files are not saved.")
         for reflog in clone.git_dir.glob("modules/**/logs/HEAD"):
             if reflog.parents[1] not in self._recorded:
                 self._keep_folder(f"Commits in the removed submodule {reflog.parents[1].name} are not saved.")
-        tree = snapshot.tree()
-        if paths := snapshot.conflicts(since=since or [head or tree]):
-            self._conflicts.append(f"Unresolved conflicts in {', '.join(str(place / path) for path in paths)}.")
-        self._conflicts += [
-            f"A {kind} is unfinished." for name, kind in _UNFINISHED.items() if (clone.git_dir / name).exists()
-        ]
-        merged = clone.read("MERGE_HEAD").split()
-        if head and not merged and clone.git("rev-parse", f"{head}^{{tree}}") == tree:
-            return head, snapshot
-        key = " ".join([str(place), tree, head, *merged])
-        if key not in self.state.snapshots:
-            self.state.snapshots[key] = clone.git.by(self.author).commit(tree, [head, *merged], self.message)
-        return self.state.snapshots[key], snapshot
 
-    def _save_inner(self, parent: Clone, path: str, *, is_submodule: bool) -> str | None:
-        """Save a submodule and return its commit, or save the history of a nested repository."""
+    def _save_inner(self, parent: Clone, path: str, *, pinned: str | None) -> str | None:
+        """Save a submodule, which is `pinned` to a commit, and return its new one; or a nested repository's history."""
         folder = parent.folder / path
         prefix = f"{folder.relative_to(self.clone.folder)}/"
         try:
-            clone = Clone(source=source_of(parent.source, path), folder=folder, git_dir=self._git_dir_of(folder))
-            if is_submodule:
+            clone = parent.inner(source=source_of(parent.source, path), folder=folder, git_dir=self._git_dir_of(folder))
+            if pinned:
                 omit = [name.removeprefix(prefix) for name in self.state.omitted if name.startswith(prefix)]
-                commit, snapshot = self._record(clone, omit=omit, since=[])
+                clone.intake.trust(*(since := list(clone.intake.commits_among([pinned]))))
+                work = self._record(clone, omit=omit, since=since)
+                commit, refs = work.commit, work.refs
                 if not self._conflicts:
-                    self._move_head(clone, commit, snapshot)
+                    self._move_head(clone, commit, work)
             else:
                 clone.reclaim()
-                commit = ""
-            known = [*self.state.known, *clone.source.refs("refs/remotes").values()]
-            for branch in clone.rescue(prefix=self.branch, commit=commit, known=known, author=self.author):
-                self.state.warnings.append(f"Commits made in {prefix} are on {branch} in {clone.source.folder}.")
+                commit, refs = "", clone.files.refs()
+            self._rescue(clone, refs, commit, known=list(clone.source.refs("refs/remotes").values()))
         except OSError as error:
             self._keep_folder(f"The repository in {prefix} is not saved: {error}")
             return None
         return commit
 
     def _git_dir_of(self, folder: Path) -> Path:
-        path = folder / ".git"
-        if path.is_file() and not path.is_symlink():
-            path = folder / os.fsdecode(path.read_bytes()).removeprefix("gitdir:").strip()
-        path = Path(os.path.realpath(path))
-        if not {self.clone.folder, self.clone.git_dir} & set(path.parents):
+        path = GitDirectory(folder).follow(".git")
+        if self.clone.git_dir not in path.parents and (self.clone.folder not in path.parents or path.name != ".git"):
             raise GitError("its git directory is outside the workspace")
         return path
+
+    def _rescue(self, clone: Clone, refs: Refs, commit: str, *, known: list[str]) -> None:
+        """Put `commit` and all else that exists only in a clone on new branches of its source."""
+        state, place = self.state, f"{clone.folder.relative_to(self.clone.folder)}/"
+        found = rescue(clone, refs, prefix=self.branch, commit=commit, known=[*known, *state.known], author=self.author)
+        for problem in found.problems:
+            self._keep_folder(f"Some commits made in {place} are not saved: {problem}")
+        for branch, tip in found.branches.items():
+            if clone is self.clone:
+                state.other_branches.append(branch)
+            else:
+                state.warnings.append(f"Commits made in {place} are on {branch} in {clone.source.folder}.")
+            state.write(self.state_file)  # once the branch exists, no later save would name it
+            clone.source("update-ref", f"refs/heads/{branch}", tip, "")
 
     def _keep_folder(self, warning: str) -> None:
         self.complete = False
         self.state.warnings.append(warning)
 
-    def _continues_branch(self, work: str, own: str) -> bool:
+    def _continues_branch(self, work: _Work, own: str) -> bool:
         """Whether HEAD is the run's line of work, under whatever name, rather than a visit to another."""
-        ref = self.clone.untrusted.query("symbolic-ref", "--quiet", "HEAD")
-        if ref == f"refs/heads/{self.branch}":
+        ref = work.refs.branch
+        if ref == f"refs/heads/{self.branch}" or not (ref or work.refs.detached):
             return True
         line = own or self.state.tip
         if ref in self.state.refs and not self.clone.git.contains(line, self.state.refs[ref]):
             return False
-        return self.clone.git.contains(work, line)
+        return self.clone.git.contains(work.commit, line)
 
-    def _forward(self, work: str) -> str:
-        """Return a descendant of the last save that has the files of `work`."""
-        git, tip, omitted = self.clone.git.by(self.author), self.state.tip, self.state.omitted
-        if omitted and git("rev-list", "-1", "--full-history", work, f"^{tip}", f"^{self.state.base}", "--", *omitted):
-            self.state.warnings.append(
+    def _has_raw_files(self, commits: list[str], *, final: str) -> bool:
+        """Whether the agent's own commits change a filtered file, which its git may have stored without the filter."""
+        trusted = self.state.trusted
+        return any(
+            self.clone.filters.are_touched(each, known=trusted, final=final) for each in set(commits) - set(trusted)
+        )
+
+    def _forward(self, work: str, *, is_raw: bool) -> str:
+        """Return a descendant of the last save that has the files of `work`. If `is_raw`, in a single commit."""
+        git, state = self.clone.git.by(self.author), self.state
+        if work == (tip := state.tip):
+            return tip
+        if state.omitted and git(
+            "rev-list", "-1", "--full-history", work, f"^{tip}", f"^{state.base}", "--", *state.omitted
+        ):
+            state.warnings.append(
                 "The agent committed a copied file or installed packages, so its commits are kept off the branch."
             )
-            return tip if git("ls-tree", work, "--", *omitted) else git.commit(work, [tip], self.message)
+            return tip if git("ls-tree", work, "--", *state.omitted) else self._squash(work)
+        if is_raw:
+            state.known.append(work)
+            return self._squash(work)
         if git.contains(work, tip):
             return work
-        if not git.contains(tip, work):
-            return git.commit(work, [tip, work], self.message)
-        return git.commit(work, [tip], self.message) if git("diff-tree", tip, work, "--") else tip
+        return self._squash(work) if git.contains(tip, work) else git.commit(work, [tip, work], self.message)
 
-    def _publish(self) -> str | None:
-        if self.clone.git.contains(self.state.base, self.state.tip):
-            return None
-        self.clone.export(self.state.tip)
+    def _squash(self, work: str) -> str:
+        """Return one commit with the files of `work`, on top of the last save and the trusted commits in `work`."""
+        clone, tip = self.clone, self.state.tip
+        options = ("--boundary", "--ignore-missing", "--stdin")
+        listed = clone.git("rev-list", *options, stdin=revisions(work, self.state.trusted)).split()
+        parents = clone.independent([tip, *(each[1:] for each in listed if each.startswith("-"))])
+        if len(parents) == 1 and clone.tree_of(parents[0]) == clone.tree_of(work):
+            return parents[0]
+        return clone.commit(clone.tree_of(work), parents, self.message, author=self.author)
+
+    def _publish(self) -> str:
         branch = self.branch
         while not self.clone.source.advance(branch, self.state.tip):
             branch += CONTINUATION
@@ -244,27 +334,32 @@ class Saver:
             self.state.warnings.append(f"{self.branch} is checked out or was changed, so the work is on {branch}.")
         return branch
 
-    def _publish_named_branches(self) -> None:
+    def _publish_named_branches(self, refs: Refs) -> None:
         """Keep the names of branches that the agent made, where they are free. The rest is rescued afterwards."""
         source, state = self.clone.source, self.state
-        for ref, commit in self.clone.untrusted.refs("refs/heads").items():
+        old, reserved = {state.start, *state.refs.values()}, (self.branch.split("/")[0], "refs")  # for other runs
+        made = [
+            (ref, commit)
+            for ref, commit in refs.below("refs/heads/").items()
+            if ref.split("/")[2] not in reserved and ref not in state.refs and commit not in old
+        ]
+        for ref, commit in sorted(made)[:MAX_BRANCHES]:
             name = ref.removeprefix("refs/heads/")
-            is_reserved = name.split("/")[0] in (self.branch.split("/")[0], "refs")  # it could become another run's
-            if is_reserved or ref in state.refs or commit in (state.start, *state.refs.values()):
-                continue
             with suppress(GitError):  # `fix/a` cannot exist beside `fix`
                 if name in state.other_branches or not source.resolve(name) or source.resolve(ref) == commit:
-                    self.clone.export(commit)
+                    self.clone.intake.take(commit)
                     if source.advance(name, commit):
                         state.other_branches.append(name)
 
-    def _move_head(self, clone: Clone, commit: str, snapshot: Snapshot) -> None:
+    def _move_head(self, clone: Clone, commit: str, work: _Work) -> None:
         """Leave the clone as `git commit` would, so that the check and the agent see a clean working tree."""
-        shutil.copy2(snapshot.index, clone.git_dir / "index.lock")
-        (clone.git_dir / "index.lock").replace(clone.git_dir / "index")
-        updates = clone.untrusted.by(self.author)
-        updates("update-ref", "-m", "postroom: save", "HEAD", commit)
+        files, refs, own = clone.files, work.refs, f"refs/heads/{self.branch}"
+        files.replace_index(work.snapshot.index)
         if clone is self.clone:
-            updates("update-ref", "-m", "postroom: save", f"refs/heads/{self.branch}", commit)
+            if not (refs.branch or refs.detached):
+                refs.branch = own
+                files.write("HEAD", f"ref: {own}\n")
+            files.move(refs, own, commit)
+        files.move(refs, refs.branch or "HEAD", commit)
         for name in ("MERGE_HEAD", "MERGE_MODE", "MERGE_MSG", "CHERRY_PICK_HEAD", "REVERT_HEAD"):
-            (clone.git_dir / name).unlink(missing_ok=True)
+            delete(clone.git_dir / name)

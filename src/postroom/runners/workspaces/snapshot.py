@@ -4,57 +4,115 @@
 records a nested repository as a pointer to a commit that is about to be deleted.
 """
 
+import filecmp
+import os
 import shutil
+import stat
 from collections.abc import Container, Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
-from postroom.runners.workspaces import conversions
-from postroom.runners.workspaces.clone import exclude_options
-from postroom.runners.workspaces.git import Git, GitError
+from postroom.runners.workspaces import conversions, limits
+from postroom.runners.workspaces.clone import Clone, exclude_options
+from postroom.runners.workspaces.git import Confined, GitError
+from postroom.runners.workspaces.gitdir import ID
 from postroom.runners.workspaces.submodules import GITLINK, declared_urls
 
 _ORDINARY = ("H 10", "H 12")
 """How `ls-files --stage -v` begins for a file or link without a conflict or a flag."""
+_MODES = ("100644", "100755", "120000", GITLINK)
+
+
+class _Entry(NamedTuple):
+    path: str
+    stage: str
+    tag: str
+    mode: str
+    id: str
+
+    @classmethod
+    def parse(cls, record: str) -> "_Entry":
+        entry, path = record.split("\t", 1)
+        tag, mode, id, stage = entry.split()
+        return cls(path, stage, tag, mode, id)
+
+    @property
+    def is_valid(self) -> bool:
+        names = self.path.lower().split("/")
+        return self.mode in _MODES and bool(ID.fullmatch(self.id)) and not {"", ".", "..", ".git"}.intersection(names)
 
 
 class Snapshot:
-    """The tracked and unignored files of a folder, except the paths in `omit`. Those in `skip` stay as staged."""
+    """The tracked and unignored files of a folder, except the paths in `omit`. Those in `skip` stay as staged.
 
-    def __init__(self, git: Git, *, git_dir: Path, scratch: Path, omit: Sequence[str], skip: Iterable[str]) -> None:
+    The agent's index only says which paths are tracked. If it is unreadable, the commit `head` does.
+    With `is_temporary`, new objects go to the scratch folder instead of the user's repository.
+    """
+
+    def __init__(
+        self,
+        clone: Clone,
+        *,
+        head: str,
+        scratch: Path,
+        omit: Sequence[str],
+        skip: Iterable[str],
+        is_temporary: bool = False,
+    ) -> None:
         self.index = scratch / "index"
-        if (git_dir / "index").is_file() and not (git_dir / "index").is_symlink():
-            shutil.copy2(git_dir / "index", self.index)  # git compares its mtime with those of the files
-        self._git = git.using(GIT_INDEX_FILE=str(self.index))
+        if clone.index.exists():
+            shutil.copy2(clone.index, self.index)  # git compares its mtime with those of the files
+        self.git = clone.git.using(GIT_INDEX_FILE=str(self.index))
+        if is_temporary:
+            (scratch / "info").mkdir()
+            (scratch / "info/alternates").write_text(f"{clone.source.git_dir / 'objects'}\n")
+            self.git = self.git.using(GIT_OBJECT_DIRECTORY=str(scratch))
+        self._clone = clone
         self._omit = tuple(f"{path}/" for path in omit)
         self._skip = set(skip)
         self._unmerged: dict[str, dict[str, str]] = {}
+        self.links: dict[str, str] = {}
+        """The commits that the index has for submodules, by path."""
         self.submodules: list[str] = []
+        """Those that are checked out."""
         self.nested: list[str] = []
         """Repositories that are not submodules. Their files are recorded as ordinary files."""
         self.worktrees: list[str] = []
         """Linked worktrees that the agent added. Their files are not recorded."""
+        self.refusals: list[str] = []
+        """Sentences for the agent about files that are not recorded as they should be."""
+        self._sizes: dict[str, int] = {}
         self._hides_files = False
         self._tree = ""
-        self._add_tracked()
-        self._add_untracked(exclude_options(git_dir))
+        own = set(self.git.records("ls-files", "--stage", "-v"))
+        self._add_tracked(self._follow(own, self._list_staged(own, head, scratch / "staged")))
+        self._add_untracked(exclude_options(clone.git_dir, scratch))
 
     def tree(self) -> str:
-        self._tree = self._tree or self._git("write-tree")
+        self._tree = self._tree or self.git("write-tree")
         return self._tree
+
+    def apply_filters(self, *, saved: str, base: str) -> None:
+        """Make sure that each filtered file that differs from these commits has been cleaned exactly once."""
+        has_changed, refusal = self._clone.filters.clean(self.git, self.tree(), saved=saved, base=base)
+        self._tree = "" if has_changed else self._tree
+        self.refusals += [refusal] if refusal else []
 
     def switch(self, commit: str, *, keep: Container[Path]) -> None:
         """Turn the folder's files into those of a commit. Of the skipped files, only those in `keep` stay."""
         if self._hides_files:
             raise GitError("the index hides changes to some files")
         inner = tuple(f"{path}/" for path in self.submodules)
-        dropped = [path for path in self._skip if self._git.folder / path not in keep and not path.startswith(inner)]
+        dropped = [path for path in self._skip if self.git.folder / path not in keep and not path.startswith(inner)]
         self._update(["--add", "--remove", "--replace", "--stdin"], dropped)
-        if self.tree() != self._git("rev-parse", f"{commit}^{{tree}}"):
-            self._git("read-tree", "-m", "-u", self.tree(), commit)
-            conversions.settle(self._git, self.index)
+        if self.tree() != self._clone.tree_of(commit):
+            self.git("read-tree", "-m", "-u", self.tree(), commit)
+            conversions.settle(self.git, self.index)
 
     def set_submodule(self, path: str, commit: str) -> None:
-        self._update(["--index-info"], [f"{GITLINK} {commit}\t{path}"])
+        if commit != self.links[path]:
+            self._update(["--index-info"], [f"{GITLINK} {commit}\t{path}"])
 
     def conflicts(self, *, since: Sequence[str]) -> list[str]:
         """List the files with an unresolved conflict, ignoring markers that the commits in `since` already had.
@@ -64,75 +122,144 @@ class Snapshot:
         tree = self.tree()
         found = self.new_markers(tree, since=since) | self._with_markers(tree, set(self._unmerged))
         for path, stages in self._unmerged.items():  # a binary or deleted file gets no markers
-            blob = self._git.query("rev-parse", "--quiet", "--verify", f"{tree}:{path}")
+            blob = self.git.query("rev-parse", "--quiet", "--verify", f"{tree}:{path}")
             if blob == stages.get("2", stages.get("3")) and (
-                {"2", "3"} - stages.keys() or not self._git.records("grep", "-Il", "", tree, "--", path)
+                {"2", "3"} - stages.keys() or not self.git.records("grep", "-Il", "", tree, "--", path)
             ):
                 found.add(path)
         return sorted(found)
 
     def new_markers(self, tree: str, *, since: Sequence[str]) -> set[str]:
         """Find existing files that have gained conflict markers. A new file with markers is likely a test fixture."""
-        edited = self._git.records(
-            "diff-tree", "-r", "--name-only", "--diff-filter=M", "-G^<{7} ", since[0], tree, "--"
-        )
+        if not since or tree == self._clone.tree_of(since[0]):
+            return set()
+        edited = self.git.records("diff-tree", "-r", "--name-only", "--diff-filter=M", "-G^<{7} ", since[0], tree, "--")
         found = self._with_markers(tree, set(edited))
         for commit in since:
             found -= self._with_markers(commit, found)
         return found
 
     def _with_markers(self, tree: str, paths: set[str]) -> set[str]:
-        found = self._git.records("grep", "--no-color", "-IlE", "^<{7} ", tree, "--", *paths) if paths else []
+        found = self.git.records("grep", "--no-color", "-IlE", "^<{7} ", tree, "--", *paths) if paths else []
         return {name.removeprefix(f"{tree}:") for name in found}
 
-    def _add_tracked(self) -> None:
-        links, collapsed = set(), []
-        listed = self._git.records("ls-files", "--stage", "-v")
-        for record in [record for record in listed if not record.startswith(_ORDINARY)]:
-            entry, path = record.split("\t", 1)
-            tag, mode, blob, stage = entry.split()
-            self._hides_files |= tag not in "HM"  # assume-unchanged or skip-worktree
-            if stage != "0":
-                self._unmerged.setdefault(path, {})[stage] = blob
-                collapsed.append(f"{mode} {blob}\t{path}")
-            is_omitted = f"{path}/".startswith(self._omit)
-            if mode == GITLINK and not is_omitted and (self._git.folder / path / ".git").exists():
-                links.add(path)
-        self._update(["--index-info"], collapsed)
-        if self._omit:
-            omitted = self._git.records("ls-files", "--", *(path[:-1] for path in self._omit))
-            self._update(["--force-remove", "--stdin"], omitted)
+    def _list_staged(self, own: set[str], head: str, copy: Path) -> set[str]:
+        with suppress(OSError):
+            self._clone.files.copy_index(copy)
+            if self.index.exists() and filecmp.cmp(copy, self.index, shallow=False):
+                return own
+            reader = Confined(
+                self._clone.source, GIT_INDEX_FILE=str(copy), GIT_WORK_TREE=str(self._clone.source.folder)
+            )
+            return set(reader.records("ls-files", "--stage", "-v"))
+        listed = (record.split("\t", 1) for record in (self.git.records("ls-tree", "-r", head) if head else []))
+        return {f"H {entry[:6]} {entry.split()[2]} 0\t{path}" for entry, path in listed}
+
+    def _follow(self, own: set[str], staged: set[str]) -> set[str]:
+        """Give our index the agent's entries. Return the paths whose objects only the agent has."""
+        special = {record for record in staged if not record.startswith(_ORDINARY)}
+        omitted = (
+            {each for each in staged if f"{each[each.index(chr(9)) + 1 :]}/".startswith(self._omit)}
+            if self._omit
+            else set()
+        )
+        wanted: dict[str, _Entry] = {}
+        for entry in sorted(map(_Entry.parse, ((staged - own) | special) - omitted)):
+            if entry.is_valid:
+                wanted[entry.path] = entry
+                self._hides_files |= entry.tag not in "HM"
+                if entry.stage != "0":
+                    self._unmerged.setdefault(entry.path, {})[entry.stage] = entry.id
+        self.links = {path: entry.id for path, entry in wanted.items() if entry.mode == GITLINK}
+        kept = {entry.path for entry in map(_Entry.parse, own & special) if entry.stage == "0"}
+        new = [entry for path, entry in wanted.items() if path not in kept]
+        kinds: dict[str, str] = {}
+        with suppress(GitError):  # a partial clone may refuse to answer
+            kinds = Confined(self._clone.source).kinds(entry.id for entry in new if entry.mode != GITLINK)
+        usable = [entry for entry in new if entry.mode == GITLINK or kinds.get(entry.id) == "blob"]
+        outdated = map(_Entry.parse, (own - staged) | (own & (special | omitted)))
+        gone = [old for old in outdated if old.path not in wanted or (old.tag != "H" and old.path not in kept)]
+        records = [*(f"0 {old.id}\t{old.path}" for old in gone), *(f"{e.mode} {e.id}\t{e.path}" for e in usable)]
+        self._update(["--index-info"], records)
+        # Sparse checkouts and some setups hide changes with a flag.
+        self._update(["--skip-worktree", "--stdin"], (entry.path for entry in usable if entry.tag not in "HM"))
+        return {entry.path for entry in new} - {entry.path for entry in usable}
+
+    def _add_tracked(self, unknown: set[str]) -> None:
         self._skip -= self._unmerged.keys()  # setup may have resolved a lock file's conflict
-        changes = self._git.changes("diff-files", "--ignore-submodules=dirty")
-        deleted = {path for path, kind in changes.items() if kind == "D"} - self._skip
-        self._update(["--force-remove", "--stdin"], deleted)
-        edited = changes.keys() - deleted - self._skip
-        self._update(["--remove", "--replace", "--stdin"], edited - conversions.unedited(self._git, edited))
-        if links := links - deleted:
-            self.submodules = sorted(links & declared_urls(self._git, self.tree()).keys())
+        folder = self.git.folder
+        replaced = {path for path in self.links if (folder / path).is_symlink() or not (folder / path).is_dir()}
+        changed = (self._list_changed() | replaced) - self._skip | unknown
+        edited = {path for path in changed if _size(folder, path) is not None}
+        self._update(["--force-remove", "--stdin"], changed - edited)
+        if unedited := conversions.unedited(self.git, edited - unknown):
+            self._refresh()
+        self._add(edited - unedited, new=unknown)
+        if links := {path for path in self.links.keys() - replaced if os.path.lexists(folder / path / ".git")}:
+            self.submodules = sorted(links & declared_urls(self.git, self.tree()).keys())
             self._update(["--force-remove", "--stdin"], links - set(self.submodules))
+
+    def _list_changed(self) -> set[str]:
+        """Git would look into the git directories of submodules, so they are left out."""
+        others = [f":(exclude,literal){path}" for path in self.links]
+        return set(self.git.using(GIT_LITERAL_PATHSPECS="0").records("diff-files", "--name-only", "--", *others))
 
     def _add_untracked(self, options: list[str]) -> None:
         placeholders: list[str] = []
         while True:
-            listed = self._git.records("ls-files", "--others", *options)
+            listed = self.git.records("ls-files", "--others", *options)
             paths = [path for path in listed if path not in self._skip and not f"{path}/".startswith(self._omit)]
             repositories = {path[:-1] for path in paths if path.endswith("/")} - {*self.nested, *self.worktrees}
             if not repositories:
                 break
             # Git descends into a nested repository once the index has an entry below it.
-            empty = self._git("hash-object", "-w", "--stdin")
+            empty = self.git("hash-object", "-w", "--stdin")
             for path in sorted(repositories):
-                if (self._git.folder / path / ".git").is_file():
+                if (self.git.folder / path / ".git").is_file():
                     self.worktrees.append(path)
                 else:
                     self.nested.append(path)
                     placeholders.append(f"{path}/.postroom-placeholder")
             self._update(["--index-info"], [f"100644 {empty}\t{path}" for path in placeholders])
-        self._update(["--add", "--replace", "--stdin"], [path for path in paths if not path.endswith("/")])
+        files = {path for path in paths if not path.endswith("/")}
+        self._add(files, new=files)
         self._update(["--force-remove", "--stdin"], placeholders)
+
+    def _add(self, paths: set[str], *, new: set[str]) -> None:
+        """Read files into the index, as far as the limits allow. Those that are not `new` may be unchanged."""
+        sizes = {path: _size(self.git.folder, path) or 0 for path in paths}
+        if limits.excess(self._sizes | sizes)[0]:
+            self._refresh()
+            paths &= new | self._list_changed()
+            filters = self._clone.filters
+            pointers = {path for path, name in filters.of(self.git, paths, cached=False).items() if name in filters.lfs}
+            sizes = {path: 0 if path in pointers else sizes[path] for path in paths}
+            refused, clause = limits.excess(self._sizes | sizes)
+            if refused:
+                self.refusals.append(
+                    f"The work is too large to save, since {clause}. Delete or ignore what is not needed."
+                )
+                paths -= refused
+        self._sizes |= {path: sizes[path] for path in paths}
+        self._update(["--add", "--remove", "--replace", "--stdin"], paths)
+
+    def _refresh(self) -> None:
+        """Note the times of the files that still have the content of their entries."""
+        self.git.query("update-index", "-q", "--ignore-submodules", "--refresh")
 
     def _update(self, options: list[str], records: Iterable[str]) -> None:
         if stdin := "".join(f"{record}\0" for record in records):
-            self._git("update-index", "-z", *options, stdin=stdin)
+            self.git("update-index", "-z", *options, stdin=stdin)
             self._tree = ""
+
+
+def _size(folder: Path, path: str) -> int | None:
+    """Return the size of a file or link that is really in the folder, or else None."""
+    file = folder / path
+    with suppress(OSError):
+        status = file.lstat()
+        if (stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)) and os.path.realpath(file.parent) == str(
+            file.parent
+        ):
+            return status.st_size
+    return None

@@ -8,6 +8,7 @@ from tempfile import TemporaryDirectory
 from urllib.parse import quote
 
 from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import Git, Repository
 from postroom.runners.workspaces.remotes import default_remote, fetch
 
@@ -20,6 +21,13 @@ def declared_urls(git: Git, tree: str) -> dict[str, str]:
     config = dict(record.partition("\n")[::2] for record in records)
     paths = {key.removesuffix(".path"): path for key, path in config.items() if key.endswith(".path")}
     return {path: config.get(f"{section}.url", "") for section, path in paths.items()}
+
+
+def list_submodules(clone: Clone) -> dict[str, str]:
+    """Map the paths of the submodules in a clone's index to their commits. Of a conflict, our side counts."""
+    records = clone.indexed.records("ls-files", "--stage") if (clone.folder / ".gitmodules").exists() else []
+    entries = (record.split("\t", 1) for record in records if record.startswith(GITLINK))
+    return {path: entry.split()[1] for entry, path in entries if entry[-1] in "02"}
 
 
 def source_of(parent: Repository, path: str) -> Repository:
@@ -51,11 +59,9 @@ def populate(
     urls = declared_urls(parent.source, base) if base else {}
     parent_url = parent.source.config.get(f"remote.{default_remote(parent.source)}.url", parent_url)
     clones = []
-    for record in parent.untrusted.records("ls-files", "--stage"):
-        entry, path = record.split("\t", 1)
-        mode, commit, stage = entry.split()
+    for path, commit in list_submodules(parent).items():
         folder = parent.folder / path
-        if mode != GITLINK or stage not in "02" or folder.resolve() != folder:
+        if folder.resolve() != folder:
             continue
         source = source_of(parent.source, path)
         url = _absolute(urls.get(path, ""), parent_url or str(parent.source.folder))
@@ -71,8 +77,9 @@ def populate(
             warnings += failures
             warnings.append(f"The submodule {path} is empty, because its commit {commit[:10]} is not available.")
             continue
-        clone = Clone(source=source, folder=folder, git_dir=folder / ".git")
+        clone = parent.inner(source=source, folder=folder, git_dir=folder / ".git")
         index = reuse(clone, commit) if reuse else None
+        delete(clone.git_dir)
         clone.create(head=commit, refs=source.refs("refs/heads", "refs/remotes", "refs/tags"))
         clone.check_out(commit, index=index)
         clone.ignore_byproducts()

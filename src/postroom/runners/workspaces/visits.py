@@ -1,6 +1,5 @@
 """Show another commit in a saved workspace for a while, with the environment that setup made. Nothing is saved."""
 
-import shutil
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -32,7 +31,7 @@ class Visits:
     def begin(self, commit: str, *, repeats_setup: bool = False) -> None:
         state = State.read(self.state_file)
         self.clone.reclaim()
-        state.own_head = state.own_head or self.clone.read("HEAD")
+        state.own_head = state.own_head or self.clone.files.read("HEAD") or state.tip
         state.setup = None if repeats_setup else state.setup
         state.write(self.state_file)
         self._switch(state, commit, head=commit)
@@ -47,18 +46,22 @@ class Visits:
 
     def _switch(self, state: State, commit: str, *, head: str) -> None:
         """Move files, index and HEAD, since a check may look at `git status`. What setup made stays."""
-        clone, git_dir = self.clone, self.clone.git_dir
+        clone = self.clone
         with TemporaryDirectory(dir=self.state_file.parent) as scratch:
             snapshot = Snapshot(
-                clone.git, git_dir=git_dir, scratch=Path(scratch), omit=state.omitted, skip=state.generated
+                clone,
+                head=state.tip,
+                scratch=Path(scratch),
+                omit=state.omitted,
+                skip=state.generated,
+                is_temporary=True,
             )
-            changed = clone.git.changes("diff-tree", "-r", snapshot.tree(), commit)
+            changed = snapshot.git.changes("diff-tree", "-r", snapshot.tree(), commit)
             _outwait([clone.folder / path for path in changed])
             kept = state.generated.keys() - changed.keys()
             snapshot.switch(commit, keep={clone.folder / path for path in kept})
-            shutil.copy2(snapshot.index, git_dir / "index.lock")
-        (git_dir / "index.lock").replace(git_dir / "index")
-        (git_dir / "HEAD").write_text(f"{head}\n")
+            clone.adopt_index(snapshot.index)
+        clone.files.write("HEAD", f"{head}\n")
         state.generated = {path: generated.stamp(clone.folder / path) for path in kept}
         state.write(self.state_file)
 

@@ -32,9 +32,14 @@ class Leftover:
 
     def make_way(self, commits: Iterable[str], *, copy: list[str], is_rewritten: bool) -> None:
         """Give up setup's files if these commits are in their way, and delete the copies that are made again."""
+        clone = self.clone
+        tree = self.snapshots[clone.folder].tree()
+        others = [commit for commit in commits if clone.tree_of(commit) != tree]
+        changed = {path for commit in others for path in clone.git.changes("diff-tree", "-r", tree, commit)}
+        for path in changed:  # it may become a submodule, and git would then use the agent's repository in it
+            delete(clone.folder / path / ".git")
         if self.setup and (made := [*self.setup["files"], *self.setup["copies"]]):
-            tree, roots = self.snapshots[self.clone.folder].tree(), tuple(f"{path}/" for path in made)
-            changed = (path for commit in commits for path in self.clone.git.changes("diff-tree", "-r", tree, commit))
+            roots = tuple(f"{path}/" for path in made)
             if (
                 is_rewritten
                 or self.setup["copies"].keys() - set(copy)
@@ -71,6 +76,7 @@ class Leftover:
             self.snapshots = {key: each for key, each in self.snapshots.items() if not key.is_relative_to(clone.folder)}
         delete(clone.folder / ".git")
         delete(clone.git_dir)
+        delete(clone.index)
         return index
 
     def sweep(self) -> list[Path]:
@@ -80,7 +86,7 @@ class Leftover:
         tracked = clone.indexed.records("ls-files", "--", *known) if known else []
         known = [path for path in known if not any(file.startswith(f"{path}/") for file in tracked)]
         ignore(clone.git_dir, known)
-        found = Unstaged().search(clone.source, folder=clone.folder, git_dir=clone.git_dir, tracked=False)
+        found = Unstaged().search(clone, tracked=False)
         for file in set(found.files) - self._kept:
             delete(file)
             self.has_lost_files = True

@@ -20,6 +20,7 @@ from postroom.runners.workspaces import (
     partial,
     remotes,
     rewrites,
+    secret_files,
     setups,
     submodules,
 )
@@ -100,7 +101,9 @@ class Workspace:
 
     @cached_property
     def _clone(self) -> Clone:
-        return Clone(source=self._source, folder=self.folder, git_dir=self._metadata / "git")
+        return Clone(
+            source=self._source, folder=self.folder, git_dir=self._metadata / "git", indexes=self._metadata / "indexes"
+        )
 
     @cached_property
     def visits(self) -> Visits:
@@ -164,24 +167,25 @@ class Workspace:
                 lfs.download(self._fetcher, name, [start, *lines.values()])
         if leftover:
             self._state_file.unlink()  # from here on, the folder holds no work
-            leftover.make_way([start, *lines.values()], copy=copy, is_rewritten=bool(stale))
+            leftover.make_way(
+                [start, *lines.values(), *(each.tip for each in stale)], copy=copy, is_rewritten=bool(stale)
+            )
         index = leftover.switch(clone, start) if leftover else None
         clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, settings=self._settings, committer=self._committer)
         clone.check_out(start, index=index)
         notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
         if stale:
             clone.settle()
-            start, refs = clone.untrusted.resolve("HEAD"), source.refs(*SHARED_REFS)
+            start, refs = clone.files.refs().head, source.refs(*SHARED_REFS)
         conflict = None
         if lines:
             conflict = self._merge(lines, warnings)
-            start = clone.untrusted.resolve("HEAD")
-        state = State(base=base, start=start, tip=start, refs=refs)
+            start = clone.files.refs().head
+        state = State(base=base, start=start, tip=start, refs=refs, merged=list(lines.values()))
         self._furnish(state, leftover, copy=copy, warnings=warnings)
         state.write(self._state_file)
-        fork = base if start == base else clone.git.query("merge-base", base, start) or base
         notice = "" if is_merged else " ".join(dict.fromkeys(notices))
-        return Prepared(start, fork, conflict, list(dict.fromkeys(warnings)), notice, base)
+        return Prepared(start, clone.fork(base, start), conflict, list(dict.fromkeys(warnings)), notice, base)
 
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""
@@ -219,8 +223,9 @@ class Workspace:
 
         With `keep_edits`, its changes to tracked files count as work.
         """
-        state, git_dir = self._load(), self._clone.git_dir
-        found = generated.Unstaged().search(self._source, folder=self.folder, git_dir=git_dir, tracked=not keep_edits)
+        state = self._load()
+        self._clone.reclaim()
+        found = generated.Unstaged().search(self._clone, tracked=not keep_edits)
         state.environments = sorted({*state.environments, *self._relative(found.environments)})
         omitted = tuple(f"{path}/" for path in state.omitted)
         paths = self._relative(found.files) - state.generated.keys()
@@ -229,6 +234,17 @@ class Workspace:
         state.in_command = False
         state.write(self._state_file)
         return new
+
+    def ignored_files(self, since_ns: int) -> list[str]:
+        """Return the ignored files that were modified since a time, without copies, installed packages and caches."""
+        return generated.list_ignored(self._clone, since_ns=since_ns, omit=self._load().omitted)
+
+    def secrets(self, warnings: list[str]) -> dict[str, str]:
+        """Return the secrets in the copied and decrypted files, each with its source. Call this after `prepare`."""
+        state = State.read(self._state_file)
+        return secret_files.read(
+            self._source, copied=state.copied, commits=[state.start, *state.merged], warnings=warnings
+        )
 
     def save(self, message: str, author: str) -> Saved:
         """Commit what is uncommitted and advance the branch. Idempotent; end the agent's processes first."""
@@ -271,6 +287,7 @@ class Workspace:
             with suppress(FileNotFoundError):
                 lines = (directory / "info/alternates").read_text().splitlines()
                 objects += {(directory / line).resolve() for line in lines} - set(objects)
+        objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
         return Mounts(
             writable=[self.folder, self._clone.git_dir], read_only=[path for path in objects if path.exists()]
         )
@@ -289,27 +306,33 @@ class Workspace:
         """Yield a git that has the tree of the current files, the base, and that tree."""
         state, clone = State.read(self._state_file), self._clone
         with TemporaryDirectory() as scratch:
-            Path(scratch, "info").mkdir()
-            Path(scratch, "info/alternates").write_text(f"{clone.git_dir / 'objects'}\n")
-            git = clone.git.using(GIT_OBJECT_DIRECTORY=scratch)
-            skip = generated.untouched(self.folder, state.generated)
-            files = Snapshot(git, git_dir=clone.git_dir, scratch=Path(scratch), omit=state.omitted, skip=skip)
-            base = git.query("merge-base", state.base, state.tip) or state.base
-            yield git, base, state.tip if state.own_head else files.tree()
+            base, skip = clone.fork(state.base, state.tip), generated.untouched(self.folder, state.generated)
+            if state.own_head:
+                yield clone.source, base, state.tip
+                return
+            files = Snapshot(
+                clone, head=state.tip, scratch=Path(scratch), omit=state.omitted, skip=skip, is_temporary=True
+            )
+            files.apply_filters(saved=state.tip, base=state.base)
+            yield clone.source.using(GIT_OBJECT_DIRECTORY=scratch), base, files.tree()
 
     def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, Saver]:
         state, clone = self._load(), self._clone
+        if not clone.index.exists():
+            self._take_over(state)
         if not self.folder.exists() or not any(self.folder.iterdir()):
             state.warnings.append(f"{self.folder} had vanished; only committed work is saved.")
             self.folder.mkdir(exist_ok=True)
             clone.reclaim()
             if state.own_head:
-                (clone.git_dir / "HEAD").write_text(f"{state.own_head}\n")
+                clone.files.write("HEAD", f"{state.own_head}\n")
                 state.own_head = ""
-            head = clone.untrusted.resolve("HEAD") or state.tip
-            clone.export(head)
+            try:
+                clone.intake.take(head := clone.files.refs().head or state.tip)
+            except GitError:  # the save reports this
+                head = state.tip
             clone.check_out(head)
-            (clone.git_dir / "MERGE_HEAD").unlink(missing_ok=True)
+            delete(clone.git_dir / "MERGE_HEAD")
         elif state.own_head:
             self.visits.end()
             state = self._load()
@@ -328,6 +351,16 @@ class Workspace:
             scratch=self._scratch,
         )
         return saver.save(advance=advance), saver
+
+    def _take_over(self, state: State) -> None:
+        """Continue a workspace of release 0.4 or before, which kept Postroom's index and commits among the agent's."""
+        clone = self._clone
+        clone.reclaim()
+        for commit in (state.start, state.tip, *state.snapshots.values()):
+            with suppress(GitError):  # some belong to submodules
+                clone.intake.take(commit)
+        clone.index.parent.mkdir(exist_ok=True)
+        clone.source.using(GIT_INDEX_FILE=str(clone.index))("read-tree", state.tip)
 
     def _save_rest(self) -> tuple[list[str], Saver]:
         """Save what has changed since the last save to other branches, and return the new warnings."""
@@ -383,7 +416,8 @@ class Workspace:
             clone, base=state.base, warnings=warnings, credentials=self._credentials, reuse=reuse
         )
         for inner in found:
-            state.known += [inner.read("HEAD"), *inner.untrusted.refs().values()]
+            refs = inner.files.refs()
+            state.known += [refs.head, *refs.named.values()]
             state.objects.append(str(inner.source.git_dir / "objects"))
         if leftover:
             state.environments = sorted(self._relative(leftover.sweep()))
@@ -397,7 +431,7 @@ class Workspace:
         return {str(path.relative_to(self.folder)) for path in paths}
 
     def _merge(self, commits: dict[str, str], warnings: list[str]) -> str | None:
-        git = self._clone.git.using(GIT_DIR=str(self._clone.git_dir)).by(_AUTHOR)  # no agent has been here yet
+        git = self._clone.as_new(_AUTHOR)
         conflict = None
         for name, commit in commits.items():
             if conflict:

@@ -1,0 +1,28 @@
+"""Give a clone hooks of its own, so that nothing installs one in a folder of the user."""
+
+import os
+import shutil
+from contextlib import suppress
+from pathlib import Path
+
+from postroom.runners.workspaces.git import Repository
+
+
+def provide(source: Repository, git_dir: Path, *, copy: bool) -> str | None:
+    """Make the folder for hooks, with copies of the user's if asked. Return the clone's `core.hooksPath`.
+
+    That is set only if the user has set it, since `pre-commit install` refuses any value.
+    """
+    own, setting = git_dir / "hooks", source.config.get("core.hookspath")
+    own.mkdir(exist_ok=True)
+    path = os.path.expanduser(setting or "")
+    if path and os.path.normpath(path).split(os.sep)[0] not in ("", "..", ".git"):
+        return setting  # among the project's files, so it names the workspace's own
+    theirs = source.folder / path if path else source.git_dir / "hooks"
+    if copy:
+        with suppress(OSError):  # there may be none, or a broken link among them
+            shutil.copytree(
+                theirs, own, ignore=shutil.ignore_patterns("*.sample"), dirs_exist_ok=True, copy_function=shutil.copy
+            )
+        own.chmod(0o755)
+    return None if setting is None else str(own)
