@@ -11,7 +11,7 @@ from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import Progress, Report, Run
 from postroom.runners.programs import program_for
-from postroom.runners.redaction import Redactor
+from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.trial.model import Failure
 
@@ -21,7 +21,8 @@ MAX_SUMMARY = 60_000
 class Reports:
     """Only a supervisor's report ends a run's attempt."""
 
-    def __init__(self, scheduler: Scheduler) -> None:
+    def __init__(self, scheduler: Scheduler, secrets: RunSecrets) -> None:
+        self._secrets = secrets
         self.scheduler = scheduler
         self.store = scheduler.store
         self.todos = scheduler.todos
@@ -103,7 +104,8 @@ class Reports:
     async def _propose(self, run: RunScope, outcome: Outcome) -> PostroomError | None:
         if outcome.id != run.todo_id:
             return Forbidden(f"this run may report only on todo {run.todo_id}")
-        redactor = Redactor(self.scheduler.environment(run.runner).secrets)
+        [stored] = await self.store.find("get", id=run.id)
+        redactor = await self._secrets.redactor(stored)
         redacted = {"note": redactor.text(outcome.note), "result": redactor.value(outcome.result)}
         if await self.store.propose(run.id, outcome.model_copy(update=redacted)):
             return None

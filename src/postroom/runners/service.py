@@ -28,6 +28,7 @@ from postroom.runners.model import (
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.redaction import Redactor
 from postroom.runners.reports import Reports
+from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.authorship import Authorship
@@ -58,7 +59,8 @@ class Runners:
         self._store = self._scheduler.store
         self._blocking = blocking
         self._file = settings.config
-        self.reports = Reports(self._scheduler)
+        self._secrets = RunSecrets(self._scheduler)
+        self.reports = Reports(self._scheduler, self._secrets)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose
 
@@ -139,27 +141,26 @@ class Runners:
         self._scheduler.announce(run.runner, "stopping", id)
         return run
 
-    def manner_of(self, runs: Sequence[Run], *, message: str, searches: bool) -> Manner:
+    async def manner_of(self, runs: Sequence[Run], *, message: str, searches: bool) -> Manner:
         """Return how the present settings want the commits of a todo's runs published. The newest comes first."""
         run = runs[0]
         member = self._scheduler.fleet.members.get(run.runner)
         settings = member.settings.model_dump(include={"author", "sign", "sign_off"}) if member else {}
         scanner = member.settings.secret_scanner if member else ""
+        redactor = await self.redactor(run)
         return Manner(
-            message=self.redactor(run).text(message),  # it may be an issue's title, which no commit had
+            message=redactor.text(message),  # it may be an issue's title, which no commit had
             authorship=Authorship(programs=list_authors(runs), **settings),
-            search=Search(secrets=self._secrets(run), scanner=scanner) if searches else None,
+            search=Search(secrets=redactor.secrets, scanner=scanner) if searches else None,
         )
 
     async def replace_commit(self, run: Run, commit: str) -> None:
         """Record the published form of a run's commit, which has the same files. Other machines can fetch only that."""
         await self.db.run("runners.replace_commit", id=run.id, commit=commit)
 
-    def redactor(self, run: Run) -> Redactor:
-        return Redactor(self._secrets(run))
-
-    def _secrets(self, run: Run) -> list[str]:
-        return self._scheduler.environment(run.runner).secrets
+    async def redactor(self, run: Run) -> Redactor:
+        """Return what removes the secrets that a run was given."""
+        return await self._secrets.redactor(run)
 
     def read_task(self, run: Run) -> str:
         """Return what the agent was told at first, if that is on this machine."""
@@ -180,6 +181,7 @@ class Runners:
             return log.read(SHOWN_LOG).decode(errors="replace")
 
     async def _decide(self, runner: Runner, todo: Todo) -> StartDecision:
+        await self._secrets.note_copies(runner)
         return await self.before_start(runner, todo) if self.before_start else StartDecision()
 
     def learn_secrets(self, values: Mapping[str, Any]) -> None:

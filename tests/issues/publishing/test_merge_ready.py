@@ -10,7 +10,9 @@ import pytest
 from issues.publishing.project import settle
 from postroom.errors import Conflict
 from postroom.issues.publishing.effects import DAEMON
+from postroom.server.pages.diff import read_changes
 from requirements import require
+from runners.repositories import sh
 from runners.test_leaks import TOKEN
 from standins.forges.driver import git
 from standins.forges.gitea import write_key
@@ -93,11 +95,35 @@ async def test_a_key_with_a_passphrase_is_named_and_loses_no_work(project, hoste
 @one_forge
 async def test_a_secret_goes_back_to_the_agent_and_leaves_the_history(project, hosted):
     await project.configure(runner={"environment": {"SHOP_API_KEY": "made-up-key-1234"}})
-    script = "if grep -q 'secret of this machine in .env'; then rm .env; else echo $SHOP_API_KEY > .env; fi; touch a"
+    script = "if grep -q 'the variable SHOP_API_KEY in .env'; then rm .env; else echo $SHOP_API_KEY > .env; fi; touch a"
     await project.work(script)
     [pull] = hosted.pulls()
     assert "made-up" not in git(hosted.folder, "log", "--all", "--patch")
     assert ("An intermediate commit had a secret" in pull.body, log(project, pull.head)) == (True, "Fix the cart")
+
+
+@one_forge
+@pytest.mark.parametrize("kind", ["copied", "encrypted"])
+async def test_a_password_from_a_file_is_held_and_redacted(project, hosted, kind):
+    (project.folder / ".env").write_text("DEBUG=true\nHOST=localhost\nDB_PASSWORD=tr0ub4dor\n")
+    if kind == "copied":
+        await project.configure(runner={"copy": [".env"]})
+    else:
+        require("git-crypt")
+        sh(project.folder, "git-crypt init; commit .gitattributes '.env filter=git-crypt'")
+        sh(project.folder, "git add .env; git commit -m settings")
+        git(project.folder, "push", str(hosted.folder), "HEAD")
+    tell = complete(summary="The password is tr0ub4dor, on localhost.")
+    await project.add(f"tail -1 .env | tee .env.example; echo DEBUG=true localhost > README{tell}")
+    await settle(project.post)
+    [comment], [run] = project.comments(), await project.state.runners.list_runs()
+    assert (list(hosted.branches()), "README" in comment) == (["main"], False)
+    assert "the value of DB_PASSWORD from .env in .env.example" in comment
+    page = read_changes(run, await project.state.runners.redactor(run))
+    assert "tr0ub4dor" not in f"{comment}{run}{page}{await project.state.runners.read_log(run.id)}"
+    await project.state.board.release(DAEMON, f"{hosted.name}#1")
+    await settle(project.post)
+    assert "The password is [redacted], on localhost." in hosted.pulls()[0].body
 
 
 @one_forge

@@ -189,7 +189,7 @@ class Publisher:
                 issue=origin.item,
                 is_update=bool(pull),
                 published=await state.published_commits(self._todos.db, origin.source, origin.subject),
-                manner=self._runners.manner_of(work.runs, message=message, searches=hold not in released),
+                manner=await self._runners.manner_of(work.runs, message=message, searches=hold not in released),
             )
         except Leaked as leak:
             rest = f" and {len(leak.found) - MAX_LEAKS} more" if leak.found[MAX_LEAKS:] else ""

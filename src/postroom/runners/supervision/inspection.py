@@ -74,7 +74,8 @@ class Inspector:
         published = [each for each in steps.job.published if git.resolve(each) and git.contains(head, each)]
         published = git("merge-base", "--independent", str(steps.seen.base_commit), *published).split()
         whole = git.by("postroom").commit(head, published, "All changes")
-        leaks = Search(secrets=steps.secrets, scanner=steps.job.secret_scanner).find(git, whole, published=published)
+        search = Search(secrets=steps.redactor.secrets, scanner=steps.job.secret_scanner)
+        leaks = search.find(git, whole, published=published)
         advice = "Nothing is pushed while it is there. Remove it from the files; Postroom cleans the history."
         return [f"Your change has {each.what}. {advice}\n{each.report}".strip() for each in leaks[:20]]
 

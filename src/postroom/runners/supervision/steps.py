@@ -64,8 +64,8 @@ class Steps:
             attachments=self._attachments,
             is_sandboxed=job.sandbox,
         )
-        self.secrets = [*environment.secrets, job.token]
-        self.redactor = Redactor(self.secrets)
+        self.redactor = Redactor(environment.secrets)
+        self.redactor.learn({job.token: "the run's token"})
         self.workspace = Workspace(
             repository=job.repository,
             folder=job.workspace,
@@ -110,6 +110,7 @@ class Steps:
         prepared = self.workspace.prepare(
             merge=job.merge, inherited=job.inherited, published=job.published, is_merged=job.is_merged
         )
+        self.redactor.learn(self.workspace.secrets(prepared.warnings))
         self.warn(prepared.warnings)
         self._follow_project(prepared.base)
         if job.wrapper:

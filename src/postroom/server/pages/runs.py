@@ -93,7 +93,7 @@ async def show_transcript(view: Visit, id: Id, offset: Offset = None, before: Of
 async def show_diff(view: Visit, id: Id) -> Response:
     """Show the changes against the base. The page is not live, because each diff scans the whole workspace."""
     run = await view.services.runners.get(id)
-    changes = await asyncio.to_thread(read_changes, run, view.services.runners.redactor(run))
+    changes = await asyncio.to_thread(read_changes, run, await view.services.runners.redactor(run))
     return await _show(view, run, "diff", changes=changes, limit=MAX_DIFF_BYTES, still=True)
 
 
