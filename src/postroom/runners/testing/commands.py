@@ -9,14 +9,16 @@ from postroom.runners.testing.files import read_settings
 from postroom.runners.testing.runners import MOCHA, NODE, PYTEST, Runner
 from postroom.runners.testing.steps import Step, parse, walk
 
-_MAY_TEST = re.compile(r"(?<![\w.-])(py\.?test|vitest|jest|_?mocha|mvnw?|gradlew?|--test|tox|nox)(?![\w./-])|\.sh\b")
-_NEVER_TESTS = re.compile(r"echo|printf|rm|rimraf|mkdir|pip3?|install|add|sync")
+_MAY_TEST = re.compile(
+    r"(?<![\w.-])(py\.?test|vitest|jest|_?mocha|mvnw?|gradlew?|--test|tox|nox)(?![\w./-])|^(make|just) .*\btest"
+)
+_NEVER_TESTS = re.compile(r"echo|printf|rm|rimraf|mkdir|cp|export|source|\.|pip3?|install|add|sync")
 _STOPS = re.compile(r"""(?<![\w-])(-[vqs]*x[vqs]*|--(exitfirst|maxfail|sw|stepwise))\b(?![ =]0)""")
 _BAILS = re.compile(r"""(?<![\w-])(-b\b|(--)?bail\b(?!["']?[ =:]+(0|false)))""")
 _MEASURES = re.compile(r"--cov\b|--coverage\b(?!\S*=false)|collectCoverage\b|\benabled\b|\b(c8|nyc) |-test-coverage")
 _THRESHOLD = re.compile(r"(?i)fail.under|threshold|check.?coverage|\b100\b|\b(lines|branches|functions|statements)\b")
 _COVERAGE_CHECK = re.compile(r"--(100|check-coverage)(=.*)?")
-_MOCHA_NAMES_TESTS = re.compile(r"""(?m)(?<![\w'"-])["']?spec["']? *:|--spec\b|^[\w./*]*/[\w./*]*$""")
+_MOCHA_NAMES_TESTS = re.compile(r"""(?<![\w'"-])["']?spec["']? *:""")
 _AS_FILE_OPTIONS = 'set -- && for file in {files}; do set -- "$@" --file "$file"; done'
 _JAVA = re.compile(
     r"(sh )?(\S*/)?(mvnw?|gradlew?)( (clean|test|-[Bqo]|--(batch-mode|quiet|offline|no-daemon|continue)))+"
@@ -25,6 +27,7 @@ _JAVA_EXTRAS = re.compile(r"<phase>test<|skipAfterFailure|finalizedBy|failFast")
 _ADDED = [
     r"""\b(PYTEST_ADDOPTS|NODE_OPTIONS)="\$\1 [^"]*\{report\}[^"]*" """,
     *(f" {re.escape(each.report)}" for each in (runners.VITEST, runners.JEST, MOCHA, NODE)),
+    r" --test-reporter=junit --test-reporter-destination=\{report\} --test-reporter-destination=stdout",
     r" (--json|--(test-)?reporter[= ][jx]unit|-R xunit)(?= )(?=[^&;|]*\{report\})",
     r"""( |(?<=["']))(-[\w.-]+[= ]|> ?)(["']?)(\w+[=:])?\{report\}\3(?![\w./])""",
 ]
@@ -73,6 +76,8 @@ def is_runner_alone(command: str, folder: Path) -> bool:
         test = _find_test(steps)
         if not (test and test.runner) or test is not every[-1] or not _is_exact(steps, test):
             return False
+        if not all(step.inner or "{report}" not in step.text or _is_no_test(step) for step in every[:-1]):
+            return False  # it might write the report, and fail before the runner starts
         settings = f"{test.text}\n{runners.read_configuration(test.runner, test.words, folder)}"
     except ValueError:
         return False
@@ -83,12 +88,18 @@ def is_runner_alone(command: str, folder: Path) -> bool:
 
 def _find_test(steps: Sequence[Step]) -> Step | None:
     """Return the call of a test runner, if there is exactly one."""
-    found = [
-        step
-        for step in walk(steps)
-        if step.runner or not (step.inner or _NEVER_TESTS.fullmatch(step.program) or not _MAY_TEST.search(step.text))
-    ]
+    found = [step for step in walk(steps) if step.runner or _may_test(step)]
     return found[0] if len(found) == 1 and found[0].runner else None
+
+
+def _may_test(step: Step) -> bool:
+    return not (step.inner or _is_no_test(step)) and bool(
+        _MAY_TEST.search(" ".join(step.words[step.at :]) or step.text)
+    )
+
+
+def _is_no_test(step: Step) -> bool:
+    return bool(_NEVER_TESTS.fullmatch(step.program)) or scripts.only_lints(step.program)
 
 
 def _leads_to(step: Step, test: Step) -> bool:
@@ -108,35 +119,49 @@ def _report_in_step(step: Step, test: Step, runner: Runner) -> str:
     """A script is replaced by its steps only as a last resort, since the check would miss later changes to it."""
     if step is test:
         return " ".join(_add_report(test.words, test.at, runner))
+    options = runners.report_options(runner, test.words[test.at :])
     if runner.variable and runner.variable not in test.text:
-        return f'{runner.variable}="${runner.variable} {runner.report}" {step.text}'
-    if runner is not NODE and (arguments := _forward(step, test, runner.report)):
-        return f"{step.text} {arguments}"
+        return f'{runner.variable}="${runner.variable} {options}" {step.text}'
+    if runner is not NODE and (arguments := _forward(step, test, options)):
+        return f"{_with_run(step)} {arguments}"
     is_measured = any(shell.program(word) in ("c8", "nyc") for word in step.words)
     return _report_in_chain(step.inner, test, runner) if step.is_exact and not is_measured else ""
 
 
 def _add_report(words: Sequence[str], at: int, runner: Runner) -> list[str]:
-    place = words.index("--test", at) + 1 if runner is NODE else len(words)  # Node's options precede the files
-    return [*words[:place], runner.report, *words[place:]]
+    """Node's options precede the files, and it pairs reporters with destinations by their order."""
+    place = len(words)
+    if runner is NODE:
+        first = next(index for index in range(at, place) if re.match("--test($|-reporter)", words[index]))
+        place = first + (words[first] == "--test")
+    return [*words[:place], runners.report_options(runner, words[at:]), *words[place:]]
 
 
-def _forward(step: Step, test: Step, options: str) -> str:
+def _forward(step: Step, test: Step, options: str, *, is_nested: bool = False) -> str:
     """Return the arguments with which a script passes options on to the runner, or "" if it cannot."""
     if step is test:
         return options
-    if step.receiver is None or not (arguments := step.inner and _forward(step.inner[step.receiver], test, options)):
+    if step.receiver is None or not (arguments := _forward(step.inner[step.receiver], test, options, is_nested=True)):
+        return ""
+    if is_nested and _with_run(step) != step.text:
         return ""
     if step.program != "npm":  # the others differ by version in what they do with `--`
         return "" if arguments.startswith("-- ") else arguments
     return arguments if "--" in step.words[step.at :] else f"-- {arguments}"
 
 
+def _with_run(step: Step) -> str:
+    """Before version 9, `pnpm test` refuses options that `pnpm run test` passes on."""
+    if step.program == "pnpm" and step.words[step.at + 1] == "test":
+        return " ".join([*step.words[: step.at + 1], "run", *step.words[step.at + 1 :]])
+    return step.text
+
+
 def _only(steps: Sequence[Step], test: Step, runner: Runner, configuration: str) -> str:
     before = _preparation(steps, test)
     if not _is_exact(steps, test) or any(step.program in ("cd", "pushd") for step in before):
         return ""
-    words = _add_report([*_without_threshold(test.words[: test.at]), *_without_tests(test, runner)], 0, runner)
+    words = [*_without_threshold(test.words[: test.at]), *_add_report(_without_tests(test, runner), 0, runner)]
     words += [
         option for pattern, option in runner.overrides.items() if re.search(pattern, f"{test.text} {configuration}")
     ]

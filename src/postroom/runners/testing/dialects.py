@@ -1,7 +1,8 @@
 """What the entries of JUnit XML mean, by the runner that wrote them."""
 
 import re
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Sequence
 from typing import Literal
 
 from postroom.runners.testing import text
@@ -12,6 +13,7 @@ from postroom.runners.testing.paths import Paths
 _PYTEST_STOPPED = re.compile(r"(?m)^!+ .*(stopping after|Interrupt|Exit\b)|^INTERNALERROR>|maximum crashed workers")
 _PYTEST_ENDED = re.compile(r"(?m)^(FAILED|ERROR) |\d (failed|errors?)\b.* in \d")
 _MOCHA_HOOK = re.compile(r'"(before|after) (all|each)" hook')
+_NODE_FAILURE = re.compile(r"(?m)^✖ (.*) \([\d.]+ms\)((?:\n .*)*)")
 _SCRIPT = re.compile(r"\.[cm]?[jt]sx?$")
 _JAVA_HOOKS = ("", "initializationError", "executionError", "classMethod")
 
@@ -53,7 +55,7 @@ def interpret(document: Document, found: Builder) -> Report:
 
 def _recognize(document: Document) -> Callable[[Document, Builder], Report]:
     name = document.root.get("name", "")
-    first = document.entries[0] if document.entries else Entry((), "", "", "", {})
+    first = document.entries[0] if document.entries else Entry((), "", "", "", "", {})
     if "tests" in document.totals:
         return _node
     if name == "Mocha Tests":
@@ -99,14 +101,36 @@ def _pytest(document: Document, found: Builder) -> Report:
 
 
 def _vitest(document: Document, found: Builder) -> Report:
+    """Vitest reports a test that never started as passed in no time. Only its output has the true counts."""
+    files, tests = (_read_summary(label, found.output) for label in ("Test Files", "Tests"))
+    passed = sum(not entry.marks for entry in document.entries)
+    has_failure = any(_judge(entry)[0] == "failed" for entry in document.entries)
+    is_in_doubt = tests["passed"] + tests["expected fail"] < passed if tests else has_failure
+    is_partial = any(2 * each["total"] > each.total() for each in (files, tests))
+    suites = {(entry.classname, entry.name.rpartition(" > ")[0]) for entry in document.entries}
     for entry in document.entries:
         outcome, mark = _judge(entry)
         file = found.paths.of_path(entry.classname)
-        if mark.tag and entry.name == entry.classname:
+        if outcome == "passed" and entry.time == "0" and is_in_doubt:
+            is_partial = True
+        elif mark.tag and entry.name == entry.classname:
             found.add(file, file, "unloaded", _describe(mark))
+        elif entry.classname == "vitest unhandled errors":
+            found.add("", entry.name, "error", _describe(mark))
         else:
-            found.add(file, entry.name, outcome, _describe(mark))
-    return found.report(is_partial=False)
+            is_hook = mark.tag and (entry.classname, entry.name) in suites
+            found.add(file, entry.name, "error" if is_hook else outcome, _describe(mark))
+    if re.search(r"(?m)^ +Errors +\d+ error", found.output) and document.root.get("errors") == "0":
+        found.add("", "Unhandled error", "error", text.message("", found.output.partition("Unhandled Errors")[2]))
+    return found.report(is_partial=is_partial)
+
+
+def _read_summary(label: str, output: str) -> Counter[str]:
+    """Read the last line like `Tests  1 failed | 4 passed (8)`."""
+    for counts, total in re.findall(rf"(?m)^ +{label}  (.*) \((\d{{1,9}})\)$", output)[-1:]:
+        parts = re.findall(r"(\d{1,9}) ([a-z ]*[a-z])", counts)
+        return Counter({"total": int(total)} | {word: int(count) for count, word in parts})
+    return Counter()
 
 
 def _mocha(document: Document, found: Builder) -> Report:
@@ -125,18 +149,43 @@ def _node(document: Document, found: Builder) -> Report:
     for entry in document.entries:
         outcome, mark = _judge(entry)
         file = found.paths.of_path(entry.file)
-        message = text.message(mark.reason, mark.trace.split("  cause: ", 1)[-1]) if mark.tag else ""
-        function = " > ".join([*entry.suites, entry.name]).replace("&quot;", '"')  # Node escapes it twice
+        path = found.paths.of_path(entry.name) if not entry.suites and _SCRIPT.search(entry.name) else ""
+        is_file = path and (entry.name.startswith("/") or path == file or path in found.paths.tracked)
+        if is_file and mark.tag:
+            before, is_shown, _ = found.output.partition(f"✖ {entry.name} (")
+            printed = re.split(r"(?m)^ *[✔✖▶].*", before)[-1] if is_shown else ""
+            found.add(path, path, "unloaded", text.message("", printed.strip() or mark.reason))
+            continue
         if "skipped" in entry.marks:  # a todo may fail
             outcome = "skipped"
         elif mark.type in ("hookFailed", "cancelledByParent"):
             outcome = "error"
-        path = found.paths.of_path(entry.name) if not entry.suites and _SCRIPT.search(entry.name) else ""
-        if path and (entry.name.startswith("/") or path == file or path in found.paths.tracked):
-            found.add(path, path, "unloaded" if mark.tag else outcome, message)
-        else:
-            found.add(file, function, outcome, message)
-    return found.report(is_partial=False)
+        message = mark.tag and text.message(mark.reason, mark.trace.partition("\n  cause: ")[2])
+        found.add(path if is_file else file, path if is_file else _join([*entry.suites, entry.name]), outcome, message)
+    _add_failed_suites(document, found)
+    return found.report(is_partial="✖" in found.output and "✖ failing tests:" not in found.output)
+
+
+def _add_failed_suites(document: Document, found: Builder) -> None:
+    """Node's report leaves out that a suite, or a test with subtests, failed by itself. Its output lists these."""
+    failed = [entry for entry in document.entries if entry.marks.keys() == {"failure"}]
+    listed = dict(_NODE_FAILURE.findall(found.output.partition("✖ failing tests:")[2]))
+    for entry in failed:
+        listed.pop(_join([entry.name]), None)
+    count = len(found.cases)
+    for entry in document.entries if listed else []:
+        for depth, name in enumerate(entry.suites, 1):
+            if (trace := listed.pop(_join([name]), None)) is not None:
+                file = found.paths.of_path(entry.file)
+                found.add(file, _join(entry.suites[:depth]), "error", text.message("", trace))
+    around = {entry.suites[: depth + 1] for entry in failed for depth in range(len(entry.suites))}
+    explained = len(failed) + len(around)
+    if len(found.cases) == count and document.totals.get("fail", 0) + document.totals.get("cancelled", 0) > explained:
+        found.add("", "A test with subtests", "error", "It failed, and the report does not name it.")
+
+
+def _join(names: Sequence[str]) -> str:
+    return " > ".join(names).replace("&quot;", '"')  # Node 20 escapes it twice
 
 
 def _java(document: Document, found: Builder) -> Report:

@@ -20,7 +20,7 @@ def interpret(data: bytes, found: Builder) -> Report:
         file = found.paths.of_path(_get(suite, "name", str))
         tests = _get(suite, "assertionResults", list)
         outcomes = [_add_test(test, file, found) for test in tests]
-        _, has_failed, problem = str(suite.get("message", "")).rpartition(_SUITE_FAILED)
+        _, has_failed, problem = _get(suite, "message", str).rpartition(_SUITE_FAILED)
         if suite.get("status") == "failed" and (has_failed or not {"failed", "error"} & set(outcomes)):
             found.add(file, file, "error" if tests else "unloaded", text.message("", problem))
         if len(found.cases) + len(found.unloaded) > MAX_TESTS:
@@ -29,9 +29,9 @@ def interpret(data: bytes, found: Builder) -> Report:
 
 
 def _add_test(test: Any, file: str, found: Builder) -> Outcome:
-    function = " > ".join(map(str, [*_get(test, "ancestorTitles", list), _get(test, "title", str)]))
+    function = " > ".join([*_texts(test, "ancestorTitles"), _get(test, "title", str)])
     outcome = _OUTCOMES.get(_get(test, "status", str), "skipped")
-    trace = "\n".join(map(str, _get(test, "failureMessages", list))) if outcome == "failed" else ""
+    trace = "\n".join(_texts(test, "failureMessages")) if outcome == "failed" else ""
     if "at _callCircusHook " in trace:
         outcome = "error"
     elif outcome == "passed" and test.get("failing"):
@@ -53,6 +53,10 @@ def _parse(data: bytes) -> Any:
         raise BadReport("it is cut off" if is_cut else "it is not valid JSON") from None
     except ValueError:
         raise BadReport("it is not valid JSON") from None
+
+
+def _texts(table: Any, key: str) -> list[str]:
+    return [each for each in _get(table, key, list) if isinstance(each, str)]
 
 
 def _get(table: Any, key: str, kind: type) -> Any:

@@ -2,6 +2,7 @@
 
 import codecs
 import re
+from collections.abc import Iterator
 from typing import NamedTuple, NoReturn
 from xml.parsers import expat
 
@@ -9,16 +10,18 @@ from postroom.runners.testing import text
 from postroom.runners.testing.model import BadReport
 
 MAX_TESTS = 200_000
-MAX_DEPTH = 64
+MAX_DEPTH = 32
 MAX_NODES = 2_000_000
 """Elements and attributes."""
 MAX_TAG_MB = 4
+MAX_REPEATED = 32_000_000
+"""The characters of suites' names, counted for each test in them."""
 
 _CHUNK = 1024 * 1024
 _MARKS = ("failure", "error", "skipped")
-_CONTROLS = bytes(range(32)).translate(None, b"\t\n\r\x1b")
-_ESCAPE = "\U0010fffd"
-"""Stands for the escape character, which runners write although XML forbids it."""
+_CONTROLS = bytes(range(32)).translate(None, b"\t\n\r\x1b") + b"\x7f"
+_ALLOWED = bytes.maketrans(_CONTROLS + b"\x1b", b"?" * len(_CONTROLS) + b"\x7f")
+"""Runners write the escape character although XML forbids it. While the report is parsed, DEL stands for it."""
 _FORBIDDEN = re.compile(
     rb"&#(?:x0*(?:[0-8bcef]|1[\da-f]|d[89a-f][\da-f]{2}|fff[ef])|0*(?:[0-8]|1[124-9]|2\d|3[01]|5[5-7]\d{3}));"
     rb"|\xef\xbf[\xbe\xbf]",
@@ -47,6 +50,7 @@ class Entry(NamedTuple):
     classname: str
     name: str
     file: str
+    time: str
     marks: dict[str, Mark]
     """The first of each tag."""
 
@@ -62,10 +66,11 @@ class Document:
         self._suites: tuple[str, ...] = ()
         self._marks: dict[str, Mark] = {}
         self._text: list[str] = []
-        self._nodes = 0
+        self._nodes = self._repeated = 0
         self._parse(_repair(data))
 
-    def _parse(self, data: bytes) -> None:
+    def _parse(self, chunks: Iterator[bytes]) -> None:
+        size = 0
         parser = expat.ParserCreate("utf-8")
         parser.buffer_text = True
         parser.StartDoctypeDeclHandler = _refuse_doctype
@@ -74,19 +79,18 @@ class Document:
         parser.CharacterDataHandler = self._text.append
         parser.CommentHandler = self._comment
         try:
-            for start in range(0, len(data), _CHUNK):
-                if start - parser.CurrentByteIndex > MAX_TAG_MB * _CHUNK:
+            for chunk in chunks:
+                if size - parser.CurrentByteIndex > MAX_TAG_MB * _CHUNK:
                     raise BadReport(f"it has a tag larger than {MAX_TAG_MB} MB")
-                parser.Parse(data[start : start + _CHUNK])
+                parser.Parse(chunk)
+                size += len(chunk)
             parser.Parse(b"", True)
         except expat.ExpatError as error:
             is_cut = expat.errors.messages[error.code] in _CUT_OFF
             raise BadReport("it is cut off" if is_cut else "it is not valid XML") from None
 
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
-        self._nodes += 1 + len(attributes)
-        if self._nodes > MAX_NODES:
-            raise BadReport(f"it has more than {MAX_NODES:,} elements and attributes")
+        self._count(1 + len(attributes))
         if len(self._open) >= MAX_DEPTH:
             raise BadReport(f"it is nested more than {MAX_DEPTH} levels deep")
         if not self._open:
@@ -105,30 +109,41 @@ class Document:
         elif tag == "testcase":
             if len(self.entries) >= MAX_TESTS:
                 raise BadReport(f"it has more than {MAX_TESTS:,} tests")
-            classname, name, file = (_restore(attributes.get(key, "")) for key in ("classname", "name", "file"))
-            self.entries.append(Entry(self._suites, classname, name, file, self._marks))
+            self._repeated += sum(map(len, self._suites))
+            if self._repeated > MAX_REPEATED:
+                raise BadReport("the names of its suites are too long")
+            classname, name, file, time = (_restore(attributes.get(key, "")) for key in Entry._fields[1:5])
+            self.entries.append(Entry(self._suites, classname, name, file, time, self._marks))
             self._marks = {}
         elif tag in _MARKS and tag not in self._marks and any(parent == "testcase" for parent, _ in self._open):
             reason, trace = _restore(attributes.get("message", "")), _restore("".join(self._text))
             self._marks[tag] = Mark(tag, attributes.get("type", ""), reason, trace)
 
+    def _count(self, nodes: int) -> None:
+        self._nodes += nodes
+        if self._nodes > MAX_NODES:
+            raise BadReport(f"it has more than {MAX_NODES:,} elements and attributes")
+
     def _comment(self, comment: str) -> None:
+        self._count(1)
         if total := re.fullmatch(r" (tests|fail|cancelled) (\d{1,9}) ", comment):
             self.totals[total[1]] = int(total[2])
 
 
-def _repair(data: bytes) -> bytes:
-    """Replace what XML forbids, so that one odd character in a message does not spoil a whole report."""
+def _repair(data: bytes) -> Iterator[bytes]:
+    """Yield chunks without what XML forbids, so that one odd character in a message does not spoil a report."""
+    rest = b""
     chunks = (data[start : start + _CHUNK] for start in range(0, len(data), _CHUNK))
-    data = b"".join(each.encode() for each in codecs.iterdecode(chunks, "utf-8", "replace"))
-    data = data.translate(bytes.maketrans(_CONTROLS, b"?" * len(_CONTROLS)))
-    for escape in (b"\x1b", b"&#x1B;", b"&#x1b;", b"&#27;"):
-        data = data.replace(escape, _ESCAPE.encode())
-    return _FORBIDDEN.sub(b"?", data)
+    for decoded in codecs.iterdecode(chunks, "utf-8", "replace"):
+        chunk = rest + decoded.encode().translate(_ALLOWED)
+        end = chunk.rfind(b"&", -10)  # a character reference may go on in the next chunk
+        chunk, rest = (chunk, b"") if end < 0 else (chunk[:end], chunk[end:])
+        yield _FORBIDDEN.sub(b"?", re.sub(rb"&#(?:x1[bB]|27);", b"\x7f", chunk))
+    yield rest
 
 
 def _restore(value: str) -> str:
-    return value.replace(_ESCAPE, "\x1b")
+    return value.replace("\x7f", "\x1b")
 
 
 def _refuse_doctype(*_: object) -> NoReturn:

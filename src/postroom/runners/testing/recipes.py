@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from collections.abc import Iterable
 from pathlib import Path
 
 from postroom.runners.testing.files import read_settings
@@ -10,7 +11,9 @@ FILES = {"make": ("GNUmakefile", "makefile", "Makefile"), "just": ("justfile", "
 UNKNOWN = "${?}"
 """Stands for a value that only make or just can compute."""
 
-_MAX_LINE = 10_000
+_MAX_FILLED = 1_000_000
+"""How many characters all variables may expand to."""
+_MAX_NESTING = 20
 _VARIABLE = re.compile(r"(export +|override +)?([\w.-]++) *+([:?+!]*)= *(.*)")
 _RULE = re.compile(r"@?([^\s:=#][^:=#]*+)::?(?!=)([^#]*).*")
 _UNCLEAR = re.compile(
@@ -23,16 +26,17 @@ _USE = {
 
 
 class Recipes:
-    def __init__(self, folder: Path, program: str, overrides: dict[str, str]) -> None:
+    def __init__(self, folder: Path, program: str, overrides: Iterable[tuple[str, str]]) -> None:
         self._program = program
         self._variables = {"MAKE": "make", "CURDIR": "$${PWD}"}
         self._exported: list[str] = []
         self._needs: dict[str, list[str]] = {}
-        self._lines: dict[str, list[str]] = {}
+        self._recipes: dict[str, list[list[str]]] = {}
+        self._room = _MAX_FILLED
         self._unclear: set[str] = set()
         """The targets whose lines may not be all that happens. "" stands for all."""
         self._read(next(filter(None, (read_settings(folder, name) for name in FILES[program])), ""))
-        self._variables |= overrides
+        self._variables.update(overrides)
 
     def __contains__(self, target: str) -> bool:
         return target in self._needs
@@ -41,7 +45,7 @@ class Recipes:
         return [word for word in self._fill(" ".join(self._needs[target])).split() if word != "|"]
 
     def lines(self, target: str) -> list[str]:
-        lines = (self._fill(line).lstrip("@+- \t") for line in self._lines[target])
+        lines = (self._fill(line).lstrip("@+- \t") for recipe in self._recipes[target] for line in recipe)
         return [line for line in lines if line and not line.startswith("#")]
 
     def environment(self) -> list[str]:
@@ -53,18 +57,16 @@ class Recipes:
 
     def is_clear(self, target: str) -> bool:
         """Return whether the prerequisites, lines and environment are all that there is to a target."""
-        is_odd = any(line.lstrip("@+").startswith(("-", "#!")) for line in self._lines[target])
+        is_odd = any(line.lstrip("@+").startswith(("-", "#!")) for each in self._recipes[target] for line in each)
         texts = [*self.needs(target), *self.lines(target), *self.environment()]
         return not (is_odd or self._unclear & {"", target} or any(UNKNOWN in each for each in texts))
 
     def _read(self, text: str) -> None:
-        targets: list[str] = []
+        recipe: list[str] = []
         conditions = 0
         for line in re.sub(r"\\\n\s*", " ", text).split("\n"):
-            if targets and line.startswith("\t" if self._program == "make" else ("\t", " ")):
-                for target in targets:
-                    self._lines[target].append(line.strip())
-                self._unclear.update(targets if conditions else [])
+            if self._needs and line.startswith("\t" if self._program == "make" else ("\t", " ")):
+                recipe.append(f"{UNKNOWN} {line.strip().lstrip('@')}" if conditions else line.strip())
                 continue
             line = line.strip()
             if condition := re.match(r"ifn?(eq|def)\b|endif\b", line):
@@ -76,7 +78,7 @@ class Recipes:
             elif line.startswith("export "):
                 self._exported += line.split()[1:]
             elif rule := _RULE.match(line if self._program == "make" else re.sub(r"""=(""|'')""", "", line)):
-                targets = self._add_rule(rule[1].split()[:20], rule[2])
+                recipe = self._add_rule(rule[1].split(), rule[2])
 
     def _assign(self, export: str, name: str, kind: str, value: str, *, is_conditional: bool) -> None:
         value = value.partition("#")[0].strip()
@@ -85,44 +87,40 @@ class Recipes:
         if is_conditional or kind == "!":
             value = UNKNOWN
         if kind == "+":
-            value = f"{self._variables.get(name, '')} {value}"[:_MAX_LINE]
+            value = f"{self._variables.get(name, '')} {value}"
+        else:  # as in `PATH := bin:$(PATH)`
+            value = value.replace(f"$({name})", UNKNOWN if name in self._variables else f"$${{{name}}}")
         if kind != "?" or name not in self._variables:
             self._variables[name] = value
         if export.startswith("export") or name == "PATH":
             self._exported.append(name)
 
     def _add_rule(self, targets: list[str], needs: str) -> list[str]:
+        """Return the list for the lines that follow."""
+        recipe: list[str] = []
         if self._program == "just":  # the other words are parameters
             self._variables |= {name[1:]: "" for name in targets[1:] if name.startswith("*")}
             targets = targets[:1]
+        is_unclear = re.search(r"[=;&]", needs)  # a variable for this target, a line, or what just runs afterwards
         for target in targets:
-            self._lines.setdefault(target, [])
-            self._needs.setdefault(target, [])
-            if re.search(r"[=;&]", needs):  # a variable for this target, a line, or what just runs afterwards
-                self._unclear.add(target)
-            else:
-                self._needs[target].append(needs)
-        return targets
+            self._recipes.setdefault(target, []).append(recipe)
+            self._needs.setdefault(target, []).append("" if is_unclear else needs)
+        self._unclear.update(targets if is_unclear else [])
+        return recipe
 
-    def _fill(self, text: str) -> str:
+    def _fill(self, text: str, depth: int = 0) -> str:
         """Replace the variables. One that make does not define comes from the environment, as in the shell."""
-        room = _MAX_LINE
-        filling: list[str] = []
 
         def value(use: re.Match[str]) -> str:
-            nonlocal room
             name = (use[1] or "").strip()
             if use[0] == "$$":
                 return "$"
-            if name not in self._variables or name in filling:
-                is_inherited = name.isidentifier() and self._program == "make" and "" not in self._unclear
-                return f"${{{name}}}" if is_inherited else UNKNOWN
-            room -= 100 + len(self._variables[name])
-            if room < 0:
-                raise ValueError("the variables are too long")
-            filling.append(name)
-            filled = _USE[self._program].sub(value, self._variables[name])
-            filling.pop()
-            return filled
+            if name in self._variables:
+                return self._fill(self._variables[name], depth + 1)
+            is_inherited = name.isidentifier() and self._program == "make" and "" not in self._unclear
+            return f"${{{name}}}" if is_inherited else UNKNOWN
 
-        return _USE[self._program].sub(value, text)
+        self._room -= 10 + len(text)
+        if self._room < 0:
+            raise ValueError("the variables are too long")
+        return _USE[self._program].sub(value, text) if depth < _MAX_NESTING else UNKNOWN

@@ -78,7 +78,7 @@ NODE = Runner(
     "node",
     report="--test-reporter=junit --test-reporter-destination={report}"
     " --test-reporter=spec --test-reporter-destination=stdout",
-    own_report=r"--test-reporter.*",
+    own_report=r"--test-reporter-destination.*",
     switches=r"--(test|test-only|test-force-exit|experimental-(?!loader).*|enable-source-maps|expose-gc|no-.*)",
     dropped=r"--test-coverage-(lines|branches|functions)(=.*)?",
     overrides={},
@@ -86,6 +86,8 @@ NODE = Runner(
     variable="NODE_OPTIONS",
 )
 _PROGRAMS = {"pytest": PYTEST, "py.test": PYTEST, "vitest": VITEST, "jest": JEST, "mocha": MOCHA, "_mocha": MOCHA}
+_PYTEST_SETTING = re.compile(r"(?ms)\b(?:addopts|fail_under)\b.*?(?=^\[|^[\w.-]+ *=|\Z)")
+"""Its files hold the settings and commands of other tools too."""
 _NO_TEST_RUN = re.compile(r"--(watch|watchAll|version|help|collect-only|co|listTests)?|bench|related|watch|typecheck")
 
 
@@ -103,10 +105,18 @@ def recognize(words: Sequence[str]) -> Runner | None:
     return _PROGRAMS.get(program)
 
 
+def report_options(runner: Runner, words: Sequence[str]) -> str:
+    """A reporter that the project has chosen takes the place of the readable one."""
+    if any(word.startswith(("--reporter", "--test-reporter")) for word in words):
+        return re.sub(r"--reporter=default |--test-reporter=spec ", "", runner.report)
+    return runner.report
+
+
 def read_configuration(runner: Runner, words: Sequence[str], folder: Path) -> str:
     """Return the settings of a runner and of coverage as text, without comments. Raise ValueError if unreadable."""
     named = re.findall(r"(?:^| )(?:-c|--(?:cov-)?config|--opts|--rcfile|--nycrc-path)[ =](\S+\.\w+)", " ".join(words))
     names = [*runner.settings, *named, *([] if runner is PYTEST else _COVERAGE_FILES)]
     package = {} if runner is PYTEST else read_package(folder)
     texts = [json.dumps(package[key]) for key in (runner.name, "nyc", "c8") if key in package]
-    return re.sub(r"(?m)^[ \t]*+(#|//).*", "", "\n".join([*texts, *(read_settings(folder, name) for name in names)]))
+    text = re.sub(r"(?m)^[ \t]*+(#|//).*", "", "\n".join([*texts, *(read_settings(folder, name) for name in names)]))
+    return "\n".join(_PYTEST_SETTING.findall(text)) if runner is PYTEST else text

@@ -3,7 +3,7 @@
 import re
 import shlex
 from collections.abc import Iterator, Sequence
-from functools import cached_property
+from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,6 +13,7 @@ from postroom.runners.testing.runners import Runner
 
 MAX_STEPS = 200
 MAX_DEPTH = 10
+MAX_WORDS = 500
 
 _IN_SCRIPT_ENVIRONMENT = {"npm": "run env --", "pnpm": "exec env", "yarn": "exec env --"}
 """How a package manager runs any program with the PATH that a script has."""
@@ -21,6 +22,7 @@ _LAUNCHER = re.compile(
     r"|uvx?|poetry|pdm|pipenv|rye|coverage|python[\d.]*|pypy3?"
 )
 _NAMES_PACKAGE = ("--with", "--package", "-p", "--group", "--extra", "--from", "--source")
+_TAKES_VALUE = re.compile(r"(?!-[my]$|--(yes|frozen|locked|no-.*)$)--?\w[\w-]*")
 _RUNS_ELSEWHERE = re.compile(r"\b(npm|pnpm|yarn)\S* (\w+ )?-(?!s\b|-silent\b|-( |$))|--(directory|workspace)")
 _CHANGES_SHELL = ("cd", "pushd", "source", "set", "unset", "export", ".")
 
@@ -62,6 +64,7 @@ class _Parser:
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._count = 0
+        self._read_recipes = cache(partial(recipes.Recipes, folder))
         self._has_moved = False
 
     @cached_property
@@ -80,9 +83,10 @@ class _Parser:
 
     def _step(self, text: str, prefix: list[str], depth: int) -> Step:
         self._count += 1
-        if self._count > MAX_STEPS or depth > MAX_DEPTH:
+        own = shell.words(text)
+        if self._count > MAX_STEPS or depth > MAX_DEPTH or len(prefix) + len(own) > MAX_WORDS:
             raise ValueError("the scripts are too long")
-        if not (own := shell.words(text)):
+        if not own:
             return Step(" ".join([*prefix, "sh -c", shlex.quote(text)]) if prefix else text)
         self._has_moved |= own[0] in ("cd", "pushd")
         if prefix[-4:] == ["npm", "run", "env", "--"] and own[0] == "npm":
@@ -100,7 +104,7 @@ class _Parser:
                 return step._replace(runner=runner)
             if not self._has_moved and (call := self._script(step, depth + 1) or self._target(step, depth + 1)):
                 return call
-            if not (_LAUNCHER.fullmatch(step.program) or re.fullmatch(r"--?\w[\w-]*(?<!^-m)", previous)):
+            if not (_LAUNCHER.fullmatch(step.program) or _TAKES_VALUE.fullmatch(previous)):
                 break
         return step
 
@@ -115,7 +119,7 @@ class _Parser:
             return None
         if manager == "npm" and arguments and arguments.pop(0) != "--":
             return None
-        has_hooks = manager != "yarn" or not read_settings(self._folder, ".yarnrc.yml")
+        has_hooks = self._runs_hooks(manager)
         before, after = (
             self.chain(f"{call[-1]} run {hook}", call[:-1], depth) if has_hooks and hook in self._scripts else []
             for hook in (f"pre{name}", f"post{name}")
@@ -123,7 +127,14 @@ class _Parser:
         script = " ".join([self._scripts[name], *arguments])
         body = self.chain(script, call + _IN_SCRIPT_ENVIRONMENT[manager].split(), depth)
         is_exact = not ("$" in script or "env" in self._scripts or any(each.program in _CHANGES_SHELL for each in body))
-        return step._replace(inner=[*before, *body, *after], is_exact=is_exact, receiver=len(before) + len(body) - 1)
+        receiver = len(before) + len(body) - 1 if body else None
+        return step._replace(inner=[*before, *body, *after], is_exact=is_exact, receiver=receiver)
+
+    def _runs_hooks(self, manager: str) -> bool:
+        """Return whether `pretest` and `posttest` run with `test`."""
+        if manager == "yarn":
+            return not read_settings(self._folder, ".yarnrc.yml")
+        return manager != "npm" or not re.search(r"(?m)^ignore-scripts *= *true", read_settings(self._folder, ".npmrc"))
 
     def _target(self, step: Step, depth: int) -> Step | None:
         if step.program not in recipes.FILES:
@@ -131,9 +142,8 @@ class _Parser:
         rest = [word for word in step.words[step.at + 1 :] if word not in ("-s", "--silent", "--no-print-directory")]
         overrides = list(filter(shell.is_assignment, rest))
         targets = [word for word in rest if word not in overrides]
-        found = recipes.Recipes(
-            self._folder, step.program, dict(shlex.split(each)[0].split("=", 1) for each in overrides)
-        )
+        values = tuple(shlex.split(each)[0].partition("=")[::2] for each in overrides)
+        found = self._read_recipes(step.program, values)
         if not targets or not all(target in found for target in targets):
             return None
         prefix = list(step.words[: step.at])

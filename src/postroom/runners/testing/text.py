@@ -11,7 +11,7 @@ MAX_MESSAGE = 2000
 _ESCAPE = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b\n]*(?:\x07|\x1b\\)|[ -/]*[0-~])")
 _FOREIGN_FRAME = re.compile(
     r"\s*(at|\u276f) (.*(node_modules/|\bnode:|\(<anonymous>\))|"
-    r"(\S*/)?(java|jdk|sun|org\.(junit|gradle|apache\.maven))\.)"
+    r"(\S*/)?(java|jdk|sun|(worker\.)?org\.(junit|gradle|apache\.maven))\.)"
 )
 
 
