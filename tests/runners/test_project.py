@@ -8,6 +8,7 @@ import pytest
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.effects import DAEMON
 from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe, combine
 from runners.repositories import sh
 from runners.rig import emit, on_sqlite
 from runners.test_runners import git
@@ -114,3 +115,27 @@ async def test_after_a_refused_command_the_check_decides(rig):
     assert (run.outcome, run.check_exit_code, run.refusals) == ("done", 0, ["Bash(ruff check)"])
     report = wording.report("", todo=await rig.post.app.state.todos.get(DAEMON, run.todo_id), runs=[run], commit="")
     assert "refused `Bash(ruff check)`" in report.text
+
+
+@pytest.mark.parametrize(
+    ("content", "mistake"),
+    [
+        ('[checks]\ncommand = "a"', "list of tables"),
+        ('[[checks]]\nname = "a"', "needs a command"),
+        ('[[checks]]\ncheck = "a"', "check cannot be set here, only name"),
+        ('[[checks]]\ncommand = "a"\n[[checks]]\ncommand = "a"', "same name: a"),
+        ('[[checks]]\ncommand = "a"\nenvironment = {"A;b" = "c"}', "not the name of a variable"),
+        ('[[checks]]\ncommand = "a"\nenvironment = {A = 1}', "table of strings"),
+        ('only = "pytest"', "placeholder"),
+    ],
+)
+def test_a_mistake_in_a_list_of_checks_is_named(content, mistake):
+    with pytest.raises(ValueError, match=mistake):
+        Project.parse(content.encode())
+
+
+def test_a_runner_with_a_check_of_its_own_takes_none_of_the_repositorys():
+    project = Project.parse(b'setup = "s"\nonly = "o {files}"\n[[checks]]\ncommand = "theirs"')
+    combined, warnings = combine({"check": "mine"}, project)
+    assert (combined, len(warnings)) == (Project(setup="s", check="mine"), 2)
+    assert Recipe.of(combine({"setup": "mine"}, project)[0]).summary == "theirs"

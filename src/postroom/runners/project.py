@@ -1,16 +1,19 @@
 """The settings that a repository carries in `.postroom.toml`. They come from the base, which no agent can change."""
 
 import re
-from dataclasses import dataclass, fields
-from typing import Self
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Self
 
+from postroom.core.checks import Check, parse_checks, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
-from postroom.core.repository import check_directory
 from postroom.runners.workspaces.git import Git
 
 FILE = ".postroom.toml"
 MAX_BYTES = 64 * 1024
 _FENCE = re.compile(r"\A\s*?```\w*$|^```\s*\Z", re.MULTILINE)
+COMMAND_SETTINGS = {"setup": str, "check": str, "only": str, "directory": str, "tests": list[str], "checks": None}
+"""What both a runner and the file can set."""
 
 
 class BrokenProject(OSError):
@@ -23,6 +26,8 @@ class Project:
 
     setup: str | None = None
     check: str | None = None
+    only: str | None = None
+    checks: list[Check] | None = None
     directory: str | None = None
     instructions: str | None = None
     tests: list[str] | None = None
@@ -45,15 +50,10 @@ class Project:
         if len(content) > MAX_BYTES:
             raise ValueError(f"it is larger than {MAX_BYTES // 1024} KiB")
         text = normalize_newlines(decode(content)).replace("\N{NO-BREAK SPACE}", " ")  # pasted from a page or a chat
-        values = parse_toml(_FENCE.sub("", text))
-        names = [each.name for each in fields(cls)]
-        for name, value in values.items():
-            if name not in names:
-                raise ValueError(f"{name[:100]} cannot be set here, only {', '.join(names)}")
-            if name == "tests" and not (isinstance(value, list) and all(isinstance(each, str) for each in value)):
-                raise ValueError("tests must be a list of strings")
-            if name != "tests" and (not isinstance(value, str) or "\0" in value):
-                raise ValueError(f"{name} must be a string")
-        if "directory" in values:
-            values["directory"] = check_directory(values["directory"])
-        return cls(**values)
+        return cls.of(parse_toml(_FENCE.sub("", text)))
+
+    @classmethod
+    def of(cls, table: Mapping[str, Any]) -> Self:
+        """Raise ValueError."""
+        values = parse_table(table, COMMAND_SETTINGS | {"instructions": str})
+        return cls(**values | ({"checks": parse_checks(values["checks"])} if "checks" in values else {}))

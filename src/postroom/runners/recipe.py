@@ -1,0 +1,91 @@
+"""A project's setup and checks as one value, for runs, the trial and the keys of stored results."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Self
+
+from postroom.core.checks import Check
+from postroom.runners.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
+from postroom.runners.testing.commands import without_report
+from postroom.runners.workspaces.git import Git
+
+_THE_CHECK = {"check", "only", "checks"}
+"""These belong together, so a runner that names its check takes none of them from the repository."""
+
+
+@dataclass(frozen=True)
+class Recipe:
+    entries: list[Check]
+    """Each has a name. The first may have no command, only a setup or the patterns for tests."""
+    directory: str = ""
+    """Where the agent starts."""
+
+    @classmethod
+    def of(cls, project: Project) -> Self:
+        """`setup`, `check`, `only`, `directory` and `tests` are one entry, which comes before those of `checks`."""
+        first = Check(
+            directory=project.directory or "",
+            setup=project.setup or "",
+            command=project.check or "",
+            only=project.only or "",
+            tests=project.tests or [],
+        )
+        entries = [first] * bool(first.setup or first.command or first.tests) + (project.checks or [])
+        named = [replace(each, name=each.name or without_report(each.command)) for each in entries]
+        return cls(named, first.directory)
+
+    @property
+    def checks(self) -> list[Check]:
+        return [each for each in self.entries if each.command]
+
+    @property
+    def setups(self) -> list[Check]:
+        """The distinct setups, each without the rest of its entry."""
+        found = [setup_of(each) for each in self.entries if each.setup]
+        return [each for number, each in enumerate(found) if each not in found[:number]]
+
+    @property
+    def summary(self) -> str:
+        """The commands, as a person would type them."""
+        return "; ".join(without_report(each.command) for each in self.checks)
+
+    def describe(self) -> list[str]:
+        """Return the sentences that tell an agent where it is, and what has to pass."""
+        commands = [
+            f"`{' && '.join(filter(None, [each.prepare, without_report(each.command)]))}`"
+            + f" in {each.directory or 'the root'}" * (each.directory != self.directory)
+            for each in self.checks
+        ]
+        verb = "passes" if len(commands) == 1 else "pass"
+        return [
+            *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards."] * bool(commands),
+            *[f"The project is in {self.directory}/, where you start."] * bool(self.directory),
+        ]
+
+    def require_directories(self, git: Git, commit: str) -> None:
+        """Raise BrokenProject."""
+        for each in sorted({self.directory, *(each.directory for each in self.entries)} - {""}):
+            if not git("ls-tree", "--full-tree", "-d", commit, "--", each):
+                raise BrokenProject(f"the base has no directory {each}")
+
+
+def setup_of(check: Check) -> Check:
+    return Check(directory=check.directory, setup=check.setup, environment=check.environment)
+
+
+def covers(check: Check, path: str) -> bool:
+    return not check.directory or path.startswith(f"{check.directory}/")
+
+
+def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:
+    """Return a repository's settings with those `written` in the runner over them, and warnings about conflicts."""
+    own = Project.of(written)
+    names = written.keys() | (_THE_CHECK if written.keys() & {"check", "checks"} else set())
+    combined = replace(project, **{name: getattr(own, name) for name in names})
+    return combined, [
+        f"The runner's `{name}` is used instead of the one in {FILE}."
+        if name in written
+        else f"`{name}` in {FILE} is not used, since the runner names its own check."
+        for name in COMMAND_SETTINGS
+        if getattr(project, name) not in (None, getattr(combined, name))
+    ]
