@@ -4,10 +4,11 @@ import ast
 import inspect
 import json
 from collections.abc import Iterator
+from dataclasses import fields, is_dataclass
 from itertools import pairwise
 from typing import Any, get_args
 
-from pydantic import BaseModel
+from pydantic import BaseModel, create_model
 
 from interface import setting_variables
 from postroom.agents.delivery.programs import Program
@@ -21,8 +22,8 @@ BOUNDS = {"minimum": "≥", "exclusiveMinimum": ">", "maximum": "≤", "exclusiv
 
 
 def attribute_docstrings(model: type[BaseModel]) -> dict[str, str]:
-    docstrings = {}
-    for base in reversed(model.__mro__[: model.__mro__.index(BaseModel)]):
+    docstrings, bases = {}, [each for each in model.__mro__ if each.__module__.startswith("postroom.")]
+    for base in reversed(bases):
         for pair in pairwise(ast.parse(inspect.getsource(base)).body[0].body):
             match pair:
                 case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(text))):
@@ -33,6 +34,9 @@ def attribute_docstrings(model: type[BaseModel]) -> dict[str, str]:
 def nested_model(annotation: Any) -> type[BaseModel] | None:
     if inspect.isclass(annotation) and issubclass(annotation, BaseModel):
         return annotation
+    if inspect.isclass(annotation) and is_dataclass(annotation):
+        declared = {each.name: (each.type, each) for each in fields(annotation)}
+        return create_model(annotation.__name__, __base__=(BaseModel, annotation), **declared)
     return next(filter(None, map(nested_model, get_args(annotation))), None)
 
 

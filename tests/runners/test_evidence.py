@@ -5,6 +5,8 @@ import sys
 import pytest
 
 from postroom.runners.evidence.changes import Changes
+from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe
 from postroom.runners.workspaces.git import Git
 from runners.repositories import files, make_repository, sh, workspace
 from runners.rig import on_sqlite, say
@@ -37,8 +39,10 @@ def count(rig, name):
 
 async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig, begin):
     _, run = await begin(FIX + NEW_TEST, setup="echo >> $RIG/setups")
-    assert kinds(run) == {"base_passes": [], "fails_without_fix": ["test_new.py"], "new_files": ["test_new.py"]}
-    assert 'File "test_new.py"' in run.evidence[1].output
+    new = ["test_new.py"]
+    assert kinds(run) == {"check_passes": [], "base_passes": [], "fails_without_fix": new, "new_files": new}
+    assert 'File "test_new.py"' in run.evidence[2].output
+    assert run.evidence[2].level == "note"  # an exit code does not show which test has failed
     assert (run.rounds, count(rig, "checks"), count(rig, "setups")) == (1, 3, 1)
     assert (sh(rig.shop, f"git show {run.branch}:cart.py"), run.other_branches, run.warnings) == ("total = 2", [], [])
     _, run = await begin(FIX + NEW_TEST + "echo '# more' | tee -a test_old.py", setup="echo >> $RIG/setups")
@@ -49,7 +53,7 @@ async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig
 async def test_the_agent_is_told_once_that_its_test_shows_nothing(rig, begin):
     todo, run = await begin(FIX + "echo pass > test_new.py")
     assert (todo["state"], run.rounds, "passes_without_fix" in kinds(run), count(rig, "checks")) == ("done", 2, True, 3)
-    assert "also pass without the fix (test_new.py)" in rig.prompts[1]
+    assert "also passes without the fix, with the changed test files (test_new.py)" in rig.prompts[1]
     follow_up = await rig.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "More"})
     assert (await rig.finish(follow_up["id"]))[1].rounds == 1
 
@@ -64,20 +68,23 @@ async def test_the_agent_may_mend_its_test(begin):
 @pytest.mark.parametrize("change", ["echo pass > test_old.py", "git mv test_old.py test_x.py; echo pass > test_x.py"])
 async def test_a_failing_assertion_that_was_removed_shows(begin, change):
     _, run = await begin(f"test -e $RIG/checks || {{ {change}; }}", old_test="assert False")
-    assert (kinds(run)["old_tests_fail"], {"base_fails", "only_tests"} <= kinds(run).keys()) == (["test_old.py"], True)
+    assert (kinds(run)["old_tests_still_fail"], {"base_fails", "only_tests"} <= kinds(run).keys()) == (
+        ["test_old.py"],
+        True,
+    )
 
 
 @on_sqlite
 async def test_a_red_base_gets_one_more_turn_and_no_further_attempt(rig, begin):
     todo, run = await begin(FIX + "echo Not from my change", old_test="assert False")
-    assert (todo["reason"], run.rounds, list(kinds(run))) == ("refused", 2, ["base_fails", "no_tests"])
+    assert (todo["reason"], run.rounds, list(kinds(run))) == ("refused", 2, ["check_fails", "base_fails", "no_tests"])
     assert ("also fails on the base" in rig.prompts[1], "Not from my change" in todo["note"]) == (True, True)
 
 
 @on_sqlite
 async def test_a_check_that_failed_and_then_passed_is_named(begin):
     _, run = await begin(FIX, check='test "$(wc -c < $RIG/checks)" != 1')
-    assert (run.outcome, list(kinds(run))[:2]) == ("done", ["flaky", "base_passes"])
+    assert (run.outcome, list(kinds(run))[:3]) == ("done", ["check_passes", "base_passes", "flaky"])
 
 
 @on_sqlite
@@ -132,13 +139,13 @@ def test_files_are_sorted_by_their_paths(tmp_path):
     tests = "a/tests/data.json cart_test.go src/a.spec.ts test.js b/CartTest.java conftest.py"
     others = "latest.py contest.js .github/workflows/test.yml Makefile package.json ci/run.sh"
     sh(shop := make_repository(tmp_path), f"for f in {tests} {others}; do mkdir -p $(dirname $f); commit $f; done")
-    changes = Changes.read(Git(shop), "release~", "main", patterns=[], directory="")
-    found = {each.kind: each.paths for each in changes.describe("./ci/run.sh")}
+    changes = Changes.read(Git(shop), "release~", "main", recipe := Recipe.of(Project(check="./ci/run.sh")))
+    found = {each.kind: each.paths for each in changes.describe(recipe)}
     assert (set(changes.tests), found["ci"]) == (set(tests.split()), [".github/workflows/test.yml"])
     assert (found["check_configuration"], found["dependencies"]) == (
         ["Makefile", "ci/run.sh", "conftest.py"],
         ["package.json"],
     )
-    assert list(Changes.read(Git(shop), "release~", "main", patterns=["*.java"], directory="b").tests) == [
-        "b/CartTest.java"
-    ]
+    assert list(
+        Changes.read(Git(shop), "release~", "main", Recipe.of(Project(tests=["*.java"], directory="b"))).tests
+    ) == ["b/CartTest.java"]

@@ -5,12 +5,12 @@ import json
 import os
 import re
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 
 from postroom.runners import sandbox
 from postroom.runners.programs import mail
+from postroom.runners.sandbox.isolation import Area
 from postroom.server.hooks.model import MailRequest
 from runners.rig import on_sqlite, say
 
@@ -137,7 +137,7 @@ async def test_complete_takes_a_title_and_shows_the_new_files(rig):
 
 
 def test_a_wrapper_mounts_the_attachments_read_only(tmp_path):
-    workspace = SimpleNamespace(folder=Path("/shop"), mounts=lambda: SimpleNamespace(writable=[], read_only=[]))
+    area = Area(Path("/shop"), read_only=[Path("/the images")])
     wrapper = ["--rw={writable}", "--ro={read_only}"]
-    words = sandbox.expand(wrapper, workspace=workspace, data=tmp_path, runner="fixer", attachments="/the images")
+    words = sandbox.expand(wrapper, area=area, data=tmp_path, state=tmp_path)
     assert [word for word in words if "images" in word] == ["--ro=/the images"]

@@ -12,10 +12,11 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from postroom.runners.job import folders_of
+from postroom.runners.job import RunnerConfig, folders_of
 from postroom.runners.programs import program_for
 from postroom.runners.sandbox import SHARED_SOCKET
 from postroom.runners.sandbox.boundary import Sandbox
+from postroom.runners.sandbox.isolation import Area
 from requirements import require
 from runners.test_real_mail import PNG, READ_IMAGE
 from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, Site, only, play, shown
@@ -214,16 +215,9 @@ def test_an_attached_image_reaches_the_model(site, tmp_path):
     site.model.script = [(tool, {argument: str(image)}), "I see."]
     program, shop = program_for(site.program, attachments=str(image.parent), is_sandboxed=True), site.home.shop
     variables = site.home.environment | {"PWD": str(shop)}
-    box = Sandbox(
-        data=site.data,
-        runner="a",
-        variables=variables,
-        configured=(),
-        private=(),
-        allow_hosts=(),
-        home=Path(tmp_path, "in"),
-    )
-    with box.enter(shop, writable=[shop], read_only=[image.parent], program=program) as (prefix, inside, descriptors):
+    config = RunnerConfig(runner="a", data=str(site.data), repository=str(tmp_path / "clone"), base="HEAD")
+    box = Sandbox(config=config, variables=variables, home=Path(tmp_path, "in"))
+    with box.enter(Area(shop, [shop], [image.parent]), shop, program) as (prefix, inside, descriptors):
         start = program.invocation(environment=inside)
         subprocess.run(
             [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=120

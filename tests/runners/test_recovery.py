@@ -40,3 +40,19 @@ async def test_a_verdict_survives_the_death_of_daemon_and_supervisor(tmp_path):
     with serve(data):
         todo, [run] = await wait_for_end(data, id)
     assert (todo["state"], run["check_exit_code"], git(shop, "show", f"{run['commit']}:x")) == ("done", 0, "x")
+
+
+@on_sqlite
+async def test_an_unexpected_error_ends_the_run_and_keeps_its_work(rig, monkeypatch):
+    (rig.folder / "sitecustomize.py").write_text(
+        "import sys\nif sys.argv[:1] == ['-m'] and 'postroom.runners.supervisor' in sys.orig_argv:\n"
+        "    from postroom.runners.supervision.steps import Steps\n    Steps.save = lambda *_: [][0]\n"
+    )
+    monkeypatch.setenv("PYTHONPATH", str(rig.folder))
+    await rig.configure("echo x >> x")
+    todo, run = await rig.finish()
+    assert (todo["state"], "IndexError" in todo["note"], "stays in" in run.warnings[0]) == ("failed", True, True)
+    monkeypatch.delenv("PYTHONPATH")
+    await rig.boss.request("POST", f"/v1/todos/{todo['id']}/run-now")
+    _, run = await rig.finish(todo["id"], 2)
+    assert git(rig.shop, "show", f"{run.branch}:x").split() == ["x", "x"]

@@ -162,6 +162,9 @@ def sandbox() -> Iterator[Finding]:
             "`postroom init --update` in the repository offers a sandbox, a proved check, evidence and warm workspaces"
         )
         yield Finding("sandbox", True, f"optional for {older}: {offer}")
+    if in_place := ", ".join(runner.name for runner in runners if "clean_check" not in runner.model_fields_set):
+        advice = "`clean_check = true`, so that nothing in the agent's folder can make a check pass"
+        yield Finding("checks", True, f"recommended for {in_place}: {advice}; `postroom init --update` offers it")
 
 
 def agents() -> Iterator[Finding]:

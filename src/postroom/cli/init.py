@@ -23,7 +23,7 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomErro
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Access, ForgeKind, Location
-from postroom.runners.lineup import variants
+from postroom.runners.lineup import tried_commands, variants
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.trial.model import Commands, Failure, Outcome
 
@@ -90,11 +90,12 @@ def init(
             plan.add_source(credential)
         elif app:
             plan.tables["source"] = plan.tables.get("source", {"name": plan.source.name}) | {"token": app}
-        proposed_check = ""
         if "runner" in plan.tables:
             programs.offer_fallbacks(plan, fallback, data=settings.data, may_ask=may_ask)
             programs.protect_subscriptions(plan, data=settings.data, may_ask=may_ask)
-            proposed_check = workplace.propose(sandbox)
+            workplace.propose(sandbox)
+            if no_trial:
+                workplace.add_report()
         _describe(plan, credential, is_tried=is_tried)
         if "runner" in plan.tables:
             say(" ".join(accounts.describe(plan.planned_runner, settings.data)))
@@ -114,11 +115,11 @@ def init(
         plan.write(credential)
         say(f"Wrote {plan.file}.")
     if outcome:
-        Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
+        Failure(settings.data, runner.name).store(outcome, tried_commands(runner))
     is_running = _is_running() or (not no_service and _start_service(yes, env))
     click.echo()
     if "runner" in plan.tables:
-        _warn(runner, outcome, check=outcome.check or runner.check if outcome else proposed_check)
+        _warn(runner, outcome, check=workplace.recipe.summary)
     say(f'Add the label "{plan.label}" to an issue at {access.repository.url}')
     output.next_steps(
         *(f"{each}  # the sandbox cannot use your own login" for each in boundary.list_logins(runner, settings.data)),

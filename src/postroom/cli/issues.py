@@ -80,7 +80,7 @@ def release(issue: str) -> None:
 
 
 def describe_evidence(evidence: list[dict[str, Any]]) -> str:
-    marks = {"good": "✓", "warning": "!", "note": "·"}
+    marks = {"good": "✓", "failure": "✗", "warning": "!", "note": "·"}
     return "\n".join(f"{marks[each.level]} {each.describe()}" for each in (Finding(**each) for each in evidence))
 
 

@@ -14,11 +14,11 @@ from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
 from postroom.runners.job import folders_of
-from postroom.runners.lineup import name_of, program_of, variants
+from postroom.runners.lineup import name_of, program_of, tried_commands, variants
 from postroom.runners.programs.acp.rules import rules_for
 from postroom.runners.programs.outfit import CREDENTIALS
 from postroom.runners.sandbox.bubblewrap import find_obstacle
-from postroom.runners.trial.model import Commands, Failure
+from postroom.runners.trial.model import Failure
 
 
 def try_runner(name: str) -> int:
@@ -27,7 +27,7 @@ def try_runner(name: str) -> int:
         raise Invalid(obstacle)
     fetch_variables = asyncio.run(plan.fetch_variables(settings.config, runner))
     outcome = proof.prove(runner, settings, proof.read_secrets(settings), fetch_variables=fetch_variables)
-    Failure(settings.data, runner.name).store(outcome, Commands(runner.setup, runner.check))
+    Failure(settings.data, runner.name).store(outcome, tried_commands(runner))
     return int(not outcome.has_passed)
 
 

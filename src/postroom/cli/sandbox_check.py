@@ -10,8 +10,10 @@ from tempfile import TemporaryDirectory
 from postroom.cli.onboarding import boundary
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
+from postroom.runners.lineup import config_of
 from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
+from postroom.runners.sandbox.isolation import Area
 
 PROBE = """
 import os, socket, sys
@@ -33,17 +35,10 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
         return False, f"{runner.name}: {obstacle}", fix
     private = [settings.token_file, settings.config, runner.repository / ".git/config", Path.home() / ".ssh"]
     with TemporaryDirectory() as home, socket.create_server(("127.0.0.1", 0)) as unlisted:
-        box = Sandbox(
-            data=settings.data.resolve(),
-            runner=runner.name,
-            variables=os.environ,
-            configured=(),
-            private=[runner.repository, settings.config],
-            allow_hosts=runner.allow_hosts,
-            home=Path(home),
-        )
+        config = config_of(runner, settings.data.resolve(), private=[str(settings.config)])
+        box = Sandbox(config=config, variables=dict(os.environ), home=Path(home))
         arguments = [str(unlisted.getsockname()[1]), *(str(each.absolute()) for each in private)]
-        with box.enter(Path(home)) as (prefix, variables, descriptors):
+        with box.enter(Area(Path(home)), Path(home)) as (prefix, variables, descriptors):
             command = [*prefix, os.path.realpath(sys.executable), "-I", "-S", "-c", PROBE, *arguments]
             done = subprocess.run(
                 command, env=variables, pass_fds=descriptors, capture_output=True, text=True, timeout=PROBE_TIMEOUT_S

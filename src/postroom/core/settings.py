@@ -19,6 +19,7 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
+from postroom.core.checks import Check, check_only, parse_checks
 from postroom.core.files import check_database_url, expand_path, parse_toml, read_text
 from postroom.core.hosts import Host
 from postroom.core.repository import check_directory
@@ -181,7 +182,13 @@ class Runner(Table):
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
     check: str = ""
-    """Shell command that must pass before a todo is done, such as `npm test`."""
+    """Shell command that must pass before a todo is done, such as `npm test`. `{report}` names its test report."""
+    only: Annotated[str, AfterValidator(check_only)] = ""
+    """Shell command that runs just the test files `{files}`, for the evidence."""
+    checks: Annotated[list[Check], BeforeValidator(parse_checks)] = []
+    """Several checks, instead of `check` or after it."""
+    clean_check: bool = False
+    """Whether checks run in a clean checkout of the commit, which no agent enters, instead of the agent's workspace."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
     evidence: bool = False

@@ -59,7 +59,9 @@ class Starter:
             commit, checkout = str(facts_of(todo).get("ref")), Checkout(runner.repository, credentials)
             remote = await asyncio.to_thread(fetching.remote_of, runner, source, origin)
             if await asyncio.to_thread(checkout.obtain, commit, online=runner.fetch, remote=remote):
-                decision = replace(decision, merge=[commit])
+                decision = replace(
+                    decision, merge=[commit], has_foreign_code=decision.has_foreign_code or not source.token
+                )
         return replace(decision, fetch_variables=credentials)
 
     async def _confirm(self, runner: Runner, source: Source, origin: Origin, todo: Todo) -> StartDecision:
@@ -95,7 +97,7 @@ class Starter:
             branch=await self.admission.admit(forge, record, work),
         )
         await self._include(poll, record, thread, todo)
-        return decision
+        return await _with_target(decision, runner, forge, record)
 
     async def _await_push(self, origin: Origin) -> None:
         """A publication rewrites the local branch, so a run that starts meanwhile would have to save to another."""
@@ -118,6 +120,21 @@ class Starter:
 
         if remarks:
             await self.todos.transaction(include)
+
+
+async def _with_target(decision: StartDecision, runner: Runner, forge: Forge, record: Record) -> StartDecision:
+    """Name the branch that our pull request has as its base, or would get if the subject is a person's pull request."""
+    issue, pull = record.forge.issue, record.forge.pull
+    theirs = await forge.pull_request(issue.ref.number) if issue and issue.ref.pull else None
+    if pull and pull.open:
+        name = pull.base
+    elif theirs:
+        name = theirs.base if theirs.fork else theirs.head
+    else:
+        return decision
+    remote = await asyncio.to_thread(fetching.remote_of, runner, record.source, record.origin)
+    target = f"{remote}/{name}" if remote else name
+    return replace(decision, target=target, target_name=name, has_foreign_code=bool(theirs and theirs.fork))
 
 
 def _base_to_merge(runner: Runner, record: Record, work: Work) -> list[str]:

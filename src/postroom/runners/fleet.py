@@ -16,11 +16,11 @@ from postroom.core.settings import Runner
 from postroom.runners import sandbox
 from postroom.runners.environment import Secrets, find_unset
 from postroom.runners.job import MIN_FREE_BYTES
-from postroom.runners.lineup import find_account, name_of, variants
+from postroom.runners.lineup import find_account, name_of, tried_commands, variants
 from postroom.runners.model import Pause
 from postroom.runners.programs import Account
 from postroom.runners.sandbox import bubblewrap
-from postroom.runners.trial.model import Commands, Failure
+from postroom.runners.trial.model import Failure
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import list_remotes
@@ -108,7 +108,7 @@ class Member:
     def inspect(self, data: Path, secrets: Secrets) -> None:
         """Update what is found out. This blocks."""
         runner = self.settings
-        self.failed_trial = Failure(data, runner.name).reason(Commands(runner.setup, runner.check))
+        self.failed_trial = Failure(data, runner.name).reason(tried_commands(runner))
         try:
             self._inspect_programs(data, secrets)
             self.kept = disk.usage(data, self.settings.name)

@@ -2,7 +2,7 @@
 
 import json
 import os
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, fields
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, TypedDict
 
@@ -27,20 +27,64 @@ class Inherited(TypedDict):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Job:
-    """Everything the supervisor needs to execute one run. It holds no secret of the daemon."""
+class RunnerConfig:
+    """The settings that a run and a trial share."""
 
-    id: str
-    title: str
-    agent: str
-    data: str
-    lease_s: int
-    repository: str
-    workspace: str
-    branch: str
-    base: str
     runner: str = ""
-    token: str = ""
+    data: str
+    repository: str
+    base: str
+    fetch: bool = False
+    copy: list[str] = field(default_factory=list)
+    commands: dict[str, Any] = field(default_factory=dict)
+    """Those that the user has written in the runner. `.postroom.toml` supplies the others."""
+    command_limit_s: int = 0
+    program: str = ""
+    arguments: list[str] = field(default_factory=list)
+    protocol: str | None = None
+    allow_tools: list[str] = field(default_factory=list)
+    wrapper: list[str] = field(default_factory=list)
+    sandbox: bool = False
+    allow_hosts: list[str] = field(default_factory=list)
+    private: list[str] = field(default_factory=list)
+    """Files with the daemon's secrets, which the sandbox must not show."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Policy:
+    """The settings that only a run has, under the names that they have in the runner."""
+
+    reuse_workspace: bool = False
+    disk_limit_bytes: int = 20 * 10**9
+    clean_check: bool = False
+    check_rounds: int = 1
+    evidence: bool = False
+    secret_scanner: str = ""
+    reviewer: str = ""
+    reviewer_arguments: list[str] = field(default_factory=list)
+    time_limit_s: int = 0
+    silence_limit_s: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Start:
+    """What the run starts from, and what becomes of its work. `StartDecision` describes the fields."""
+
+    merge: list[str] = field(default_factory=list)
+    inherited: list[Inherited] = field(default_factory=list)
+    published: list[str] = field(default_factory=list)
+    is_merged: bool = False
+    may_decline: bool = False
+    publishes: bool = False
+    target: str = ""
+    target_name: str = ""
+    has_foreign_code: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Task:
+    """What the agent is told, and the conversation that it continues."""
+
     prompt: str = ""
     history: str = ""
     """A summary of the subject's earlier runs, for a new conversation."""
@@ -49,65 +93,63 @@ class Job:
     session: str | None = None
     spent: dict[str, Any] = field(default_factory=dict)
     """The fields of `Usage`, summed over the earlier runs of `session`."""
-    program: str = ""
-    arguments: list[str] = field(default_factory=list)
-    protocol: str | None = None
-    allow_tools: list[str] = field(default_factory=list)
+    told: list[list[str]] = field(default_factory=list)
+    """The `topic` of each finding that the subject's agent has heard of."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Slot:
+    """The program's place among the runner's programs."""
+
     position: int = 0
-    """Of the program among the runner's: 0, or the number of its fallback."""
+    """0, or the number of its fallback."""
     has_fallback: bool = False
     account_holder: str = ""
+    """What to pause if the program's account is in trouble."""
     own_holder: str = ""
-    """For these two, see `Choice`."""
-    wrapper: list[str] = field(default_factory=list)
-    sandbox: bool = False
-    allow_hosts: list[str] = field(default_factory=list)
-    private: list[str] = field(default_factory=list)
-    """Files with the daemon's secrets, which the sandbox must not show."""
-    written: list[str] = field(default_factory=list)
-    """The runner's settings that the user has written. `.postroom.toml` cannot replace them."""
-    fetch: bool = False
-    merge: list[str] = field(default_factory=list)
-    inherited: list[Inherited] = field(default_factory=list)
-    published: list[str] = field(default_factory=list)
-    is_merged: bool = False
-    may_decline: bool = False
-    publishes: bool = False
-    """For these four, see `StartDecision`."""
-    copy: list[str] = field(default_factory=list)
-    directory: str = ""
-    reuse_workspace: bool = False
-    disk_limit_bytes: int = 20 * 10**9
-    setup: str = ""
-    check: str = ""
-    check_rounds: int = 1
-    evidence: bool = False
-    tests: list[str] = field(default_factory=list)
-    told: list[list[str]] = field(default_factory=list)
-    """The kind and paths of the findings that the subject's agent has heard of."""
-    secret_scanner: str = ""
-    reviewer: str = ""
-    reviewer_arguments: list[str] = field(default_factory=list)
-    time_limit_s: int = 0
-    command_limit_s: int = 0
-    silence_limit_s: int | None = None
+    """What to pause if the program itself is."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Job:
+    """Everything the supervisor needs to execute one run. It holds no secret of the daemon."""
+
+    id: str
+    title: str
+    agent: str
+    lease_s: int
+    workspace: str
+    branch: str
+    token: str = ""
+    config: RunnerConfig
+    policy: Policy
+    start: Start
+    task: Task
+    slot: Slot
 
     @classmethod
     def read(cls, file: Path) -> "Job":
-        """Read a job file. Of one from release 0.2, take what is needed to save its work."""
+        """Read a job file. Up to release 0.4 it was flat. Of one from 0.2, take what is needed to save its work."""
         values = json.loads(file.read_text())
-        if "worktree" not in values:
-            return cls(**values)
-        return cls(
-            **{key: values[key] for key in ("id", "title", "agent", "data", "lease_s", "branch")},
-            repository=values["runner"]["repository"],
-            base=values["runner"]["base"],
-            workspace=values["worktree"],
-        )
+        if "worktree" in values:
+            place = {key: values["runner"][key] for key in ("repository", "base")} | {"workspace": values["worktree"]}
+            values = {key: values[key] for key in ("id", "title", "agent", "data", "lease_s", "branch")} | place
+        if "config" not in values:
+            names = [name for name in ("setup", "check", "directory", "tests") if name in values]
+            written = {name: values[name] for name in names if values[name] or name in values.get("written", ())}
+            values |= dict.fromkeys(_PARTS, values | {"commands": written})
+        return cls(**_known(cls, values) | {name: part(**_known(part, values[name])) for name, part in _PARTS.items()})
 
     @property
     def files(self) -> "RunFiles":
-        return RunFiles(Path(self.data), self.id)
+        return RunFiles(Path(self.config.data), self.id)
+
+
+_PARTS = {"config": RunnerConfig, "policy": Policy, "start": Start, "task": Task, "slot": Slot}
+
+
+def _known(kind: type, values: dict[str, Any]) -> dict[str, Any]:
+    return {each.name: values[each.name] for each in fields(kind) if each.name in values}
 
 
 @dataclass(frozen=True, kw_only=True)

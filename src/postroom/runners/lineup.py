@@ -1,11 +1,14 @@
 """A runner's programs in their order, each with the account that pays for it."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path, PurePath
+from typing import Any
 
 from postroom.core.settings import Runner
-from postroom.runners.job import folders_of
+from postroom.runners.job import RunnerConfig, folders_of
 from postroom.runners.programs import Account, Program, program_for
+from postroom.runners.project import COMMAND_SETTINGS
+from postroom.runners.trial.model import Commands
 
 
 def variants(runner: Runner) -> list[Runner]:
@@ -35,6 +38,39 @@ def program_of(variant: Runner) -> Program:
         is_sandboxed=variant.sandbox,
         allow_tools=variant.allow_tools,
     )
+
+
+def config_of(variant: Runner, data: Path, *, private: Collection[str]) -> RunnerConfig:
+    """Return what a run or a trial needs of one of `variants`."""
+    return RunnerConfig(
+        runner=variant.name,
+        data=str(data),
+        repository=str(variant.repository.resolve()),
+        base=variant.base,
+        fetch=variant.fetch,
+        copy=variant.copy_paths,
+        commands=commands_of(variant),
+        command_limit_s=variant.command_limit_s,
+        program=variant.program,
+        arguments=variant.arguments,
+        protocol=program_of(variant).protocol,
+        allow_tools=variant.allow_tools,
+        wrapper=variant.wrapper,
+        sandbox=variant.sandbox,
+        allow_hosts=variant.allow_hosts,
+        private=sorted(private),
+    )
+
+
+def commands_of(runner: Runner) -> dict[str, Any]:
+    """Return the settings for setup and checks that the user has written."""
+    return runner.model_dump(include=set(COMMAND_SETTINGS), exclude_unset=True)
+
+
+def tried_commands(runner: Runner) -> Commands:
+    """Return the written commands, by which a failed trial is recognized as outdated."""
+    setups, checks = [each.setup for each in runner.checks], [each.command for each in runner.checks]
+    return Commands("\n".join([runner.setup, *setups]), "\n".join([runner.check, *checks]))
 
 
 def name_of(program: str | None) -> str:

@@ -11,7 +11,7 @@ from pydantic import Field
 
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
-from postroom.runners.evidence.model import Finding
+from postroom.runners.evidence.model import Finding, fails_check
 
 Phase = Literal["prepare", "setup", "agent", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -80,7 +80,7 @@ class Run:
     refusals: Sequence[str] = ()
     """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
     evidence: Sequence[Finding] = ()
-    """What the check and the files' paths show about `commit`, with `evidence = true` or a reviewer."""
+    """What the checks show about `commit`; with `evidence = true`, also in comparison with the base."""
     protocol: str | None = None
     """`acp` or `stdin`, unless the program has an adapter of its own."""
     title: str = ""
@@ -93,6 +93,10 @@ class Run:
             for stored in (self.other_branches, self.warnings, self.refusals)
         )
         self.evidence = read_findings(self.evidence)
+
+    @property
+    def fails_check(self) -> bool:
+        return fails_check(self.check_exit_code, self.evidence)
 
 
 def list_authors(runs: Sequence[Run]) -> list[str]:
@@ -224,6 +228,12 @@ class StartDecision:
     """Whether the work will be pushed, and become a pull request."""
     branch: str = ""
     """The subject's branch, if it has a name of its own."""
+    target: str = ""
+    """The revision that the pull request is meant for, if that may be another than the runner's base."""
+    target_name: str = ""
+    """Its branch on the forge."""
+    has_foreign_code: bool = False
+    """Whether the branch has commits from a fork, so that no other run may use what its checks leave behind."""
 
 
 class Progress(Input):

@@ -2,22 +2,31 @@
 
 import hashlib
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from dataclasses import fields
 from pathlib import Path
 
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
 from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Choice
-from postroom.runners.job import Job, RunFiles
-from postroom.runners.lineup import program_of
+from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Task
+from postroom.runners.lineup import config_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
 from postroom.runners.prompt import summarize, write_prompt
 
 
 def build_job(
-    *, todo: Todo, choice: Choice, agent: str, data: Path, earlier: Sequence[Run], start: StartDecision
+    *,
+    todo: Todo,
+    choice: Choice,
+    agent: str,
+    data: Path,
+    earlier: Sequence[Run],
+    start: StartDecision,
+    inherited: Sequence[Inherited] = (),
+    private: Collection[str] = (),
 ) -> Job:
     """Return the job. `earlier` has the subject's runs, oldest first."""
     runner = choice.settings
@@ -33,56 +42,31 @@ def build_job(
     return Job(
         id=id,
         title=todo.title,
-        runner=runner.name,
         agent=agent,
-        data=str(data),
         lease_s=todo.lease_s,
         token=new_token(),
-        repository=repository,
         workspace=str(workspace),
         branch=branch,
-        base=runner.base,
-        fetch=runner.fetch,
-        merge=list(start.merge),
-        published=list(start.published),
-        is_merged=start.is_merged,
-        may_decline=start.may_decline,
-        publishes=start.publishes,
-        attachments=str(images) if any(each.content for each in start.images) else "",
-        copy=runner.copy_paths,
-        prompt=write_prompt(todo, runner, start, branch=branch, images=images),
-        history=summarize(earlier),
-        session=session,
-        spent=vars(sum((Usage.of(run) for run in runs if session and run.session == session), Usage())),
-        program=runner.program,
-        arguments=runner.arguments,
-        protocol=program_of(runner).protocol,
-        allow_tools=runner.allow_tools,
-        position=choice.position,
-        has_fallback=bool(runner.fallback),
-        account_holder=choice.account_holder,
-        own_holder=choice.own_holder,
-        wrapper=runner.wrapper,
-        sandbox=runner.sandbox,
-        allow_hosts=runner.allow_hosts,
-        written=sorted(runner.model_fields_set),
-        directory=runner.directory,
-        reuse_workspace=runner.reuse_workspace,
-        disk_limit_bytes=runner.disk_limit_bytes,
-        setup=runner.setup,
-        check=runner.check,
-        check_rounds=runner.check_rounds,
-        evidence=runner.evidence,
-        tests=runner.tests,
-        told=[
-            [each.kind, *each.paths] for run in earlier if run.outcome == "done" for each in run.evidence if each.paths
-        ],
-        secret_scanner=runner.secret_scanner,
-        reviewer=runner.reviewer,
-        reviewer_arguments=runner.reviewer_arguments,
-        time_limit_s=runner.time_limit_s,
-        command_limit_s=runner.command_limit_s,
-        silence_limit_s=runner.silence_limit_s,
+        config=config_of(runner, data, private=private),
+        policy=Policy(**{each.name: getattr(runner, each.name) for each in fields(Policy)}),
+        start=Start(
+            inherited=list(inherited),
+            **{each.name: getattr(start, each.name) for each in fields(Start) if each.name != "inherited"},
+        ),
+        task=Task(
+            prompt=write_prompt(todo, runner, start, branch=branch, images=images),
+            history=summarize(earlier),
+            attachments=str(images) if any(each.content for each in start.images) else "",
+            session=session,
+            spent=vars(sum((Usage.of(run) for run in runs if session and run.session == session), Usage())),
+            told=[each.topic for run in earlier if run.outcome == "done" for each in run.evidence if each.count],
+        ),
+        slot=Slot(
+            position=choice.position,
+            has_fallback=bool(runner.fallback),
+            account_holder=choice.account_holder,
+            own_holder=choice.own_holder,
+        ),
     )
 
 

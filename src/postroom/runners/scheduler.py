@@ -86,11 +86,12 @@ class Scheduler:
         member = self.fleet.members.get(runner)
         configured = [each.environment for each in variants(member.settings)] if member else [{}]
         found = [self.secrets.environment(each) for each in configured]
-        secrets = {value: source for each in found for value, source in each.secrets.items()}
+        of_checks = [self.secrets.environment(each.environment) for each in member.settings.checks] if member else []
+        secrets = {value: source for each in (*of_checks, *found) for value, source in each.secrets.items()}
         return replace(found[min(position, len(found) - 1)], secrets=secrets)
 
     def _environment_of(self, run: Run) -> Environment:
-        return self.environment(run.runner, Job.read(RunFiles(self.data, run.id).job).position)
+        return self.environment(run.runner, Job.read(RunFiles(self.data, run.id).job).slot.position)
 
     def announce(self, runner: str, state: str = "", run_id: str = "") -> None:
         """Wake the schedulers and the open pages. `postroom tail` prints only changes with a state."""
@@ -176,8 +177,16 @@ class Scheduler:
         runner = choice.settings
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
-        job = build_job(todo=todo, choice=choice, agent=agent.name, data=self.data, earlier=earlier, start=decision)
-        job = replace(job, inherited=inherited, private=sorted(self.secrets.files))
+        job = build_job(
+            todo=todo,
+            choice=choice,
+            agent=agent.name,
+            data=self.data,
+            earlier=earlier,
+            start=decision,
+            inherited=inherited,
+            private=self.secrets.files,
+        )
         await asyncio.to_thread(job.files.write_job, job)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
         if refusal := await self.store.start(runner, job, todo, digest=digest_of(job.token)):

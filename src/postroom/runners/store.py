@@ -12,6 +12,8 @@ from postroom.runners.job import Inherited, Job
 from postroom.runners.lineup import name_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
 from postroom.runners.programs import Usage
+from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe
 
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""
@@ -31,27 +33,27 @@ class RunStore:
 
         async def start(tx: Transaction) -> str | None:
             pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
-            if any(holder in (runner.name, job.account_holder, job.own_holder) for holder, *_ in pauses):
+            if any(holder in (runner.name, job.slot.account_holder, job.slot.own_holder) for holder, *_ in pauses):
                 return "its runner is paused"
             started = await tx.run(
                 "runners.start",
                 id=job.id,
-                runner=job.runner,
+                runner=job.config.runner,
                 agent=job.agent,
                 todo_id=todo.id,
                 lease_id=todo.lease_id,
                 subject=todo.thread,
-                program=job.program,
-                repository=job.repository,
+                program=job.config.program,
+                repository=job.config.repository,
                 workspace=job.workspace,
-                base=job.base,
-                check_command=job.check or None,
-                protocol=job.protocol,
+                base=job.config.base,
+                check_command=Recipe.of(Project.of(job.config.commands)).summary or None,
+                protocol=job.config.protocol,
             )
             if not started:
                 return "another run has not ended yet"
             await tx.run("runners.add_token", id=job.id, digest=digest)
-            await _count(tx, job.runner, job.program, runs=1)
+            await _count(tx, job.config.runner, job.config.program, runs=1)
             return None
 
         return await self.db.transaction(start)

@@ -1,13 +1,12 @@
-"""The process that executes one run, saves its work and reports how it ended.
+"""The process that executes one run, saves its work and reports how it ended, whatever goes wrong.
 
 It outlives the daemon. While the daemon is away the agent works on, until its lease would expire.
 """
 
-import errno
 import json
-import os
 import shutil
 import sys
+import traceback
 from contextlib import nullcontext, suppress
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -16,43 +15,61 @@ from typing import Any
 from postroom.core.address import data_folder
 from postroom.runners.job import MIN_FREE_BYTES, Environment, Job, RunFiles
 from postroom.runners.programs import TroubleKind
+from postroom.runners.redaction import Redactor
+from postroom.runners.supervision.course import Verdict, obstructed
+from postroom.runners.supervision.heartbeat import Heartbeat
+from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.processes import end_processes
-from postroom.runners.supervision.steps import Interrupted, Steps
-from postroom.runners.supervision.workflow import Verdict, obstructed, work
+from postroom.runners.supervision.shell import Interrupted
+from postroom.runners.supervision.steps import Steps
+from postroom.runners.verification.verifier import FULL_DISK
 from postroom.runners.workspaces import disk
 
 
 def main(run_id: str, *, was_killed: bool) -> None:
     """Execute a job, or finish what a killed supervisor has left of it."""
     files = RunFiles(data_folder(), run_id)
-    steps = Steps(Job.read(files.job), Environment(**json.load(sys.stdin)))
-    if files.report.exists():
-        report = json.loads(files.report.read_text())
-        vars(steps.seen).update({key: report[key] for key in vars(steps.seen).keys() & report.keys()})
-        steps.heartbeat.start()
-    else:
-        steps.heartbeat.start()
-        report = _build_report(steps, _recover(steps) if was_killed or not steps.job.token else _execute(steps))
-        with suppress(OSError):  # a full disk must not hold up the report
-            files.write_report(report)
-    if not steps.has_unsaved_work:  # otherwise the next attempt saves it
-        steps.warn(disk.release(steps.job, steps.workspace, is_handed_over=bool(report.get("pause"))))
-    steps.heartbeat.report(report | {"warnings": steps.seen.warnings})
+    job, environment = Job.read(files.job), Environment(**json.load(sys.stdin))
+    journal = Journal(job.config.runner, Redactor(environment.secrets | {job.token: "the run's token"}))
+    heartbeat, report = Heartbeat(job, journal.seen), _read_report(files)
+    vars(journal.seen).update({key: report[key] for key in vars(journal.seen).keys() & report.keys()})
+    heartbeat.start()
     try:
-        for warning in disk.trim(steps.job):  # after the report, since nobody should wait for it
-            print(f"[postroom] {warning}")
+        steps = Steps(job, environment, journal, heartbeat)
+        if not report:
+            verdict = _recover(steps) if was_killed or not job.token else _execute(steps, journal)
+            _save_rest(steps, journal)
+            report = _build_report(job, journal, verdict)
+            with suppress(OSError):  # a full disk must not hold up the report
+                files.write_report(report)
+        if not steps.has_unsaved_work:  # otherwise the next attempt saves it
+            journal.warn(disk.release(job, steps.workspace, is_handed_over=bool(report.get("pause"))))
+    except Exception as error:
+        verdict = _failure(error, journal)
+        report = report or _build_report(job, journal, verdict)
+    heartbeat.report(report | {"warnings": journal.seen.warnings})
+    try:
+        for warning in disk.trim(job):  # after the report, since nobody should wait for it
+            journal.announce(warning)
     finally:
         for file in (files.job, files.report, files.started):
             file.unlink(missing_ok=True)
 
 
-def _execute(steps: Steps) -> Verdict:
+def _read_report(files: RunFiles) -> dict[str, Any]:
+    with suppress(FileNotFoundError):
+        return dict(json.loads(files.report.read_text()))
+    return {}
+
+
+def _execute(steps: Steps, journal: Journal) -> Verdict:
     try:
+        config = steps.job.config
         steps.job.files.started.touch()
-        with disk.Caches(Path(steps.job.data), steps.job.runner).in_use() if steps.job.sandbox else nullcontext():
-            return work(steps)
-    except (Interrupted, OSError) as error:
-        return _failure(error)
+        with disk.Caches(Path(config.data), config.runner).in_use() if config.sandbox else nullcontext():
+            return steps.work()
+    except Exception as error:
+        return _failure(error, journal)
 
 
 def _recover(steps: Steps) -> Verdict:
@@ -63,24 +80,32 @@ def _recover(steps: Steps) -> Verdict:
     return Verdict(outcome="failed", note="its supervisor was killed")
 
 
-def _build_report(steps: Steps, verdict: Verdict) -> dict[str, Any]:
-    """Save what is left, and blame a full disk for any failure."""
+def _save_rest(steps: Steps, journal: Journal) -> None:
     if steps.has_unsaved_work:
         try:
             steps.save()
-        except (OSError, ValueError) as error:  # a power failure may have damaged the workspace's state file
-            steps.warn([f"The work could not be saved, and stays in {steps.job.workspace}: {error}"])
+        except Exception as error:  # an agent or a power failure may have damaged the workspace
+            journal.warn([f"The work could not be saved, and stays in {steps.job.workspace}: {error}"])
+
+
+def _build_report(job: Job, journal: Journal, verdict: Verdict) -> dict[str, Any]:
+    """Blame a full disk for any failure."""
+    data, redact = job.config.data, journal.redactor.text
     with suppress(OSError):
-        if (verdict.outcome == "failed" or verdict.pause) and shutil.disk_usage(steps.job.data).free < MIN_FREE_BYTES:
-            verdict = obstructed(f"disk full at {steps.job.data}", TroubleKind.DISK_FULL, output=verdict.note)
-    pause = verdict.pause and replace(verdict.pause, reason=steps.redactor.text(verdict.pause.reason))
-    return asdict(steps.seen) | asdict(replace(verdict, note=steps.redactor.text(verdict.note), pause=pause))
+        if (verdict.outcome == "failed" or verdict.pause) and shutil.disk_usage(data).free < MIN_FREE_BYTES:
+            verdict = obstructed(f"disk full at {data}", TroubleKind.DISK_FULL, output=verdict.note)
+    pause = verdict.pause and replace(verdict.pause, reason=redact(verdict.pause.reason))
+    return asdict(journal.seen) | asdict(replace(verdict, note=redact(verdict.note), pause=pause))
 
 
-def _failure(error: Exception) -> Verdict:
-    if any(os.strerror(number) in str(error) for number in (errno.ENOSPC, errno.EDQUOT)):  # git gives no errno
+def _failure(error: Exception, journal: Journal) -> Verdict:
+    if any(each in str(error) for each in FULL_DISK):  # git gives no errno
         return obstructed("disk full", TroubleKind.DISK_FULL, output=str(error))
-    return Verdict(outcome="failed", note=str(error))
+    if isinstance(error, Interrupted | OSError):
+        return Verdict(outcome="failed", note=str(error))
+    with suppress(OSError):
+        journal.announce(f"an error of Postroom\n{''.join(traceback.format_exception(error)).strip()}")
+    return Verdict(outcome="failed", note=f"Postroom has met an error of its own; the run's log has more\n{error!r}")
 
 
 if __name__ == "__main__":

@@ -47,6 +47,15 @@ def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     assert not (tmp_path / "d/trials").exists()
 
 
+def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(begin, tmp_path):
+    tests = "import cart\ndef test_total(): pass\ndef test_printer(): assert False\n"
+    files = SHOP | {"Makefile": f"test:\n\t{sys.executable} -m pytest\n", "test_cart.py": tests}
+    said, runner = begin(files, "--setup", "", "--check", "make test", PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
+    assert "`make test` passes on the base except for test_printer" in " ".join(said.split())
+    assert (runner["clean_check"], "{report}" in runner["check"], "{files}" in runner["only"]) == (True, True, True)
+    assert len(list(tmp_path.glob("d/results/*"))) == 1
+
+
 def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
     said, _ = begin(SHOP, "--check", "! grep raise cart.py")
     assert ("was not seen to run it" in said, "passes on the base, and fails" in said) == (True, False), said

@@ -52,7 +52,7 @@ async def test_the_agent_words_it_and_people_keep_their_edits(project, hosted):
         "postroom/1-fix-cart",
         True,
     )
-    assert "- ✅ `test -f README.md` passes, as it did on `main`" in pull.body
+    assert "- ✅ `test -f README.md` passes\n" in pull.body
     assert log(project, pull.head, "%ae %ce %B").splitlines() == [
         *("owner@example.test owner@example.test fix: count", "", "Body", ""),
         *("Assisted-by: sh (Postroom)", "Signed-off-by: Owner <owner@example.test>"),
@@ -181,8 +181,33 @@ async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
     [pull] = hosted.pulls()
     async with hosted.connect() as forge:
         assert (await forge.pull_request(pull.ref.number)).draft
-    assert ("❌ `ls $PWD/missing` fails, as it does on `main`" in pull.body, "'missing'" in pull.body) == (True, True)
-    assert "the check fails" in project.status()
+    assert "❌ `ls $PWD/missing` fails; `main` fails too, perhaps for another reason" in pull.body
+    assert ("'missing'" in pull.body, "the check fails" in project.status()) == (True, True)
+
+
+@one_forge
+async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
+    hosted.commit("main", {"test_cart.py": "def test_zero(): pass\ndef test_printer(): assert False\n"})
+    check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest --junitxml={{report}}"
+    await project.configure(runner={"evidence": True, "clean_check": True, "check": check})
+    await project.work("touch a")
+    [pull] = hosted.pulls()
+    async with hosted.connect() as forge:
+        assert not (await forge.pull_request(pull.ref.number)).draft
+    assert ("- ▫️ `test_printer` fails here and on `main`" in pull.body, "✅" in pull.body) == (True, False)
+    assert "ready for review" in project.status()
+
+
+@one_forge
+async def test_work_on_a_persons_branch_is_compared_with_that_branch(project, hosted):
+    hosted.commit("main", {"cart": "1", "test_cart.sh": "grep 1 cart"})
+    head = hosted.commit("tidy", {"cart": "2"})
+    subject = f"github:{hosted.name}#{hosted.open_pull('tidy').number}"
+    await project.configure(runner={"evidence": True, "clean_check": True, "check": "sh test_cart.sh"})
+    facts = {"labels": [], "ref": head}
+    await project.work("echo 'grep 2 cart' > test_cart.sh", subject=subject, kind="mention", facts=facts)
+    [run], body = await project.state.runners.list_runs(), hosted.pulls()[1].body
+    assert ("✅ `sh test_cart.sh` passes; it fails on `tidy`" in body, "main" in body, run.rounds) == (True, False, 1)
 
 
 async def test_an_issue_waits_for_another_pull_request_that_closes_it(project, hosted):

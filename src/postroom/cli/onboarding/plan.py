@@ -21,6 +21,7 @@ from postroom.forges.errors import ForgeError
 from postroom.forges.model import ForgeKind, Location
 from postroom.runners.lineup import program_of, variants
 from postroom.runners.programs import KNOWN, Program, program_for
+from postroom.runners.testing.commands import without_report
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import find_upstream
 from postroom.sources.settings import SettingsFile, load_settings_file
@@ -36,7 +37,7 @@ NEWER_FOR_SOURCE = {
     "max_open_pull_requests": 10,
     "yield_to_pull_requests": True,
 }
-NEWER_FOR_RUNNER = {"reuse_workspace": True, "evidence": True}
+NEWER_FOR_RUNNER = {"reuse_workspace": True, "clean_check": True, "evidence": True}
 
 
 class Plan:
@@ -107,7 +108,7 @@ class Plan:
         runner, before = self.planned_runner, self.runner
         programs, old = (
             [program_of(each) for each in variants(runner)],
-            (before.check, before.setup) if before else ("", ""),
+            (without_report(before.check), before.setup) if before else ("", ""),
         )
 
         def suggest(program: Program) -> list[str]:

@@ -11,12 +11,14 @@ from postroom.cli import output
 from postroom.cli.onboarding.dialog import say
 from postroom.core.settings import Runner, Settings, read
 from postroom.runners.environment import Secrets
-from postroom.runners.lineup import variants
+from postroom.runners.lineup import config_of, variants
 from postroom.runners.supervision.shell import describe_refusal
+from postroom.runners.testing.commands import without_report
 from postroom.runners.trial.model import Outcome, Request
 from postroom.runners.trial.process import run_trial
 
 SHOWN_LINES = 25
+SHOWN_TESTS = 5
 
 
 def prove(
@@ -27,36 +29,18 @@ def prove(
     fetch_variables: Mapping[str, str],
     search: Literal["none", "files", "agent"] = "none",
     learns_hosts: bool = False,
+    adds_report: bool = False,
     failed: Outcome | None = None,
 ) -> Outcome:
     """Of `setup`, `check` and `directory`, those that the runner does not set are open."""
-    written = {name: getattr(runner, name) for name in runner.model_fields_set}
-    request = Request(
-        runner=runner.name,
-        data=str(settings.data.resolve()),
-        repository=str(runner.repository.resolve()),
-        base=runner.base,
-        fetch=runner.fetch,
-        copy=runner.copy_paths,
-        directory=written.get("directory"),
-        setup=written.get("setup"),
-        check=written.get("check"),
-        program=runner.program,
-        arguments=runner.arguments,
-        protocol=variants(runner)[0].protocol,
-        wrapper=runner.wrapper,
-        sandbox=runner.sandbox,
-        allow_hosts=runner.allow_hosts,
-        private=sorted(secrets.files),
-        limit_s=runner.command_limit_s,
-        search=search,
-        learns_hosts=learns_hosts,
-    )
+    config = config_of(variants(runner)[0], settings.data.resolve(), private=secrets.files)
+    request = Request(config=config, search=search, learns_hosts=learns_hosts, adds_report=adds_report)
     environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
     say(f"Trying {runner.base} in a fresh workspace{', inside the sandbox' if runner.sandbox else ''}:")
     outcome = run_trial(request, environment, tell=_show_progress, failed=failed)
     if outcome.verdict == "proved":
-        say(f"`{outcome.check}` passes on the base, and fails on broken code.")
+        check = f"`{without_report(outcome.check)}`" if outcome.check else "The list of checks"
+        say(f"{check} passes on the base{_describe_old_failures(outcome)}, and fails on broken code.")
     elif outcome.output:
         click.echo(f"\n{output.indent(chr(10).join(outcome.output.splitlines()[-SHOWN_LINES:]))}\n")
     if outcome.reason:
@@ -64,6 +48,12 @@ def prove(
     if outcome.refused:
         click.echo(describe_refusal(runner.name, outcome.refused))
     return outcome
+
+
+def _describe_old_failures(outcome: Outcome) -> str:
+    shown, rest = outcome.old_failures[:SHOWN_TESTS], len(outcome.old_failures[SHOWN_TESTS:])
+    names = output.clean(", ".join(shown)) + f" and {rest} more" * bool(rest)
+    return f" except for {names}, which pull requests will name" if shown else ""
 
 
 def read_secrets(settings: Settings) -> Secrets:

@@ -9,9 +9,12 @@ from shutil import which
 from postroom.cli.onboarding import boundary, commands, proof
 from postroom.cli.onboarding.dialog import confirm, say
 from postroom.cli.onboarding.plan import Plan
+from postroom.core.checks import REPORT
 from postroom.core.settings import Settings
-from postroom.runners.lineup import variants
+from postroom.runners.lineup import commands_of, variants
 from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe, combine
+from postroom.runners.testing.commands import with_report
 from postroom.runners.trial.model import Commands, Outcome
 from postroom.runners.workspaces.git import Git
 
@@ -26,38 +29,47 @@ class Workplace:
     check: str | None
     may_ask: bool
 
-    def propose(self, sandbox: bool | None) -> str:
-        """Plan what can be said without running anything. Return the check."""
+    def propose(self, sandbox: bool | None) -> None:
+        """Plan what can be said without running anything."""
         plan, runner = self.plan, self.plan.planned_runner
         if sandbox is not None or not (runner.wrapper or "sandbox" in runner.model_fields_set):
             is_on = boundary.choose_sandbox(sandbox, runner=runner, data=self.settings.data, may_ask=self.may_ask)
             plan.set_runner(sandbox=is_on or sandbox, **{"wrapper": None} if is_on else {})
-        project = Project()
-        with suppress(OSError):  # the trial names the mistake
-            project = Project.read(Git(runner.repository), runner.base)
+        project = self._project
         guessed = commands.guess(runner.repository, runner.directory or project.directory or "", is_installed=which)
-        chosen = {}
+        if self.check is not None:
+            plan.set_runner(only=None)
         for name, guess in guessed._asdict().items():
             if (flag := getattr(self, name)) is not None:
                 plan.set_runner(**{name: flag})
-            elif not plan.has_runner and getattr(project, name) is None:
+            elif not (plan.has_runner or project.checks) and getattr(project, name) is None:
                 plan.set_runner(**{name: guess or None})
-            is_written = name in plan.planned_runner.model_fields_set
-            chosen[name] = getattr(plan.planned_runner if is_written else project, name) or ""
-        plan.set_permissions(**chosen)
-        return chosen["check"]
+        self._allow()
+
+    def add_report(self) -> None:
+        """Without a trial, give the check its report option unproved."""
+        runner = self.plan.planned_runner
+        if "check" in self.plan.tables["runner"] and not REPORT.search(runner.check):
+            check, only = with_report(runner.check, runner.repository / self.recipe.directory)
+            self.plan.set_runner(check=check, only=only or None)
 
     def prove(self, fetch_variables: Mapping[str, str], *, token: str) -> Outcome:
         """Replace the proposal by what a trial finds. An existing runner's commands are tried first."""
         plan, secrets = self.plan, proof.read_secrets(self.settings)
         secrets.learn({"token": token})
         prove = partial(
-            proof.prove, settings=self.settings, secrets=secrets, fetch_variables=fetch_variables, learns_hosts=True
+            proof.prove,
+            settings=self.settings,
+            secrets=secrets,
+            fetch_variables=fetch_variables,
+            learns_hosts=True,
+            adds_report=True,
         )
-        open_names = [name for name in Commands._fields if getattr(self, name) is None]
         runner = plan.planned_runner
+        open_names = [name for name in Commands._fields if getattr(self, name) is None and not runner.checks]
         outcome = prove(runner) if plan.has_runner else None
-        unset = type(runner)(**runner.model_dump(exclude_unset=True, by_alias=True, exclude={*open_names}))
+        left_open = {*open_names, *["only"] * ("check" in open_names)}
+        unset = type(runner)(**runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open))
         if not outcome or (open_names and not outcome.has_passed and outcome.verdict != "impossible"):
             found = prove(unset, search="files")
             outcome = found if found.has_passed or not outcome else outcome
@@ -81,7 +93,25 @@ class Workplace:
         for name in open_names:
             if getattr(outcome, name) != getattr(runner, name) or name in outcome.from_project:
                 plan.set_runner(**{name: None if name in outcome.from_project else getattr(outcome, name) or None})
+        if outcome.check and "check" not in outcome.from_project:
+            plan.set_runner(check=outcome.check, only=outcome.only or None)
         if learned := [each for each in outcome.reached if each not in runner.allow_hosts]:
             say(f"Setup and check contacted {', '.join(learned)}. The sandbox will admit these.")
             plan.set_runner(allow_hosts=[*runner.allow_hosts, *learned])
-        plan.set_permissions(check=outcome.check, setup=outcome.setup)
+        self._allow()
+
+    def _allow(self) -> None:
+        """Let the agent run the planned commands."""
+        recipe = self.recipe
+        self.plan.set_permissions(check=recipe.summary, setup="; ".join(each.setup for each in recipe.setups))
+
+    @property
+    def recipe(self) -> Recipe:
+        return Recipe.of(combine(commands_of(self.plan.planned_runner), self._project)[0])
+
+    @property
+    def _project(self) -> Project:
+        runner = self.plan.planned_runner
+        with suppress(OSError):  # the trial names the mistake
+            return Project.read(Git(runner.repository), runner.base)
+        return Project()

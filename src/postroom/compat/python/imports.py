@@ -71,6 +71,10 @@ REMOVED_MODULES = {
     "issues.feedback.unpolled": ["sources.polling.poller"],
     "issues.publishing.wanted": ["issues.decide"],
     **{f"server.embedded.{name}": [f"queue.{name}.routes"] for name in ("plans", "reservations", "schedules")},
+    # 0.4
+    "runners.evidence.results": ["runners.verification.results"],
+    "runners.supervision.workflow": ["runners.supervision.course"],
+    "runners.trial.bench": ["runners.trial.steps"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 
@@ -109,7 +113,6 @@ MOVED_NAMES = {
     "core.http.mcp": {"compat.python.mcp": "mount"},
     "runners.programs.claude_rules": {"compat.python.runners": "repository_rules"},
     "runners.workspaces.generated": {"compat.python.runners": "find_unstaged"},
-    "runners.supervision.steps": {"runners.supervision.shell": "MAX_COMMAND_OUTPUT MAX_TAIL"},
     "server.app": {"server.tools": "INSTRUCTIONS TOOLS"},
     "server.embedded.wire": {"core.operations": "Operation render"},
     **{f"{part}.routes": {} for part in ("agents.messages", "queue.plans", "queue.queues")},  # for their `router`
@@ -117,6 +120,13 @@ MOVED_NAMES = {
     "cli.message": {"cli.main": "run_pigeon"},
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
     "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
+    # 0.3 and 0.4
+    "runners.supervision.steps": {
+        "runners.supervision.conversation": "EXIT_TIMEOUT_S SILENCE_LIMIT_S",
+        "runners.supervision.shell": "Interrupted MAX_COMMAND_OUTPUT MAX_TAIL",
+        "runners.supervision.turn": "MAX_PROGRAM_OUTPUT MODEL_PATIENCE_S",
+        "runners.verification.in_place": "MAX_NAMED",
+    },
 }
 """For a module that still exists: the new homes of the names that left it."""
 

@@ -1,34 +1,36 @@
 """Postroom's own part of a pull request's description. The rest belongs to the agent, and then to people."""
 
+import dataclasses
 from collections.abc import Sequence
 
 from postroom.forges.markup import MAX_BODY, code_block, code_span, quote
-from postroom.runners.evidence.model import Finding
+from postroom.runners.evidence.model import VERDICTS, Finding
 from postroom.runners.model import Run, list_authors
 
 START, END = "<!-- postroom evidence -->", "<!-- /postroom evidence -->"
-MARKS = {"good": "✅", "warning": "⚠️", "note": "▫️"}
-_IN_FIRST_LINE = ("base_passes", "base_fails")
+MARKS = {"good": "✅", "failure": "❌", "warning": "⚠️", "note": "▫️"}
+MAX_DETAILS = 30_000
+_IN_OTHER_LINES = ("clean_checkout", "base_passes", "base_fails")
+_BY_TEST = ("new_failures", "old_failures", "mended_tests")
 
 
 def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] = ()) -> str:
     """`runs` are all that went into the pull request. The first has made the commit."""
     run = runs[0]
-    lines = [_check(run, code_span(base) if base else "the base")]
-    lines += [_line(each) for each in run.evidence if each.kind not in _IN_FIRST_LINE]
+    evidence = _with_verdict(run, base)
+    lines = [_line(each, evidence) for each in evidence if each.kind not in _IN_OTHER_LINES]
+    if not any(each.kind in VERDICTS for each in evidence):
+        lines.insert(0, f"{MARKS['warning']} No check was run")
     lines += [f"{MARKS['warning']} {each}" for each in notes]
     if run.refusals:
         lines.append(f"{MARKS['note']} The agent was refused {', '.join(map(code_span, run.refusals))}")
-    details = [f"The check on this commit:\n\n{code_block(run.check_output or '')}"] if run.check_exit_code else []
-    details += [
-        f"{each.describe(code_span)}:\n\n{(quote if each.kind == 'review_remarks' else code_block)(each.output)}"
-        for each in run.evidence
-        if each.output
-    ]
+    shown = [each for each in evidence if each.output]
+    details = [_detail(each, limit=MAX_DETAILS // len(shown)) for each in shown]
     programs = ", ".join(map(code_span, list_authors(runs)))
     details.append(f"Written by {programs}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     items = "\n".join(f"- {each}" for each in lines)
-    return "\n\n".join([START, f"### Checked by Postroom at {commit}", items, fold("Details", *details), END])
+    place = ", in a clean checkout" * any(each.kind == "clean_checkout" for each in evidence)
+    return "\n\n".join([START, f"### Checked by Postroom at {commit}{place}", items, fold("Details", *details), END])
 
 
 def replace(body: str, new: str) -> str | None:
@@ -42,18 +44,33 @@ def fold(summary: str, *parts: str) -> str:
     return "\n\n".join([f"<details><summary>{summary}</summary>", *parts, "</details>"])
 
 
-def _check(run: Run, base: str) -> str:
-    if not run.check_command or run.check_exit_code is None:
-        return f"{MARKS['warning']} No check was run"
-    kinds, command = {each.kind for each in run.evidence}, code_span(run.check_command)
-    if run.check_exit_code:
-        return f"❌ {command} fails" + f", as it does on {base}" * ("base_fails" in kinds)
-    before = f", as it did on {base}" * ("base_passes" in kinds) + f", and failed on {base}" * ("base_fails" in kinds)
-    return f"{MARKS['good']} {command} passes{before}"
+def _with_verdict(run: Run, base: str) -> list[Finding]:
+    """A run of release 0.4 has its verdict only in its own fields, and its findings name neither check nor base."""
+    if not run.check_command or run.check_exit_code is None or any(each.kind in VERDICTS for each in run.evidence):
+        return list(run.evidence)
+    verdict = Finding("check_fails", output=run.check_output or "") if run.check_exit_code else Finding("check_passes")
+    return [dataclasses.replace(each, check=run.check_command, base=base) for each in (verdict, *run.evidence)]
 
 
-def _line(finding: Finding) -> str:
-    return f"{MARKS[finding.level]} {finding.describe(code_span)}"
+def _line(finding: Finding, evidence: Sequence[Finding]) -> str:
+    """A check's verdict also says what its exit code on the base shows, unless the tests say more."""
+    line = f"{MARKS[finding.level]} {finding.describe(code_span)}"
+    kinds = {each.kind for each in evidence if each.check == finding.check}
+    base = code_span(finding.base) if finding.base else "the base"
+    if finding.kind == "check_fails" and "base_passes" in kinds:
+        return f"{line}, and passes on {base}"
+    if finding.kind not in VERDICTS or "base_fails" not in kinds or kinds.intersection(_BY_TEST):
+        return line
+    return (
+        f"{line}; {base} fails too, perhaps for another reason"
+        if finding.kind == "check_fails"
+        else f"{line}; it fails on {base}"
+    )
+
+
+def _detail(finding: Finding, *, limit: int) -> str:
+    text = finding.output[:limit] + "\n[cut]" * (len(finding.output) > limit)
+    return f"{finding.describe(code_span)}:\n\n{(quote if finding.kind == 'review_remarks' else code_block)(text)}"
 
 
 def _cost(runs: Sequence[Run]) -> str:

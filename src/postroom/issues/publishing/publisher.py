@@ -58,7 +58,7 @@ class _Work:
     @property
     def fails_check(self) -> bool:
         """Such work is done only if the base fails too."""
-        return bool(self.run.check_exit_code)
+        return self.run.fails_check
 
     @property
     def marker(self) -> str:

@@ -108,7 +108,7 @@ def _publication_state(todo: Todo, effect: Todo | None, *, has_pull: bool) -> st
         return "done, but not published" if effect.reason else "done, publishing"
     publication = Publication.model_validate_json(effect.result or "")
     if publication.fails_check:
-        return "published, but the check fails, as it does on the base"
+        return "published, but the check fails, and the base fails too"
     if has_pull and publication.outcome == "unchanged":
         return "the agent did not repair the pull request" if todo.kind == REPAIR else "ready for review"
     return {

@@ -68,7 +68,7 @@ def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str) -> Mes
 def update(todo: Todo, run: Run, *, commit: str) -> Message:
     """Describe a push whose evidence is in the pull request's description."""
     warnings = sum(each.level == "warning" for each in run.evidence)
-    check = ", on which the check fails" if run.check_exit_code else ""
+    check = ", on which the check fails" if run.fails_check else ""
     pointer = f" The description has {warnings} warning{'s' * (warnings > 1)} about it." if warnings else ""
     return Message(text=description(todo, run, closing=f"Pushed an update: {commit}{check}.{pointer}", block=""))
 

@@ -1,33 +1,63 @@
 """One observation about a change, and its words."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import Any, Literal
 
 Kind = Literal[
-    "base_passes", "base_fails", "flaky",
-    "fails_without_fix", "passes_without_fix", "old_tests_pass", "old_tests_fail", "no_tests", "only_tests",
-    "base_unobserved", "new_tests_unobserved", "old_tests_unobserved",
-    "deleted_tests", "ci", "check_configuration", "dependencies", "new_files",
+    "clean_checkout", "check_passes", "check_fails", "check_excused", "base_passes", "base_fails", "flaky",
+    "new_failures", "old_failures", "ignored_failures", "mended_tests", "gone_tests", "skipped_tests",
+    "fails_without_fix", "unloaded_without_fix", "passes_without_fix",
+    "old_tests_pass", "old_tests_fail", "old_tests_still_fail",
+    "no_test_ran", "not_run", "uncovered", "no_tests", "only_tests", "ignored_files",
+    "report_unread", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved",
+    "deleted_tests", "removed_lines", "ci", "check_configuration", "dependencies", "new_files",
     "review_clean", "review_remarks", "review_unobserved",
 ]  # fmt: skip
-Level = Literal["good", "warning", "note"]
+Level = Literal["good", "failure", "warning", "note"]
+VERDICTS = ("check_passes", "check_fails", "check_excused")
+"""Each check has one finding of these kinds."""
 MAX_PATHS = 50
 SHOWN_PATHS = 5
+MAX_NAME = 200
 _WORDS: dict[Kind, tuple[Level, str]] = {
-    "base_passes": ("good", "The check passes on the base"),
-    "base_fails": ("note", "The check fails on the base"),
-    "flaky": ("warning", "The check failed and then passed on the same files"),
-    "fails_without_fix": ("good", "The new tests fail without the fix ({paths})"),
-    "passes_without_fix": ("warning", "The new tests also pass without the fix ({paths})"),
-    "old_tests_pass": ("good", "The previous version of {paths} still passes"),
-    "old_tests_fail": ("warning", "The previous version of {paths} fails on this change"),
+    "clean_checkout": ("note", "The checks ran in a clean checkout"),
+    "check_passes": ("good", "{check} passes"),
+    "check_fails": ("failure", "{check} fails"),
+    "check_excused": ("note", "{check}: {number} test{ns} pass{nes}, and only those fail that fail on {base} too"),
+    "base_passes": ("good", "{check} passes on {base}"),
+    "base_fails": ("note", "{check} fails on {base}"),
+    "flaky": ("warning", "{check} failed and then passed on the same files"),
+    "new_failures": ("failure", "{tests} fail{s} here, and not on {base}"),
+    "old_failures": ("note", "{tests} fail{s} here and on {base}"),
+    "ignored_failures": ("warning", "{tests} fail{s}, although {check} exits with 0"),
+    "mended_tests": ("good", "{tests} fail{s} on {base}, and pass{es} now"),
+    "gone_tests": ("warning", "{tests} passed on {base}, and {is} gone or not run"),
+    "skipped_tests": ("warning", "{tests} passed on {base}, and {is} now skipped"),
+    "fails_without_fix": (
+        "note",
+        "{check} fails on {base} with the changed test files; its exit code does not show which tests ran, or why",
+    ),
+    "unloaded_without_fix": (
+        "note",
+        "Without the fix, {tests} cannot be loaded, as with a new name; that does not show what {it} test{s}",
+    ),
+    "passes_without_fix": ("warning", "{check} also passes without the fix, with the changed test files ({paths})"),
+    "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
+    "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
+    "old_tests_still_fail": ("warning", "With the previous version of {paths}, {check} fails here and on {base}"),
+    "no_test_ran": ("warning", "{check} ran no test"),
+    "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
+    "uncovered": ("warning", "No check covers {paths}"),
     "no_tests": ("note", "No test file has changed; tests inside source files cannot be told apart"),
     "only_tests": ("warning", "Only tests have changed ({paths})"),
-    "base_unobserved": ("note", "The check has no result on the base: {reason}"),
+    "ignored_files": ("warning", "The check ran beside ignored files of the agent, which a clone lacks ({paths})"),
+    "report_unread": ("note", "Only the exit code of {check} counts, and not its test report: {reason}"),
+    "base_unobserved": ("note", "{check} has no result on {base}: {reason}"),
     "new_tests_unobserved": ("note", "It is not known whether the new tests fail without the fix: {reason}"),
     "old_tests_unobserved": ("note", "It is not known whether the previous version of {paths} passes: {reason}"),
     "deleted_tests": ("warning", "Deletes {paths}"),
+    "removed_lines": ("warning", "Removes or changes {number} line{ns} of existing tests ({paths})"),
     "ci": ("warning", "Changes CI ({paths})"),
     "check_configuration": ("warning", "Changes what may configure the check ({paths})"),
     "dependencies": ("warning", "Changes what may declare dependencies ({paths})"),
@@ -36,6 +66,15 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "review_remarks": ("warning", "A second agent has reviewed the change, and has remarks"),
     "review_unobserved": ("note", "The review by a second agent has no result: {reason}"),
 }
+_WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
+    "check_passes": ("good", "{check}: {number} test{ns} pass{nes}"),
+    "check_fails": ("failure", "{check} fails in {tests}"),
+    "fails_without_fix": ("good", "{tests} fail{s} without the fix"),
+    "passes_without_fix": ("warning", "{tests} also pass{es} without the fix"),
+    "old_tests_fail": ("warning", "The previous version of {tests} fails on this change"),
+    "old_tests_still_fail": ("warning", "The previous version of {tests} fails here and on {base}"),
+}
+"""A test report shows more than an exit code."""
 
 
 @dataclass(frozen=True)
@@ -44,24 +83,69 @@ class Finding:
     paths: list[str] = field(default_factory=list)
     """The first 50 of the files concerned."""
     count: int = 0
-    """How many files are concerned."""
+    """How many tests are concerned or, without `tests`, how many files."""
     output: str = ""
-    """The end of a failed check's output, or the reviewer's remarks. Untrusted."""
+    """The failed tests' messages, the end of a failed check's output, or the reviewer's remarks. Untrusted."""
     reason: str = ""
     """Why there is no result."""
+    tests: list[str] = field(default_factory=list)
+    """The first 50 of the tests concerned, from the test runner's report. Untrusted."""
+    number: int = 0
+    """How many tests pass, or how many lines are removed."""
+    check: str = ""
+    """The name of the check concerned, or its command."""
+    base: str = ""
+    """The branch with which the change was compared."""
 
     @classmethod
-    def about(cls, kind: Kind, paths: Sequence[str], *, output: str = "", reason: str = "") -> "Finding":
-        names = [path.encode(errors="replace").decode() for path in sorted(paths)[:MAX_PATHS]]
-        return cls(kind, names, len(paths), output, reason)
+    def about(cls, kind: Kind, paths: Collection[str] = (), *, tests: Collection[str] = (), **more: Any) -> "Finding":
+        return cls(kind, _first(paths), len(tests or paths), tests=_first(tests), **more)
+
+    @property
+    def topic(self) -> list[str]:
+        """Equal for findings that would tell the agent the same."""
+        return [self.kind, *self.paths, *self.tests]
 
     @property
     def level(self) -> Level:
-        return _WORDS[self.kind][0]
+        return self._words[0]
 
     def describe(self, literal: Callable[[str], str] = str) -> str:
         """Return a sentence without its full stop. `literal` sets untrusted text apart."""
-        shown = self.paths[:SHOWN_PATHS]
+        shown = (self.tests or self.paths)[:SHOWN_PATHS]
         rest = f" and {self.count - len(shown):,} more" if self.count > len(shown) else ""
-        paths = ", ".join(map(literal, shown)) + rest
-        return _WORDS[self.kind][1].format(paths=paths, reason=self.reason and literal(self.reason))
+        names, words, is_one = ", ".join(map(literal, shown)) + rest, self._words[1], self.count == 1
+        return words.format_map(
+            {
+                "paths": names,
+                "tests": names,
+                "reason": self.reason and literal(self.reason),
+                "check": literal(self.check) if self.check else "The check" if words[0] == "{" else "the check",
+                "base": literal(self.base) if self.base else "the base",
+                "number": f"{self.number:,}",
+                "s": "s" * is_one,
+                "es": "es" * is_one,
+                "is": "is" if is_one else "are",
+                "it": "it" if is_one else "they",
+                "ns": "s" * (self.number != 1),
+                "nes": "es" * (self.number == 1),
+            }
+        )
+
+    @property
+    def _words(self) -> tuple[Level, str]:
+        if self.kind == "check_fails" and self.reason:
+            return "failure", "{check} did not start: {reason}"
+        has_report = self.tests or (self.kind == "check_passes" and self.number)
+        return (has_report and _WORDS_WITH_REPORT.get(self.kind)) or _WORDS[self.kind]
+
+
+def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
+    """Whether a check has failed, other than in tests that are excused since they fail on the base too."""
+    kinds = {each.kind for each in evidence}
+    return bool(exit_code) and ("check_fails" in kinds or "check_excused" not in kinds)
+
+
+def _first(names: Collection[str]) -> list[str]:
+    names = [name.encode(errors="replace").decode() for name in sorted(names)[:MAX_PATHS]]
+    return [name if len(name) <= MAX_NAME else f"{name[:MAX_NAME]}…" for name in names]

@@ -1,101 +1,163 @@
-"""Run the check on the base, and on the two mixtures of old and new files."""
+"""Gather the evidence for a commit: its checks' results beside those on the base and on two mixtures of both."""
 
-from dataclasses import replace
+from collections.abc import Callable, Collection, Mapping
+from functools import cached_property
 
+from postroom.core.checks import Check
 from postroom.runners.evidence.changes import Changes
+from postroom.runners.evidence.comparison import Comparison, Seen
 from postroom.runners.evidence.model import Finding, Kind
-from postroom.runners.evidence.results import Results
-from postroom.runners.supervision.shell import CommandResult
-from postroom.runners.supervision.steps import Steps
-from postroom.runners.workspaces.git import Git, GitError
-from postroom.runners.workspaces.setups import is_input
-
-SHOWN_LINES = 30
+from postroom.runners.evidence.tally import Tally
+from postroom.runners.evidence.target import Base
+from postroom.runners.recipe import covers
+from postroom.runners.verification.model import CheckResult, Verification
+from postroom.runners.verification.verifier import FULL_DISK, Selection, Verifier
 
 
 class Trees:
-    """For one run. All trees are checked in its workspace, so setup is repeated only where a manifest differs."""
+    """For one commit, with the result of its checks. Without a `base`, no other tree is checked."""
 
-    def __init__(self, steps: Steps) -> None:
-        self._steps, self._results = steps, Results(steps.job)
-        self._git: Git = steps.workspace.visits.clone.git
-        self._flaky: dict[str, Finding] = {}
-        self._installed = ""
-        """The commit whose manifests the environment follows."""
+    def __init__(self, verifier: Verifier, changes: Changes, head: Verification, *, base: Base | None) -> None:
+        self._verifier, self._recipe, self._changes, self._head, self._base = (
+            verifier,
+            verifier.recipe,
+            changes,
+            head,
+            base,
+        )
+        self._unobserved: list[Finding] = []
 
-    def note(self, commit: str, result: CommandResult) -> None:
-        """Take in the result of the check on the run's own commit."""
-        earlier = self._results.get(tree := self._tree(commit))
-        if earlier and earlier.failure and not result.failure:
-            self._flaky[tree] = Finding("flaky", output=_end_of(earlier))
-        self._results.put(tree, result)
+    @cached_property
+    def comparisons(self) -> dict[str, Comparison]:
+        """By the name of the check."""
+        base, on_base = self._base, Verification({})
+        if base and self._recipe.checks:
+            on_base = self._observe("base_unobserved", (), lambda: self._verifier.verify_base(base.commit))
+        return {
+            name: Comparison(
+                check=name,
+                head=self._see(result),
+                base=self._see(on_base.results[name], is_old=True) if name in on_base.results else None,
+                base_name=base.name if base else "",
+                changed=self._changes.tests.keys(),
+            )
+            for name, result in self._head.results.items()
+        }
 
-    def gather(self, *, is_green: bool) -> list[Finding]:
-        """Observe the last save. If its own check fails, only the base is of interest."""
-        steps, job = self._steps, self._steps.job
-        base, head = str(steps.seen.base_commit), str(steps.seen.commit)
-        changes = Changes.read(self._git, base, head, patterns=job.tests, directory=job.directory)
-        found, self._installed = [], head
-        if job.check:
-            try:
-                found = self._compare(base, head, changes) if is_green else [self._check_base(base, changes)]
-            finally:
-                steps.workspace.visits.end()
-            if self._needs_setup(head) and (result := steps.set_up()).failure:
-                steps.warn([f"Setup fails on the change ({result.failure})."])
-        flaky = self._flaky.get(self._tree(head))
-        return [*([flaky] if flaky else []), *found, *(changes.describe(job.check) if changes.all else [])]
+    def judge(self) -> list[Finding]:
+        """Return what the change and the base show."""
+        changes, checks = self._changes, self._recipe.checks
+        found = [finding for each in self.comparisons.values() for finding in each.judge()]
+        if checks and (uncovered := [path for path in changes.all if not any(covers(each, path) for each in checks)]):
+            found.append(Finding.about("uncovered", uncovered))
+        is_clean = checks and self._verifier.place.is_clean
+        return [*[Finding("clean_checkout")] * bool(is_clean), *found, *self._unobserved]
 
-    def _check_base(self, base: str, changes: Changes) -> Finding:
-        return self._check("the base", base, changes, "base_passes", "base_fails", "base_unobserved")
+    def describe(self) -> list[Finding]:
+        """Return what the paths show."""
+        return self._changes.describe(self._recipe) if self._base and self._changes.all else []
 
-    def _compare(self, base: str, head: str, changes: Changes) -> list[Finding]:
-        combine, found = self._steps.workspace.visits.combine, []
-        if paths := changes.tests_not("A"):  # first, since this tree has the head's manifests
-            commit = combine(head, {path: each.old for path, each in changes.tests.items()})
-            kinds: tuple[Kind, Kind, Kind] = ("old_tests_pass", "old_tests_fail", "old_tests_unobserved")
-            found.append(_about(self._check("the change with the old tests", commit, changes, *kinds), paths))
-        on_base = self._check_base(base, changes)
-        if changes.code and (paths := changes.tests_not("D")):
-            new = Finding("new_tests_unobserved", reason=on_base.reason or "the check fails on the base anyway")
-            if on_base.kind == "base_passes":
-                commit = combine(base, {path: each.new for path, each in changes.tests.items()})
-                kinds = ("passes_without_fix", "fails_without_fix", "new_tests_unobserved")
-                new = self._check("the base with the new tests", commit, changes, *kinds)
-            found.insert(0, _about(new, paths))
-        return [on_base, *found]
+    def mix(self) -> list[Finding]:
+        """Return what the changed tests show. Call this only for a change that passes."""
+        if not (self._base and self._changes.tests):
+            return []
+        self._unobserved = []
+        old = self._with_old_tests()  # first, since this tree has the change's manifests
+        found = [*self._without_fix(), *old]
+        return [*found, *self._unobserved, *([Finding.about("not_run", self._not_run)] if self._not_run else [])]
 
-    def _check(self, name: str, commit: str, changes: Changes, passed: Kind, failed: Kind, unknown: Kind) -> Finding:
-        steps, tree = self._steps, self._tree(commit)
-        if not (result := self._results.get(tree)):
-            if changes.moves_submodule:
-                return Finding(unknown, reason="the change moves a submodule")
-            needs_setup = self._needs_setup(commit)
-            try:
-                steps.workspace.visits.begin(commit, repeats_setup=needs_setup)
-            except GitError as error:
-                return Finding(unknown, reason=steps.for_others(str(error))[:200])
-            self._installed = commit
-            if needs_setup and (result := steps.run_aside(f"setup on {name}", steps.job.setup)).failure:
-                return Finding(unknown, reason=f"setup failed ({result.failure})", output=_end_of(result))
-            result = steps.run_aside(f"check on {name}", steps.job.check)
-            self._results.put(tree, result)
-        if result.was_cut_off:
-            return Finding(unknown, reason=str(result.failure))
-        return Finding(failed, output=_end_of(result)) if result.failure else Finding(passed)
+    def _without_fix(self) -> list[Finding]:
+        changes, paths = self._changes, [each for each in self._changes.tests_not("D") if each not in self._not_run]
+        only = self._select(paths, lambda each: each.head)
+        if not (changes.code and only):
+            return []
+        mixed = self._mixed("new_tests_unobserved", paths, changes.without_fix, "the base with the new tests", only)
+        suspects = {name: files for name, files in only.items() if files and name in mixed.failures}
+        alone = Verification({})
+        if suspects := {name: files for name, files in suspects.items() if mixed.results[name].report}:
+            alone = self._verifier.verify(changes.head, name="the change, with only the new tests", only=suspects)
+        found = [
+            finding
+            for name, result in mixed.results.items()
+            for finding in self.comparisons[name].without_fix(
+                self._see(result), alone=self._see(alone.results[name]) if name in suspects else None, paths=paths
+            )
+        ]
+        return _unless_contradicted("passes_without_fix", found)
 
-    def _needs_setup(self, commit: str) -> bool:
-        """A switch deletes what only the other tree ignores, which may be the work of setup."""
-        setup, paths = self._steps.job.setup, self._git.changes("diff-tree", "-r", self._installed, commit)
-        return bool(setup) and any(is_input(path, setup) or path.endswith(".gitignore") for path in paths)
+    def _with_old_tests(self) -> list[Finding]:
+        paths = self._changes.tests_not("A")
+        if not (only := self._select(paths, lambda each: each.base)):
+            return []
+        mixed = self._mixed(
+            "old_tests_unobserved", paths, self._changes.with_old_tests, "the change with the old tests", only
+        )
+        found = [
+            finding
+            for name, result in mixed.results.items()
+            for finding in self.comparisons[name].with_old_tests(self._see(result, is_old=True), paths=paths)
+        ]
+        return _unless_contradicted("old_tests_pass", found)
 
-    def _tree(self, commit: str) -> str:
-        return self._git("rev-parse", f"{commit}^{{tree}}")
+    def _select(self, paths: Collection[str], side: Callable[[Comparison], Seen | None]) -> Selection:
+        """Choose the checks for these test files. Where one has a report, those without are taken for linters."""
+        selection, rest = {}, set(paths)
+        tallies = {name: seen.tally for name, each in self.comparisons.items() if (seen := side(each)) and seen.tally}
+        reported = {file for tally in tallies.values() for file in tally.files}
+        for check in self._recipe.checks:
+            if (tally := tallies.get(check.name)) and (own := [each for each in paths if covers(check, each)]):
+                rest -= set(own)
+                files = sorted(tally.files.intersection(own))
+                if files or set(own) - reported:  # without files, what supports the tests has changed
+                    selection[check.name] = files if check.only else []
+        for check in self._recipe.checks:
+            if check.name not in tallies and any(covers(check, each) for each in rest):
+                selection[check.name] = self._runnable(check, rest)
+        return selection
+
+    def _runnable(self, check: Check, paths: Collection[str]) -> list[str]:
+        if not check.only:
+            return []
+        declared = self._changes.new_texts.keys() | self._changes.old_texts.keys()
+        return sorted(each for each in paths if each in declared and covers(check, each))
+
+    @cached_property
+    def _not_run(self) -> list[str]:
+        """The changed files that declare tests, of which no report has any."""
+        tallies = {name: each.head.tally for name, each in self.comparisons.items() if each.head.tally}
+        run = {
+            test.file for each in tallies.values() for test, counts in each.tests.items() if counts.passed + counts.bad
+        }
+        reporting = [each for each in self._recipe.checks if each.name in tallies]
+        paths = [path for path in self._changes.tests_not("D") if any(covers(each, path) for each in reporting)]
+        return [path for path in paths if path not in run and path in self._changes.new_texts]
+
+    def _mixed(
+        self, unknown: Kind, paths: Collection[str], combine: Callable[[], str], name: str, only: Selection
+    ) -> Verification:
+        return self._observe(unknown, paths, lambda: self._verifier.verify(combine(), name=name, only=only))
+
+    def _observe(self, unknown: Kind, paths: Collection[str], verify: Callable[[], Verification]) -> Verification:
+        """Evidence never blocks, so a tree that cannot be checked out is only noted."""
+        try:
+            return verify()
+        except OSError as error:
+            if any(each in str(error) for each in FULL_DISK):
+                raise
+            base = self._base.name if self._base else ""
+            self._unobserved.append(Finding.about(unknown, paths, reason=str(error)[:200], base=base))
+            return Verification({})
+
+    def _see(self, result: CheckResult, *, is_old: bool = False) -> Seen:
+        """`is_old` says whether the tree has the test files of the base."""
+        if not (report := result.report):
+            return Seen(result, None)
+        texts: Mapping[str, str] = {}
+        if not all(each.file for each in report.cases):
+            texts = self._changes.old_texts if is_old else self._changes.new_texts
+        return Seen(result, Tally(report, texts))
 
 
-def _about(finding: Finding, paths: list[str]) -> Finding:
-    return replace(Finding.about(finding.kind, paths), output=finding.output, reason=finding.reason)
-
-
-def _end_of(result: CommandResult) -> str:
-    return "\n".join(result.tail.splitlines()[-SHOWN_LINES:])
+def _unless_contradicted(kind: Kind, found: list[Finding]) -> list[Finding]:
+    """That one check passes on a mixed tree says nothing if another has more to tell."""
+    return [each for each in found if each.kind != kind] or found

@@ -6,11 +6,9 @@ import re
 import socket
 import sys
 import threading
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field
 from pathlib import Path
-from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
@@ -18,9 +16,10 @@ from postroom.runners.job import folders_of
 from postroom.runners.programs import Program
 from postroom.runners.programs.outfit import CREDENTIALS, PROXY_PORT, Outfit
 from postroom.runners.sandbox import bubblewrap, toolchains
+from postroom.runners.sandbox.isolation import Area, Isolation, Launch, Probe, activate
 from postroom.runners.sandbox.network import Network
-from postroom.runners.sandbox.proxy import Contacts, Proxy
-from postroom.runners.sandbox.wrapper import own_folders
+from postroom.runners.sandbox.proxy import Proxy
+from postroom.runners.sandbox.wrapper import SHARED_SOCKET, own_folders
 
 _ENTRY = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("entry.py"))]
 _FIRST_UNPRIVILEGED_PORT = 1024
@@ -39,50 +38,40 @@ _OUTSIDE = re.compile(
 """Variables that name a place or a proxy that the sandbox lacks."""
 
 
-class Launch(NamedTuple):
-    """How to start one command."""
+class Sandbox(Isolation):
+    """Bubblewrap, with a proxy as the only way out."""
 
-    prefix: list[str]
-    variables: dict[str, str]
-    descriptors: Sequence[int] = ()
-
-
-@dataclass(kw_only=True)
-class Sandbox:
-    data: Path
-    runner: str
-    variables: Mapping[str, str]
-    """What a command would get without the sandbox."""
-    configured: Collection[str]
-    """The variables of the runner's `environment`, which pass whatever their names."""
-    private: Sequence[Path]
-    """The user's clone and the settings file. The data folder is private too."""
-    allow_hosts: Sequence[str]
-    home: Path
-    """Keeps the package caches."""
-    agent: Program | None = None
-    """The runner's program, whose model keys are withheld from setup and check too."""
-    is_learning: bool = False
-    """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
-    contacts: Contacts = field(default_factory=Contacts)
+    git_settings = "hidden"
+    socket = SHARED_SOCKET
+    is_airtight = True
 
     def __post_init__(self) -> None:
-        self.private = [each.resolve() for each in (self.data, *self.private)]
-        self.login = folders_of(self.data, self.runner).login
+        config, self.data = self.config, Path(self.config.data)
+        self.private = [Path(each).resolve() for each in (config.data, config.repository, *config.private)]
+        home, self.login = folders_of(self.data, config.runner)
+        self._home = self.home or home
         self._tools = toolchains.find(self.variables, private=self.private)
 
+    @property
+    def furnished(self) -> Collection[str]:
+        return self._tools.settings.keys()
+
+    def find_obstacle(self, probe: Probe) -> str | None:
+        output = probe(":")
+        return None if output is None else bubblewrap.find_obstacle() or f"the sandbox does not start: {output}"
+
+    def find_missing(self, program: str, probe: Probe) -> str | None:
+        is_missing = "/" not in program and probe(program) is not None
+        return f"the sandbox lacks {program}: it is in the repository or the data folder" if is_missing else None
+
+    def lacks_login(self, program: Program, *, was_refused: bool) -> bool:
+        return was_refused or not program.has_login(self.variables, self.login)
+
     @contextmanager
-    def enter(
-        self,
-        folder: Path,
-        *,
-        writable: Sequence[Path] = (),
-        read_only: Sequence[Path] = (),
-        program: Program | None = None,
-    ) -> Iterator[Launch]:
+    def enter(self, area: Area, folder: Path, program: Program | None = None) -> Iterator[Launch]:
         """Serve one command. Only an agent `program` gets its login and its model."""
         outfit = program.outfit(self.variables, self.login) if program else Outfit(given={}, is_logged_in=False)
-        allowed = [*map(Host.parse, self.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
+        allowed = [*map(Host.parse, self.config.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
         if self.is_learning:
             allowed += self._tools.local_mirrors
             self.contacts.reached.update(map(str, self._tools.local_mirrors))
@@ -92,16 +81,16 @@ class Sandbox:
         links = {}
         if program and (login := program.login):
             links[login.folder] = str(self.login / login.folder)
-            variables |= {} if login.subfolder else {login.variable: str(self.home / login.folder)}
+            variables |= {} if login.subfolder else {login.variable: str(self._home / login.folder)}
         elif program and program.conversations:
             links[program.conversations] = str(self.login / program.conversations)
-        read_only = [*self._files_of(program), *outfit.read_only, *read_only]
-        for each in (self.home, *map(Path, links.values())):
+        read_only = [*self._files_of(program), *outfit.read_only, *area.read_only]
+        for each in (self._home, *map(Path, links.values())):
             each.mkdir(0o700, parents=True, exist_ok=True)
         prefix = bubblewrap.command(
             folder=folder,
             read_only=[*self._tools.folders, *own_folders(self.data), *read_only],
-            writable=[self.home, *map(Path, links.values()), *writable],
+            writable=[self._home, *map(Path, links.values()), *area.writable],
             hidden=self.private,
         )
         proxy = Proxy(Network(allowed, self.variables, is_open=self.is_learning), outfit.relays, self.contacts)
@@ -117,7 +106,7 @@ class Sandbox:
         server = threading.Thread(target=serve, daemon=True)
         server.start()
         with inside:
-            yield Launch([*prefix, *_ENTRY, str(inside.fileno())], variables, [inside.fileno()])
+            yield Launch([*prefix, *_ENTRY, str(inside.fileno())], activate(variables, area, folder), [inside.fileno()])
 
     def _files_of(self, program: Program | None) -> list[Path]:
         """Return the files that the runner's `program` and `arguments` name, such as a script."""
@@ -138,7 +127,7 @@ class Sandbox:
             if name in self.configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name))
             if name not in CREDENTIALS and not (len(value) >= _SHORTEST_KEY and value.strip() in keys)
         }
-        return variables | self._tools.variables | _proxy_variables(given, self.home)
+        return variables | self._tools.variables | _proxy_variables(given, self._home)
 
 
 def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:

@@ -6,11 +6,11 @@ import ssl
 import threading
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
 from postroom.runners.programs.outfit import Relay
+from postroom.runners.sandbox.isolation import Contacts
 from postroom.runners.sandbox.network import (
     CONNECT_TIMEOUT_S,
     Network,
@@ -27,14 +27,6 @@ IDLE_TIMEOUT_S = 1800
 _CHUNK = 256 * 1024
 _NOT_FORWARDED = ("host", "connection", "keep-alive", "proxy-connection", "proxy-authorization")
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
-
-
-@dataclass
-class Contacts:
-    """The hosts that were asked for, as entries of `allow_hosts`."""
-
-    reached: set[str] = field(default_factory=set)
-    refused: set[str] = field(default_factory=set)
 
 
 class Proxy:

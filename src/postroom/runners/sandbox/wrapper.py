@@ -1,10 +1,13 @@
-"""Expand a runner's `wrapper`, and make the daemon reachable from inside it."""
+"""A runner's `wrapper`, and how the daemon is reached from inside a wrapper or sandbox."""
 
+import shutil
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
-from postroom.runners.workspaces.workspace import Workspace
+from postroom.runners.programs import Program
+from postroom.runners.sandbox.isolation import Area, Isolation, Launch, Probe
 
 RUNS_SOCKET = "runs.sock"
 """Unlike the daemon's main socket, this one grants nothing without a token."""
@@ -29,22 +32,34 @@ def own_folders(data: Path) -> list[Path]:
     return [*(path for path in installation if not data.is_relative_to(path.resolve())), (data / SHARED_SOCKET).parent]
 
 
-def expand(
-    wrapper: Sequence[str], *, workspace: Workspace, data: Path, runner: str, attachments: str = ""
-) -> list[str]:
+class Wrapper(Isolation):
+    """A command prefix of the user's own."""
+
+    git_settings = "included"
+    socket = SHARED_SOCKET
+
+    @contextmanager
+    def enter(self, area: Area, folder: Path, program: Program | None = None) -> Iterator[Launch]:
+        """The wrapper runs outside and may be a script, so the workspace's environment is not on its PATH."""
+        state = self.home or Path(self.config.data, "homes", self.config.runner)
+        state.mkdir(parents=True, exist_ok=True)
+        first, *rest = expand(self.config.wrapper, area=area, data=Path(self.config.data), state=state)
+        move = ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(folder)] if folder != area.root else []
+        first = shutil.which(first, path=self.variables.get("PATH")) or first
+        yield Launch([first, *rest, *move], self.variables | {"PWD": str(folder)})
+
+    def find_missing(self, program: str, probe: Probe) -> str | None:
+        output = probe(program)
+        return None if output is None else f"{program} cannot be started inside the wrapper\n{output}"
+
+
+def expand(wrapper: Sequence[str], *, area: Area, data: Path, state: Path) -> list[str]:
     """Fill in the placeholders. An item with a list placeholder is split at spaces and repeated for each path."""
-    mounts = workspace.mounts()
-    state = data / "homes" / runner
-    state.mkdir(parents=True, exist_ok=True)
-    lists = {
-        "{state}": [state],
-        "{writable}": mounts.writable,
-        "{read_only}": [*own_folders(data), *mounts.read_only, *([Path(attachments)] if attachments else [])],
-    }
+    lists = {"{state}": [state], "{writable}": area.writable, "{read_only}": [*own_folders(data), *area.read_only]}
     words = []
     for item in wrapper:
         if name := next((name for name in lists if name in item), None):
             words += [word.replace(name, str(path)) for path in lists[name] for word in item.split()]
         else:
             words.append(item)
-    return [word.replace("{workspace}", str(workspace.folder)).replace("{home}", str(Path.home())) for word in words]
+    return [word.replace("{workspace}", str(area.root)).replace("{home}", str(Path.home())) for word in words]

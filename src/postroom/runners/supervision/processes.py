@@ -74,9 +74,14 @@ def execute(
     limits: Limits,
     is_interrupted: Callable[[], bool],
     descriptors: Sequence[int] = (),
+    is_contained: bool = False,
 ) -> Exit:
-    """Run a command until it exits or reaches a limit, then end all that it started."""
-    _adopt_orphans()
+    """Run a command until it exits or reaches a limit, then end all that it started.
+
+    A command `is_contained` if nothing of it outlives its process group. Only such commands may run side by side.
+    """
+    if not is_contained:
+        _adopt_orphans()
     with tempfile.TemporaryFile() as source:
         source.write(stdin.encode(errors="replace"))
         source.seek(0)
@@ -93,26 +98,27 @@ def execute(
     assert process.stdout
     with process.stdout as pipe:
         try:
-            cutoff = _follow(process, pipe.fileno(), output, limits, is_interrupted)
+            cutoff = _follow(process, pipe.fileno(), output, limits, is_interrupted, reaps=not is_contained)
         finally:
-            end_processes(environment["POSTROOM_RUN"], group=process.pid)
+            end_processes(None if is_contained else environment["POSTROOM_RUN"], group=process.pid)
         for _ in range(MAX_LINE // _CHUNK):  # the most that a pipe holds
             output.write(_read(pipe.fileno(), 0) or b"")
     output.close()
     return Exit(code=process.wait(GRACE_S), cutoff=cutoff)
 
 
-def end_processes(run_id: str, *, group: int | None = None) -> None:
-    """End this process's descendants, a process group, and whatever has the run's id in its environment."""
+def end_processes(run_id: str | None, *, group: int | None = None) -> None:
+    """End a process group. With a run's id, also our descendants and whatever has the id in its environment."""
     import psutil  # not needed before the program has started
 
     started_at, asked = time.monotonic(), set[psutil.Process]()
     while (waited_s := time.monotonic() - started_at) < 2 * GRACE_S:
-        descendants, left = psutil.Process().children(recursive=True), set()
+        descendants, left = psutil.Process().children(recursive=True) if run_id else [], set()
         for process in psutil.process_iter():
             with suppress(psutil.Error, OSError):
                 is_ours = process in descendants or os.getpgid(process.pid) == group
-                if (is_ours or process.environ().get("POSTROOM_RUN") == run_id) and process.status() != "zombie":
+                is_ours = is_ours or bool(run_id and process.environ().get("POSTROOM_RUN") == run_id)
+                if is_ours and process.status() != "zombie":
                     left.add(process)
         if not left:
             return
@@ -120,11 +126,17 @@ def end_processes(run_id: str, *, group: int | None = None) -> None:
             with suppress(psutil.Error):
                 process.send_signal(signal.SIGKILL if waited_s > GRACE_S else signal.SIGTERM)
         asked |= left
-        time.sleep(0.1)
+        time.sleep(min(0.01 + waited_s, 0.1))
 
 
 def _follow(
-    process: subprocess.Popen[bytes], pipe: int, output: Output, limits: Limits, is_interrupted: Callable[[], bool]
+    process: subprocess.Popen[bytes],
+    pipe: int,
+    output: Output,
+    limits: Limits,
+    is_interrupted: Callable[[], bool],
+    *,
+    reaps: bool,
 ) -> Cutoff | None:
     started_at = heard_at = time.monotonic()
     size = 0
@@ -136,7 +148,8 @@ def _follow(
         elif data is not None:  # the command has closed its output
             with suppress(subprocess.TimeoutExpired):
                 process.wait(0.1)
-        _reap_orphans(process.pid)
+        if reaps:
+            _reap_orphans(process.pid)
         if is_interrupted():
             return "interrupt"
         if size > limits.output_bytes:

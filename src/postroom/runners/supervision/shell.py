@@ -1,25 +1,23 @@
-"""Start commands in a workspace: in the sandbox, in the user's wrapper, or directly."""
+"""Run commands in a workspace, inside the runner's isolation."""
 
 import shlex
-import shutil
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from postroom.runners.programs import Invocation, Program
 from postroom.runners.redaction import Redactor
-from postroom.runners.supervision import own_code
+from postroom.runners.sandbox.isolation import Area, Isolation
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
-from postroom.runners.workspaces.clone import Settings
-from postroom.runners.workspaces.workspace import Workspace
-
-if TYPE_CHECKING:
-    from postroom.runners.sandbox.boundary import Sandbox
+from postroom.runners.testing.reports import plain
 
 MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
 MAX_TAIL = 6000
+
+
+class Interrupted(Exception):
+    """The run has lost its lease or was stopped, or nobody waits for the trial any more."""
 
 
 class CommandResult(NamedTuple):
@@ -27,111 +25,134 @@ class CommandResult(NamedTuple):
     failure: str | None
     """Why the command did not pass."""
     tail: str
+    """The end of its output, as plain text."""
     was_cut_off: bool = False
+    refusal: str = ""
+    """Names the hosts that the sandbox refused it."""
 
 
-@dataclass(kw_only=True)
+class Log:
+    """Hears what a shell does. This class ignores it all."""
+
+    def begin(self, step: str, script: str) -> None: ...
+
+    def write(self, text: str) -> None:
+        """Take output, in whole lines."""
+
+    def end(self, step: str, result: CommandResult) -> None: ...
+
+    def refuse(self, hosts: Sequence[str]) -> None:
+        """Take the hosts that the sandbox has refused."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Shell:
-    """For a prepared workspace."""
+    """The workspace must have its files."""
 
-    workspace: Workspace
-    repository: Path
-    directory: str
-    variables: dict[str, str]
+    isolation: Isolation
+    area: Area
     redactor: Redactor
-    log: Callable[[str], None]
-    """Gets all output, in whole lines."""
-    sandbox: "Sandbox | None" = None
-    wrapper: Sequence[str] = ()
-    attachments: str = ""
+    log: Log = field(default_factory=Log)
+    interruption: Callable[[], str | None]
+    """Returns why all commands must end now."""
 
-    @property
-    def folder(self) -> Path:
-        """Where commands start. The root stands in if a branch has removed the subfolder, or made it a link."""
-        folder = self.workspace.folder / self.directory
+    def folder(self, directory: str) -> Path:
+        """Return where a command starts. The root stands in if a branch has removed the folder, or made it a link."""
+        root = self.area.root
         return (
-            folder
-            if folder.is_dir() and folder.resolve().is_relative_to(self.workspace.folder)
-            else self.workspace.folder
+            root / directory
+            if (root / directory).is_dir() and (root / directory).resolve().is_relative_to(root)
+            else root
         )
 
     def run(
-        self, script: str, *arguments: str, limit_s: int, is_interrupted: Callable[[], bool] = lambda: False
+        self, script: str, *, step: str = "", directory: str = "", environment: Mapping[str, str] | None = None
     ) -> CommandResult:
-        """Run a shell command, such as setup or check."""
+        """Run a shell command, such as setup or check. The log hears of it if it has the name of a `step`."""
         tail = ""
 
         def receive(text: str) -> None:
             nonlocal tail
-            tail = (tail + text)[-MAX_TAIL:]
+            tail = (tail + text)[-4 * MAX_TAIL :]  # escape codes take room too
 
+        # The variables are set inside, or one like LD_PRELOAD would apply to the wrapper itself.
+        exports = "".join(f"export {name}={shlex.quote(value)}; " for name, value in (environment or {}).items())
+        limit_s = self.isolation.config.command_limit_s
         limits = Limits(time_s=limit_s, output_bytes=MAX_COMMAND_OUTPUT)
-        code, cutoff = self.execute(
-            lambda variables: Invocation(command=["/bin/sh", "-c", script, *arguments], environment=variables),
+        if step:
+            self.log.begin(step, script)
+        (code, cutoff), refused = self.execute(
+            lambda variables: Invocation(command=["/bin/sh", "-c", exports + script], environment=variables),
+            directory=directory,
             limits=limits,
             receive=receive,
-            is_interrupted=is_interrupted,
         )
-        if cutoff:  # a command may answer SIGTERM with exit code 0
-            failure = describe_cutoff(cutoff, limits, limit_s)
-            return CommandResult(code=code or -1, failure=failure, tail=tail.strip(), was_cut_off=True)
-        return CommandResult(code=code, failure=f"exit code {code}" if code else None, tail=tail.strip())
+        result = CommandResult(
+            code=code or -bool(cutoff),  # a command may answer SIGTERM with exit code 0
+            failure=describe_cutoff(cutoff, limits, limit_s) if cutoff else f"exit code {code}" if code else None,
+            tail=_last_lines(self.for_others(plain(tail))),
+            was_cut_off=bool(cutoff),
+            refusal=describe_refusal(self.isolation.config.runner, refused),
+        )
+        if step:
+            self.log.end(step, result)
+        return result
+
+    def look_up(self, command: str, directory: str = "") -> str | None:
+        """Return None if a command can be found, or else the output of the attempt."""
+        result = self.run(f"command -v {shlex.quote(command)} >/dev/null", directory=directory)
+        return result.tail if result.failure else None
 
     def execute(
         self,
         build: Callable[[dict[str, str]], Invocation],
         *,
+        directory: str,
         limits: Limits,
         receive: Callable[[str], None],
-        is_interrupted: Callable[[], bool],
+        must_end: Callable[[], bool] = lambda: False,
         stdin: str = "",
         program: Program | None = None,
-    ) -> Exit:
-        """Run what `build` makes of the variables. Name the `program` if it is the agent."""
+    ) -> tuple[Exit, list[str]]:
+        """Run what `build` makes of the variables. Also return the refused hosts; raise Interrupted."""
+        folder, contacts, interruption = self.folder(directory), self.isolation.contacts, self.interruption()
 
         def log_and_receive(text: str) -> None:
-            self.log(text)
+            self.log.write(text)
             receive(text)
 
-        with self._enter(program) as (prefix, variables, descriptors):
-            invocation = build(variables | self._activation(variables))
-            return execute(
+        def is_interrupted() -> bool:
+            nonlocal interruption
+            interruption = self.interruption()
+            return bool(interruption) or must_end()
+
+        if interruption:
+            raise Interrupted(interruption)
+        with self.isolation.enter(self.area, folder, program) as (prefix, variables, descriptors):
+            invocation = build(variables)
+            exit = execute(
                 [*prefix, *invocation.command],
-                folder=str(self.folder),
+                folder=str(folder),
                 environment=invocation.environment,
                 stdin=stdin,
                 output=Output(self.redactor, log_and_receive),
                 limits=limits,
                 is_interrupted=is_interrupted,
                 descriptors=descriptors,
+                is_contained=self.isolation.is_airtight,
             )
+        refused, contacts.refused = sorted(contacts.refused), set()
+        if refused:
+            self.log.refuse(refused)
+        if interruption:
+            raise Interrupted(interruption)
+        return exit, refused
 
-    @contextmanager
-    def _enter(self, program: Program | None) -> Iterator[tuple[list[str], dict[str, str], Sequence[int]]]:
-        if self.sandbox:
-            writable, read_only = self.workspace.mounts()
-            read_only += [Path(self.attachments)] if self.attachments else []
-            with self.sandbox.enter(self.folder, writable=writable, read_only=read_only, program=program) as launch:
-                yield launch
-        elif self.wrapper:  # it runs outside, so it must not be looked for in the workspace's environment
-            first = shutil.which(self.wrapper[0], path=self.variables.get("PATH")) or self.wrapper[0]
-            move = ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(self.folder)] if self.directory else []
-            yield [first, *self.wrapper[1:], *move], self.variables, ()
-        else:
-            yield [], own_code.redirect(self.variables, clone=self.repository, workspace=self.workspace.folder), ()
-
-    def _activation(self, variables: dict[str, str]) -> dict[str, str]:
-        """Activate the workspace's virtual environment. A wrapper may be a script that trusts its PATH."""
-        found = {"PWD": str(self.folder)}
-        for venv in (self.workspace.folder / ".venv", self.folder / ".venv"):
-            if (venv / "pyvenv.cfg").exists() and not self.wrapper:
-                found |= {"VIRTUAL_ENV": str(venv), "PATH": f"{venv}/bin:{variables.get('PATH', '')}"}
-        return found
-
-
-def git_settings(sandbox: bool, wrapper: Sequence[str]) -> Settings:
-    """Return how commands may see the repository's git configuration."""
-    return "hidden" if sandbox else "included" if wrapper else "copied"
+    def for_others(self, text: str) -> str:
+        """Return a text without secrets, and with paths that mean something on another machine."""
+        root, text = self.area.root, self.redactor.text(text)
+        text = text.replace(f"file://{root}/", "").replace(f"{root}/", "").replace(str(root), ".")
+        return text.replace(f"{Path.home()}/", "~/")
 
 
 def describe_cutoff(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:
@@ -147,3 +168,8 @@ def describe_refusal(runner: str, hosts: Sequence[str]) -> str:
     """Name the hosts that the sandbox has refused, if any, with the command that allows them."""
     command = shlex.join(["postroom", "runner", "allow", runner, *hosts])
     return f"The sandbox refused {', '.join(hosts)}. To allow that: {command}" if hosts else ""
+
+
+def _last_lines(text: str) -> str:
+    end = text[-MAX_TAIL:]
+    return (end if end == text else end.partition("\n")[2] or end).strip()

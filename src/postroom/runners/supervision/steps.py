@@ -1,198 +1,96 @@
-"""The single steps of a run. Each one records what it observes; `workflow.py` decides what follows."""
+"""Perform the steps of a run, and record what they observe. `course.py` decides which one follows."""
 
-import math
 import os
-import shlex
-import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import replace
+import re
+from contextlib import ExitStack
+from dataclasses import dataclass
 from pathlib import Path
-from typing import NamedTuple
 
-from postroom.core.address import SOCKET
-from postroom.runners import sandbox
-from postroom.runners.job import Environment, Job, Observations, folders_of
-from postroom.runners.programs import EntryKind, Invocation, Result, TroubleKind, Usage, program_for
-from postroom.runners.project import FILE, BrokenProject, Project
-from postroom.runners.redaction import Redactor
+from postroom.runners.evidence.target import Target
+from postroom.runners.job import TASK_FOLLOWS, Environment, Job
+from postroom.runners.programs import program_for
+from postroom.runners.project import BrokenProject, Project
+from postroom.runners.recipe import Recipe, combine
+from postroom.runners.sandbox import isolation_for
+from postroom.runners.sandbox.isolation import Area
+from postroom.runners.supervision import course
+from postroom.runners.supervision.checking import Checking, Lookahead, open_check_workspace
+from postroom.runners.supervision.conversation import Conversation
+from postroom.runners.supervision.course import Verdict, obstructed
 from postroom.runners.supervision.heartbeat import Heartbeat
-from postroom.runners.supervision.processes import Limits
-from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff, describe_refusal, git_settings
-from postroom.runners.workspaces import disk
-from postroom.runners.workspaces.git import Git
+from postroom.runners.supervision.inspection import Inspector
+from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.shell import Shell
+from postroom.runners.supervision.turn import Turn
+from postroom.runners.verification.in_place import InPlace, describe_unsaved
+from postroom.runners.verification.results import Results
+from postroom.runners.verification.verifier import Verifier
+from postroom.runners.workspaces import disk, remotes
+from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
-MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
-MAX_NAMED = 5
-OVERRIDABLE = ("setup", "check", "directory", "tests")
-SILENCE_LIMIT_S = 900
-"""Agent programs print nothing during a tool call, which may take ten minutes."""
-MODEL_PATIENCE_S = 120.0
-"""At the time limit, a model that has been silent for so long is to blame."""
-EXIT_TIMEOUT_S = 60.0
-"""How long a program may go on after the agent has reported an outcome."""
+_COMMAND_NAME = re.compile(r"\s*([\w.-]+)(\s(?!\s*\()|$)")
 
 
-class Interrupted(Exception):
-    """The run has lost its lease, or was stopped."""
+@dataclass(kw_only=True)
+class _Stage:
+    """What one preparation of the workspace yields."""
 
-
-class Turn(NamedTuple):
-    result: Result
-    cutoff: str | None
-    """The limit that ended the program, in words."""
-    unanswered: bool
-    """Whether the program was cut off while it waited for its model."""
+    prompt: str
+    place: InPlace
+    own: Verifier
+    """In the agent's workspace."""
+    checking: Checking
+    inspector: Inspector
+    lookahead: Lookahead | None
 
 
 class Steps:
-    """Works in one run's workspace. The log is this process's stdout."""
+    """Works in one run's workspace."""
 
-    def __init__(self, job: Job, environment: Environment) -> None:
-        self.job = job
-        self.seen = Observations()
-        self.heartbeat = Heartbeat(job, self.seen)
-        self._attachments = job.attachments if os.path.isdir(job.attachments) else ""  # else a mount would fail
-        self.program = program_for(
-            job.program,
-            job.arguments,
-            protocol=job.protocol,
-            allow_tools=job.allow_tools,
-            repository=job.repository,
+    def __init__(self, job: Job, environment: Environment, journal: Journal, heartbeat: Heartbeat) -> None:
+        config, self.job, self._environment = job.config, job, environment
+        self._journal, self._seen, self._heartbeat = journal, journal.seen, heartbeat
+        self._attachments = job.task.attachments if os.path.isdir(job.task.attachments) else ""  # or a mount would fail
+        self._program = program_for(
+            config.program,
+            config.arguments,
+            protocol=config.protocol,
+            allow_tools=config.allow_tools,
+            repository=config.repository,
             workspace=os.path.realpath(job.workspace),
             attachments=self._attachments,
-            is_sandboxed=job.sandbox,
+            is_sandboxed=config.sandbox,
         )
-        self.redactor = Redactor(environment.secrets)
-        self.redactor.learn({job.token: "the run's token"})
+        self._conversation = Conversation(job, self._program, journal=journal, heartbeat=heartbeat)
         self.workspace = Workspace(
-            repository=job.repository,
+            repository=config.repository,
             folder=job.workspace,
             branch=job.branch,
-            base=job.base,
-            copy=job.copy,
-            fetch=job.fetch,
+            base=config.base,
+            copy=config.copy,
+            fetch=config.fetch,
             fetch_variables=environment.fetch_variables,
-            reuse=job.reuse_workspace or job.has_fallback,
-            settings=git_settings(job.sandbox, job.wrapper),
-            committer=job.agent if job.publishes else "",
+            reuse=job.policy.reuse_workspace or job.slot.has_fallback,
+            settings=isolation_for(config).git_settings,
+            committer=job.agent if job.start.publishes else "",
         )
+        self._git = Repository(config.repository, **environment.fetch_variables)
+        self._held = ExitStack()
+        self._stage: _Stage
         self.has_unsaved_work = False
-        self.rules = ""
-        """What the repository's settings add to the prompt."""
-        self.refusal = ""
-        """Names the hosts that the sandbox refused to the last command."""
-        variables = environment.variables | {
-            "POSTROOM_AGENT": job.agent,
-            "POSTROOM_DATA": job.data,
-            "POSTROOM_RUN": job.id,
-            "POSTROOM_TOKEN": job.token,
-            "POSTROOM_URL": f"unix:{job.data}/{sandbox.SHARED_SOCKET if job.wrapper or job.sandbox else SOCKET}",
-        }
-        self._shell = Shell(
-            workspace=self.workspace,
-            repository=Path(job.repository),
-            directory=job.directory,
-            variables=variables,
-            redactor=self.redactor,
-            log=self._log,
-            attachments=self._attachments,
-        )
-        self._settings, self._configured = job, environment.configured
-        self._session, self._session_usage = job.session, Usage(**job.spent)
-        self._usage = Usage()
-        self._time_left_s: float = job.time_limit_s
-        self._ends_line = True
 
-    def prepare(self) -> Prepared:
-        job = self.job
-        prepared = self.workspace.prepare(
-            merge=job.merge, inherited=job.inherited, published=job.published, is_merged=job.is_merged
-        )
-        self.redactor.learn(self.workspace.secrets(prepared.warnings))
-        self.warn(prepared.warnings)
-        self._follow_project(prepared.base)
-        if job.wrapper:
-            self._shell.wrapper = sandbox.expand(
-                job.wrapper,
-                workspace=self.workspace,
-                data=Path(job.data),
-                runner=job.runner,
-                attachments=self._attachments,
-            )
-        if job.sandbox:
-            from postroom.runners.sandbox.boundary import Sandbox  # other runs need not load TLS
-
-            self._shell.sandbox = Sandbox(
-                data=Path(job.data),
-                runner=job.runner,
-                variables=self._shell.variables,
-                configured=self._configured,
-                private=[Path(each) for each in (job.repository, *job.private)],
-                allow_hosts=job.allow_hosts,
-                home=folders_of(Path(job.data), job.runner).home,
-                agent=self.program,
-            )
-        return prepared
-
-    def _follow_project(self, base: str) -> None:
-        """Take from the repository's own settings what the runner's leave open."""
-        git, settings = Git(self.job.repository), self._settings
-        project = Project.read(git, base)
-        chosen = {name: value for name in OVERRIDABLE if (value := getattr(project, name)) is not None}
-        for name in chosen.keys() & settings.written:
-            if chosen.pop(name) != getattr(settings, name):
-                self.warn([f"The runner's `{name}` is used instead of the one in {FILE}."])
-        self.job = job = replace(settings, **chosen)
-        self.seen.check_command = job.check or None
-        if job.directory and not git("ls-tree", "--full-tree", "-d", base, "--", job.directory):
-            raise BrokenProject(f"the base has no directory {job.directory}")
-        self._shell.directory = job.directory
-        rules = [f"The todo is done only if `{job.check}` passes afterwards." if chosen.get("check") else ""]
-        rules += [
-            f"The project is in {job.directory}/, where you start." if job.directory else "",
-            project.instructions or "",
-            self.program.local_instructions(self._shell.folder),
-        ]
-        self.rules = "".join(f"{each.strip()}\n" for each in rules if each)
-
-    def set_up(self) -> CommandResult:
-        if self.workspace.is_set_up(recipe := disk.recipe(self.job)):
-            self._announce("setup: skipped, since nothing that it depends on has changed")
-            return CommandResult(code=0, failure=None, tail="")
-        result = self._run_command("setup", self.job.setup, keep_edits=False)
-        if not result.failure:
-            self.workspace.note_setup(recipe)
-        return result
-
-    def look_up(self, executable: str) -> CommandResult:
-        """Test whether a command can be found inside the wrapper."""
-        return self._run('command -v "$0" >/dev/null', executable)
-
-    def find_sandbox_obstacle(self) -> str | None:
-        """Return why no command starts in the sandbox."""
-        from postroom.runners.sandbox.bubblewrap import find_obstacle
-
-        return (found := self._run(":")).failure and (find_obstacle() or f"the sandbox does not start: {found.tail}")
-
-    def converse(self, *, resumed: str, fresh: str) -> Turn:
-        """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
-        self.seen.phase, self.seen.rounds, self.has_unsaved_work = "agent", self.seen.rounds + 1, True
-        if self.seen.rounds > 1 or self.job.setup:
-            self._announce(f"round {self.seen.rounds}")
-        if self.seen.rounds == 1:
-            self.job.files.task.write_text(self.redactor.text(resumed if self._session else fresh))
-        if self._session:
-            turn = self._invoke(resumed)
-            if not turn.result.session_lost:
-                return turn
-            self.warn(["The earlier conversation is gone, so the agent started from a summary."])
-        self._session, self._session_usage = None, Usage()
-        return self._invoke(fresh)
+    def work(self) -> Verdict:
+        """Take the run to its verdict; raise Interrupted, or OSError if the work cannot be saved."""
+        state = course.State(job=self.job)
+        step: course.Step | Verdict = course.Prepare()
+        with self._held:
+            while not isinstance(step, Verdict):
+                state, step = course.next_step(state, self._perform(step))
+        return step
 
     def save(self, message: str = "") -> Saved:
-        seen = self.seen
+        seen = self._seen
         seen.phase = "save"
         saved = self.workspace.save(message or self.job.title, self.job.agent)
         self.has_unsaved_work = False
@@ -201,186 +99,213 @@ class Steps:
         seen.branch, seen.commit, seen.base_commit = saved.branch, saved.commit, saved.base_commit
         seen.changed = seen.changed or saved.changed
         seen.other_branches = list(saved.other_branches)
-        self.warn(saved.warnings)
+        self._journal.warn(saved.warnings)
         return saved
 
-    def check(self, *, keep_edits: bool) -> CommandResult:
-        result = self._run_command("check", self.job.check, keep_edits=keep_edits)
-        self.seen.check_exit_code, self.seen.check_output = result.code, result.tail
-        self._announce(f"check failed: {result.failure}" if result.failure else "check passed")
-        return result
+    def _perform(self, step: course.Step) -> course.Result:
+        match step:
+            case course.Prepare():
+                return self._prepare()
+            case course.Converse():
+                return self._converse(step.feedback)
+            case course.Verify():
+                return self._verify(keep_edits=step.keep_edits)
+            case course.Inspect():
+                return self._inspect(step.description)
 
-    def run_aside(self, step: str, script: str) -> CommandResult:
-        """Run a command during a visit to another commit."""
-        self.seen.phase = "evidence"
-        self._announce(f"{step}: {script}")
-        result = self._run(script)
-        self._announce(f"{step}: {result.failure or 'passed'}")
-        return result
-
-    def consult(self, prompt: str) -> Turn:
-        """Ask the reviewer in a new conversation. It has no token, and what it writes is undone."""
-        job, visits = self.job, self.workspace.visits
-        arguments = [*program_for(job.reviewer).read_only_arguments, *job.reviewer_arguments]
-        program = program_for(job.reviewer, arguments, repository=job.repository, is_sandboxed=job.sandbox)
-        parser, limits = program.parser(), Limits(time_s=job.time_limit_s, output_bytes=MAX_PROGRAM_OUTPUT)
-        shell = replace(self._shell, variables=self._shell.variables | {"POSTROOM_TOKEN": "none"})
-        if job.reviewer != job.program:  # the transcript could not read its events
-            shell.log = lambda _: None
-
-        def receive(text: str) -> None:
-            for line in text.splitlines():
-                parser.feed(line)
-
-        self.seen.phase = "review"
-        self._announce(f"review by {job.reviewer}")
-        visits.begin(str(self.seen.commit))
+    def _prepare(self) -> course.Ready | Verdict:
+        job, start = self.job, self.job.start
+        self._held.close()
         try:
-            with self._watching(lambda: parser.trouble is not None) as is_interrupted:
-                exit = shell.execute(
-                    lambda variables: program.invocation(environment=variables),
-                    limits=limits,
-                    receive=receive,
-                    is_interrupted=is_interrupted,
-                    stdin=prompt,
-                    program=program,
-                )
+            prepared = self.workspace.prepare(
+                merge=start.merge, inherited=start.inherited, published=start.published, is_merged=start.is_merged
+            )
+            self._journal.redactor.learn(self.workspace.secrets(prepared.warnings))
+            self._journal.warn(prepared.warnings)
+            project, warnings = combine(job.config.commands, Project.read(self._git, prepared.base))
+            self._journal.warn(warnings)
+            recipe = Recipe.of(project)
+            recipe.require_directories(self._git, prepared.base)
+        except BrokenProject as error:
+            return obstructed(str(error))
+        except OSError as error:
+            if (start.merge or start.inherited) and not isinstance(error, remotes.RepositoryError):
+                raise  # those belong to the todo
+            return obstructed(f"the workspace cannot be prepared: {error}")
+        self._seen.check_command = recipe.summary or None
+        shell = self._open_shell()
+        if obstacle := shell.isolation.find_obstacle(shell.look_up):
+            return obstructed(obstacle)
+        place = InPlace(self.workspace, self._git, area=shell.area, commit=prepared.commit, warn=self._journal.warn)
+        results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
+        own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
+        notes = self._set_up(own, prepared)
+        if isinstance(notes, Verdict):
+            return notes
+        if verdict := self._find_missing_command(shell, recipe):
+            return verdict
+        rules = [
+            *recipe.describe(),
+            project.instructions or "",
+            self._program.local_instructions(shell.folder(recipe.directory)),
+        ]
+        self._stage = self._stage_for(own, place, prepared, self._write_prompt(rules, prepared, notes))
+        return course.Ready(has_checks=bool(recipe.checks), is_known_program=self._program.is_known)
+
+    def _open_shell(self) -> Shell:
+        job, environment, kind = self.job, self._environment, isolation_for(self.job.config)
+        variables = environment.variables | {
+            "POSTROOM_AGENT": job.agent,
+            "POSTROOM_DATA": job.config.data,
+            "POSTROOM_RUN": job.id,
+            "POSTROOM_TOKEN": job.token,
+            "POSTROOM_URL": f"unix:{job.config.data}/{kind.socket}",
+        }
+        writable, read_only = self.workspace.mounts()
+        return Shell(
+            isolation=kind(
+                config=job.config, variables=variables, configured=environment.configured, agent=self._program
+            ),
+            area=Area(self.workspace.folder, writable, read_only + [Path(self._attachments)] * bool(self._attachments)),
+            redactor=self._journal.redactor,
+            log=self._journal,
+            interruption=lambda: self._heartbeat.interruption,
+        )
+
+    def _set_up(self, own: Verifier, prepared: Prepared) -> str | Verdict:
+        """Return what the agent should know about a failure, unless that has nothing to do with its branch."""
+        if not own.recipe.setups:
+            return ""
+        key = disk.recipe(self.job, own.recipe)
+        if self.workspace.is_set_up(key):
+            self._journal.announce("setup: skipped, since nothing that it depends on has changed")
+            return ""
+        self._seen.phase = "setup"
+        if not (failed := [result for _, result in own.set_up()]):
+            self.workspace.note_setup(key)
+        elif prepared.commit == prepared.base_commit:
+            return obstructed(failed[0].reason, output=f"{failed[0].command.tail}\n{failed[0].command.refusal}".strip())
+        self._journal.warn([f"{each.reason}." for each in failed])
+        return "".join(
+            f"\nThe {each.reason}, perhaps because of earlier work on this branch:\n{each.command.tail}\n"
+            for each in failed
+        )
+
+    def _find_missing_command(self, shell: Shell, recipe: Recipe) -> Verdict | None:
+        """Find out before any tokens are spent that the program cannot start, or that a check can never pass."""
+        if missing := shell.isolation.find_missing(self.job.config.program, shell.look_up):
+            reason, _, output = missing.partition("\n")
+            return obstructed(reason, output=output, holder=self.job.slot.own_holder)
+        for each in recipe.checks:
+            name = None if each.prepare or each.environment.get("PATH") else _COMMAND_NAME.match(each.command)
+            if name and shell.look_up(name[1], each.directory) is not None:
+                return obstructed(f"check `{each.name}` cannot run: there is no command {name[1]}")
+        return None
+
+    def _write_prompt(self, rules: list[str], prepared: Prepared, notes: str) -> str:
+        text = "".join(f"{each.strip()}\n" for each in rules if each)
+        prompt = self.job.task.prompt.replace(f"\n{TASK_FOLLOWS}", f"\n{text}{TASK_FOLLOWS}", 1)
+        if self._seen.rounds:
+            prompt += (
+                "\nYour work so far is saved, and more work of earlier steps is now merged. Check that all fits.\n"
+            )
+        if prepared.notice:
+            prompt += f"\n{prepared.notice}\n"
+        if prepared.conflict:
+            prompt += f"\n{prepared.conflict} Resolve them and commit the merge.\n"
+        return prompt + notes
+
+    def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, prompt: str) -> _Stage:
+        job, verifier, lookahead = self.job, own, None
+        target = Target(job, self._git, prepared, warn=self._journal.warn)
+        if job.policy.clean_check and own.recipe.checks:
+            credentials = self._environment.fetch_variables
+            verifier = self._held.enter_context(
+                open_check_workspace(job, own, base=prepared.base, credentials=credentials)
+            )
+            if own.shell.isolation.is_airtight:
+                base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
+                lookahead = Lookahead(verifier, base=base, start=prepared.commit)
+                self._held.callback(lookahead.cancel)
+        checking = Checking(
+            job,
+            verifier,
+            self.workspace,
+            self._journal,
+            base_of=lambda commit: target.fork_of(commit, str(self._seen.base_commit)),
+        )
+        inspector = Inspector(job, self._journal, consult=self._consult, for_others=own.shell.for_others)
+        return _Stage(prompt=prompt, place=place, own=own, checking=checking, inspector=inspector, lookahead=lookahead)
+
+    def _converse(self, feedback: str) -> course.Spoken | Verdict:
+        job, seen, stage = self.job, self._seen, self._stage
+        seen.phase, seen.rounds, self.has_unsaved_work = "agent", seen.rounds + 1, True
+        if seen.rounds > 1 or stage.own.recipe.setups:
+            self._journal.announce(f"round {seen.rounds}")
+        proposals = self._heartbeat.directive.proposals
+        try:
+            turn = self._conversation.converse(
+                stage.own.shell,
+                stage.own.recipe.directory,
+                resumed=feedback or stage.prompt,
+                fresh=f"{stage.prompt}{job.task.history}\n{feedback}",
+            )
+        except (OSError, ValueError) as error:
+            return obstructed(f"{job.config.program} cannot run: {error}", holder=job.slot.own_holder)
+        if turn.result.succeeded:
+            seen.summary = turn.result.note
+        stage.place.saved = (saved := self.save()).commit
+        said = self._heartbeat.synchronize()
+        result, has_proposed = turn.result, said.proposals > proposals
+        if has_proposed:
+            seen.summary = seen.summary or said.note * (said.outcome == "done")
+        elif result.trouble or turn.unanswered:
+            seen.summary = result.last_message or seen.summary  # for the program that goes on
+        elif result.advice and result.succeeded and seen.changed:
+            self._journal.warn([f"{result.advice[0].upper()}{result.advice[1:]}"])
+        return course.Spoken(
+            turn=turn,
+            saved=saved,
+            said=said,
+            has_proposed=has_proposed,
+            summary=seen.summary,
+            changed=seen.changed,
+            missing=tuple(self.workspace.missing_from(saved.commit)),
+        )
+
+    def _verify(self, *, keep_edits: bool) -> course.Edited | course.Verified:
+        stage, commit = self._stage, str(self._seen.commit)
+        self._seen.phase = "check"
+        if stage.lookahead:
+            stage.lookahead.wait()
+        found = stage.checking.run(commit, keep_edits=keep_edits)
+        if keep_edits and (found.edits or not self.job.policy.clean_check):
+            stage.place.saved = (saved := self.save("Apply the changes made by the check")).commit
+            if saved.commit != commit:
+                return course.Edited(saved=saved)
+        elif found.edits:
+            self._journal.warn([describe_unsaved("check", found.edits)])
+        verified = stage.checking.judge(commit, found)
+        if verified.objection:
+            self._end_visits()
+        return verified
+
+    def _inspect(self, description: str) -> course.Inspected:
+        findings = self._stage.checking.gather(str(self._seen.commit))
+        self._end_visits()
+        return course.Inspected(tuple(self._stage.inspector.inspect(findings, description)))
+
+    def _consult(self, prompt: str) -> Turn:
+        """What the reviewer writes is undone."""
+        own, visits = self._stage.own, self.workspace.visits
+        visits.begin(str(self._seen.commit))
+        try:
+            return self._conversation.consult(own.shell, own.recipe.directory, prompt)
         finally:
             visits.end()
-        result = parser.finish(exit.code)
-        self._usage += result.usage
-        self._observe(self._session, self._usage)
-        cutoff = describe_cutoff(exit.cutoff, limits, job.time_limit_s) if exit.cutoff and not result.trouble else None
-        return Turn(result=result, cutoff=cutoff, unanswered=False)
 
-    def for_others(self, text: str) -> str:
-        """Return a text without secrets, and with paths that mean something on another machine."""
-        text = self.redactor.text(text)
-        for folder in dict.fromkeys([str(self.workspace.folder), self.job.workspace]):
-            text = text.replace(f"file://{folder}/", "").replace(f"{folder}/", "").replace(folder, ".")
-        return text.replace(f"{Path.home()}/", "~/")
-
-    def warn(self, warnings: Sequence[str]) -> None:
-        self.seen.warnings = list(dict.fromkeys([*self.seen.warnings, *map(self.redactor.text, warnings)]))
-
-    def _invoke(self, prompt: str) -> Turn:
-        program, heartbeat = self.program, self.heartbeat
-        parser = program.parser(spent=self._session_usage)
-        proposals, exit_by, answered = heartbeat.directive.proposals, math.inf, not program.is_known
-
-        started_at = heard_at = time.monotonic()
-
-        def build(variables: dict[str, str]) -> Invocation:
-            variables |= {"POSTROOM_PROPOSALS": str(proposals)}  # after one more, hooks bring no mail
-            return program.invocation(environment=variables, session=self._session)
-
-        def receive(text: str) -> None:
-            nonlocal answered, heard_at
-            for line in text.removesuffix("\n").split("\n") if program.is_known else [text]:
-                parser.feed(line)
-                answered = answered or any(
-                    entry.kind in (EntryKind.TEXT, EntryKind.TOOL_CALL) for entry in program.transcript(line)
-                )
-            heard_at = time.monotonic()
-            self._observe(parser.session, self._usage + parser.usage)
-
-        def must_end() -> bool:
-            nonlocal exit_by
-            if heartbeat.directive.proposals > proposals or heartbeat.directive.claim == "done":
-                exit_by = min(exit_by, time.monotonic() + EXIT_TIMEOUT_S)
-            return parser.trouble is not None or time.monotonic() > exit_by
-
-        silence_s = self.job.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None)
-        limits = Limits(time_s=self._time_left_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_s)
-        with self._watching(must_end) as is_interrupted:
-            exit = self._shell.execute(
-                build, limits=limits, receive=receive, is_interrupted=is_interrupted, stdin=prompt, program=program
-            )
-        result = self._with_remedy(parser.finish(exit.code))
-        result = replace(result, note=self.for_others(result.note), last_message=self.for_others(result.last_message))
-        self._note_refusals(map(str, result.denials))
-        self._time_left_s -= time.monotonic() - started_at
-        self._usage += result.usage
-        self._session, self._session_usage = result.session, self._session_usage + result.usage
-        self._observe(result.session, self._usage)
-        if result.succeeded:
-            self.seen.summary = result.note
-        is_silent = exit.cutoff == "silence" or (
-            exit.cutoff == "time" and time.monotonic() > heard_at + MODEL_PATIENCE_S
-        )
-        return Turn(
-            result=result,
-            cutoff=exit.cutoff and describe_cutoff(exit.cutoff, limits, self.job.time_limit_s),
-            unanswered=is_silent and (parser.awaits_model or not answered),
-        )
-
-    def _note_refusals(self, refusals: Iterable[str]) -> None:
-        self.seen.refusals = list(dict.fromkeys([*self.seen.refusals, *map(self.redactor.text, refusals)]))
-
-    def _with_remedy(self, result: Result) -> Result:
-        """Name Postroom's own command for a refusal, and for a login that is missing in the sandbox."""
-        if tools := self.program.tools_for(result.denials):
-            command = shlex.join(
-                ["postroom", "runner", "allow", self.job.runner, *(f"--tool={each}" for each in tools)]
-            )
-            denied = ", ".join(map(str, result.denials))
-            result = replace(result, advice=f"permission denied for {denied}. To allow it, run: {command}")
-        box, program, trouble = self._shell.sandbox, self.program, result.trouble
-        if not (box and trouble) or (
-            trouble.kind is not TroubleKind.LOGIN and program.has_login(box.variables, box.login)
-        ):
-            return result
-        command = f"postroom runner login {self.job.runner}" + f" --program {Path(self.job.program).name}" * bool(
-            self.job.position
-        )
-        remedy = f"The sandbox needs {program.key}" + f" or a login of its own: {command}" * bool(program.login)
-        return replace(result, trouble=replace(trouble, detail=f"{remedy} ({trouble.detail})"))
-
-    def _observe(self, session: str | None, usage: Usage) -> None:
-        vars(self.seen).update(vars(usage), session=session)
-
-    def _run_command(self, phase: str, script: str, *, keep_edits: bool) -> CommandResult:
-        self.seen.phase = phase
-        self._announce(f"{phase}: {script}")
-        self.workspace.begin_command()
-        result = self._run(script)
-        if paths := self.workspace.end_command(keep_edits=keep_edits and not result.was_cut_off):
-            rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
-            names = ", ".join(map(repr, paths[:MAX_NAMED]))
-            self.warn([f"Changes by {phase} to unignored files are not saved: {names}{rest}."])
-        return result
-
-    def _run(self, script: str, *arguments: str) -> CommandResult:
-        with self._watching() as is_interrupted:
-            result = self._shell.run(
-                script, *arguments, limit_s=self.job.command_limit_s, is_interrupted=is_interrupted
-            )
-        return result._replace(tail=self.for_others(result.tail))
-
-    @contextmanager
-    def _watching(self, must_end: Callable[[], bool] = lambda: False) -> Iterator[Callable[[], bool]]:
-        """Yield the test for whether a command must end. Afterwards, name the hosts that it was refused."""
-        interruption = self.heartbeat.interruption
-
-        def is_interrupted() -> bool:
-            nonlocal interruption
-            interruption = self.heartbeat.interruption
-            return bool(interruption) or must_end()
-
-        if interruption:
-            raise Interrupted(interruption)
-        yield is_interrupted
-        if box := self._shell.sandbox:
-            refused, box.contacts.refused = sorted(box.contacts.refused), set()
-            self.refusal = describe_refusal(self.job.runner, refused)
-            self.warn([self.refusal] if refused else [])
-            self._note_refusals(refused)
-        if interruption:
-            raise Interrupted(interruption)
-
-    def _announce(self, step: str) -> None:
-        self._log(("" if self._ends_line else "\n") + self.redactor.text(f"[postroom] {step}\n"))
-
-    def _log(self, text: str) -> None:
-        os.write(1, text.encode())
-        self._ends_line = text.endswith("\n")
+    def _end_visits(self) -> None:
+        """Give the agent its files back, with an environment that fits them."""
+        place, own = self._stage.place, self._stage.own
+        if place.is_visiting and not place.show(place.saved, own.recipe):
+            self._journal.warn([f"Setup fails on the change ({each.command.failure})." for _, each in own.set_up()])

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple
 
+from postroom.runners.job import RunnerConfig
+
 Verdict = Literal["proved", "unproved", "red", "blind", "no_setup", "no_check", "impossible"]
 """Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that."""
 
@@ -19,28 +21,12 @@ class Commands(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Request:
-    """Most fields are those of the runner. For a `setup`, `check` or `directory` of None, `.postroom.toml` counts."""
-
-    runner: str
-    data: str
-    repository: str
-    base: str
-    fetch: bool
-    copy: list[str]
-    directory: str | None
-    setup: str | None
-    check: str | None
-    program: str
-    arguments: list[str]
-    wrapper: list[str]
-    sandbox: bool
-    allow_hosts: list[str]
-    private: list[str]
-    limit_s: int
+    config: RunnerConfig
     search: Literal["none", "files", "agent"]
     """What may supply the commands that are still open: the project's files, or the agent program."""
     learns_hosts: bool
-    protocol: str | None = None
+    adds_report: bool = False
+    """Whether the check may be given the option for a test report, and an `only`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,6 +37,9 @@ class Outcome:
     """The end of the failed command's output."""
     setup: str = ""
     check: str = ""
+    only: str = ""
+    old_failures: list[str] = field(default_factory=list)
+    """The tests that fail on the base. They do not keep a check from being proved."""
     from_project: list[str] = field(default_factory=list)
     """The settings that `.postroom.toml` has supplied."""
     reached: list[str] = field(default_factory=list)

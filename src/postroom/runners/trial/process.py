@@ -12,10 +12,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from postroom.runners.job import Environment
-from postroom.runners.trial.bench import Abandoned, Bench
+from postroom.runners.job import Environment, RunnerConfig
+from postroom.runners.sandbox import SHARED_SOCKET
+from postroom.runners.supervision.shell import Interrupted
 from postroom.runners.trial.model import Outcome, Request
 from postroom.runners.trial.search import search
+from postroom.runners.trial.steps import Progress, TrialSteps
+from postroom.runners.verification.results import Results
 
 CLEANUP_TIMEOUT_S = 120
 
@@ -45,17 +48,25 @@ def run_trial(
 
 def main() -> None:
     values, environment, failed = json.loads(sys.stdin.readline())
-    request = Request(**values)
-    trials = Path(request.data, "trials")
-    made = [each for each in (trials, *trials.parents) if not each.exists()]
-    trials.parent.mkdir(0o700, parents=True, exist_ok=True)
-    trials.mkdir(exist_ok=True)
-    with suppress(Abandoned), TemporaryDirectory(prefix="trial-", dir=trials, ignore_cleanup_errors=True) as scratch:
+    request = Request(**values | {"config": RunnerConfig(**values["config"])})
+    data = Path(request.config.data)
+    trials, shared = data / "trials", (data / SHARED_SOCKET).parent  # a wrapper mounts the second
+    made = [each for each in (shared, trials, *trials.parents) if not each.exists()]
+    data.mkdir(0o700, parents=True, exist_ok=True)
+    for each in (trials, shared):
+        each.mkdir(exist_ok=True)
+    with suppress(Interrupted), TemporaryDirectory(prefix="trial-", dir=trials, ignore_cleanup_errors=True) as scratch:
         try:
-            bench = Bench(
-                request, Environment(**environment), scratch=Path(scratch), tell=_tell, is_abandoned=_is_abandoned
+            steps = TrialSteps(
+                request,
+                Environment(**environment),
+                scratch=Path(scratch),
+                progress=Progress(_tell),
+                interruption=_find_interruption,
             )
-            outcome = search(bench, failed=failed and Outcome(**failed))
+            outcome = search(steps, failed=failed and Outcome(**failed))
+            if outcome.has_passed:
+                steps.results.copy_to(Results(data))
         except (OSError, ValueError) as error:
             outcome = Outcome(verdict="impossible", reason=str(error))
         _tell("outcome", asdict(outcome))
@@ -71,8 +82,8 @@ def _tell(kind: str, content: Any) -> None:
             line = line[os.write(1, line) :]
 
 
-def _is_abandoned() -> bool:
-    return bool(select.select([sys.stdin], [], [], 0)[0])
+def _find_interruption() -> str | None:
+    return "nobody waits for the trial" if select.select([sys.stdin], [], [], 0)[0] else None
 
 
 if __name__ == "__main__":

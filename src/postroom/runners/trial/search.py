@@ -1,70 +1,135 @@
 """The course of a trial: try candidates until one passes on the base and fails on broken code."""
 
 from dataclasses import replace
+from posixpath import join
 from typing import get_args
 
+from postroom.core.checks import REPORT
+from postroom.runners.evidence.changes import is_test
+from postroom.runners.evidence.comparison import Comparison, Seen
+from postroom.runners.evidence.tally import Tally
+from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe, covers
+from postroom.runners.testing.commands import with_report
 from postroom.runners.trial import candidates, damage
-from postroom.runners.trial.bench import Bench
 from postroom.runners.trial.model import Commands, Outcome, Verdict
+from postroom.runners.trial.steps import TrialSteps
+from postroom.runners.verification.model import CheckResult, Verification
+from postroom.runners.verification.verifier import Verifier
 
 MAX_CANDIDATES = 8
 
 
-def search(bench: Bench, *, failed: Outcome | None = None) -> Outcome:
+def search(steps: TrialSteps, *, failed: Outcome | None = None) -> Outcome:
     """Return the best outcome. `failed` is what the agent program is told, if it is asked."""
-    request, project = bench.request, bench.project
-    given = {name: getattr(request, name) for name in Commands._fields}
-    from_project = [name for name in given if given[name] is None and getattr(project, name) is not None]
-    fixed = {name: value for name, value in given.items() if value is not None}
-    fixed |= {name: getattr(project, name) for name in from_project}
+    request, project = steps.request, steps.project
+    fixed = {name: value for name in Commands._fields if (value := getattr(project, name)) is not None}
+    if project.checks:
+        fixed = {name: fixed.get(name, "") for name in Commands._fields}
+    from_project = [name for name in fixed if name not in request.config.commands]
     if request.search == "agent" and failed:
-        found = [bench.ask_agent(failed)]
+        found = [steps.ask_agent(failed)]
     else:
-        found = candidates.find(bench.root / bench.directory, root=bench.root) if request.search == "files" else []
-    outcome = _try_all(bench, list(dict.fromkeys(each._replace(**fixed) for each in found or [Commands()])))
-    if bench.sandbox:
-        contacts = bench.sandbox.contacts
-        outcome = replace(outcome, reached=sorted(contacts.reached), refused=sorted(contacts.refused))
-    return replace(outcome, from_project=from_project)
+        found = candidates.find(steps.check_out(), root=steps.place.area.root) if request.search == "files" else []
+    found = list(dict.fromkeys(each._replace(**fixed) for each in found or [Commands()]))
+    outcome = _try_all(steps, found, adds_report=request.adds_report and "check" not in from_project)
+    reached, refused = sorted(steps.isolation.contacts.reached), sorted(steps.progress.refused)
+    return replace(outcome, from_project=from_project, reached=reached, refused=refused)
 
 
-def _try_all(bench: Bench, found: list[Commands]) -> Outcome:
-    """Candidates in a row with the same setup share a workspace. One whose setup has failed is not tried."""
+def _try_all(steps: TrialSteps, found: list[Commands], *, adds_report: bool) -> Outcome:
+    """One whose setup has failed is not tried. After one with failing tests, another setup may still do better."""
+    folder = steps.check_out() if adds_report else None
+    reporting = {each: with_report(each.check, folder) for each in found if folder and not REPORT.search(each.check)}
     outcomes: list[Outcome] = []
-    installed = None
     for commands in found:
-        if any(each.verdict == "no_setup" and each.setup == commands.setup for each in outcomes):
+        if any(each.setup == commands.setup and (each.verdict == "no_setup" or each.has_passed) for each in outcomes):
             continue
-        outcomes.append(_try(bench, commands, is_set_up=commands.setup == installed))
-        installed = commands.setup
-        if outcomes[-1].has_passed or len(outcomes) == MAX_CANDIDATES:
+        project = replace(steps.project, **commands._asdict())
+        if commands in reporting and reporting[commands][0] != commands.check:
+            project = _with_report(steps, project, *reporting[commands])
+        outcomes.append(_try(steps, project))
+        if (outcomes[-1].has_passed and not outcomes[-1].old_failures) or len(outcomes) == MAX_CANDIDATES:
             break
-    return min(outcomes, key=lambda each: get_args(Verdict).index(each.verdict))
+    return min(outcomes, key=lambda each: (get_args(Verdict).index(each.verdict), len(each.old_failures)))
 
 
-def _try(bench: Bench, commands: Commands, *, is_set_up: bool) -> Outcome:
-    setup, check = commands
+def _with_report(steps: TrialSteps, project: Project, check: str, only: str) -> Project:
+    """Return the settings with the option for a report and with `only`, as far as these work."""
+    reporting = replace(project, check=check, only=project.only or only)
+    verifier = steps.verifier(Recipe.of(reporting))
+    [(name, whole)] = verifier.verify(steps.commit).results.items()
+    if not whole.report:
+        return reporting if whole.step == "setup" else project
+    tally = Tally(whole.report, {})
+    files = sorted({each.file for each in tally.passing} - {each.file for each in tally.failing} - {""})
+    files = files or _list_tests(steps, verifier.recipe)
+    if not (only and files and (whole.has_passed or _compare(name, whole, whole).is_excused)):
+        return reporting
+    [part] = verifier.run(steps.commit, name="one test file", only={name: files[:1]}).results.values()
+    works = part.report and part.report.cases and {each.file for each in part.report.cases} <= {files[0], ""}
+    return reporting if works and (part.has_passed or not whole.has_passed) else replace(reporting, only=project.only)
+
+
+def _list_tests(steps: TrialSteps, recipe: Recipe) -> list[str]:
+    """For a report without files. Those whose own name makes them tests come first."""
+    tests = [each for each in steps.place.tracked if is_test(each, recipe) and covers(recipe.checks[0], each)]
+    return sorted((each for each in tests if each.endswith(("js", "ts"))), key=lambda each: ("test." not in each, each))
+
+
+def _try(steps: TrialSteps, project: Project) -> Outcome:
+    verifier = steps.verifier(recipe := Recipe.of(project))
+    base = Outcome(verdict="proved", setup=project.setup or "", check=project.check or "", only=project.only or "")
 
     def conclude(verdict: Verdict, reason: str = "", output: str = "") -> Outcome:
-        return Outcome(verdict=verdict, reason=reason, output=output, setup=setup, check=check)
+        return replace(base, verdict=verdict, reason=reason, output=output)
 
-    if not is_set_up:
-        bench.renew()
-        if setup and (result := bench.run("setup", setup)).failure:
-            return conclude("no_setup", f"setup `{setup}` failed ({result.failure})", result.tail)
-    if not check:
-        return conclude("no_check", "no check was found" if bench.request.check is None else "there is no check")
-    if (result := bench.run("check", check)).failure:
-        return conclude("red", f"check `{check}` fails on the base ({result.failure})", result.tail)
-    place = f"{bench.commit}:{bench.directory}"
-    paths = bench.git.records("ls-tree", "-r", "--full-tree", "--name-only", place)
-    if not (sources := damage.find_sources(paths, tests=bench.project.tests or ())):
-        return conclude("unproved", "no source file was found, so it is not known whether the check can fail")
-    with damage.broken(bench.root / bench.directory, sources):
-        result = bench.run("check on broken code", check)
-    if result.failure and (bench.has_seen_sign or not damage.can_show_sign(sources)):
-        return conclude("proved")
-    if result.failure:
-        reason = f"check `{check}` fails on broken code, but was not seen to run it, so it may only be a linter"
-        return conclude("unproved", reason, result.tail)
-    return conclude("blind", f"check `{check}` passes although every source file is broken", result.tail)
+    if not recipe.checks:
+        if not steps.place.show(steps.commit, recipe) and (failed := verifier.set_up()):
+            return conclude("no_setup", failed[0][1].reason, failed[0][1].command.tail)
+        return conclude("no_check", "no check was found" if steps.project.check is None else "there is no check")
+    found = verifier.verify(steps.commit)
+    if found.failures and not _unexcused(found, found):
+        found = verifier.verify_base(steps.commit, name="")
+    for result in _unexcused(found, found):
+        if result.step == "setup":
+            return conclude("no_setup", result.reason, result.command.tail)
+        reason = f"{result.step} `{result.script}` fails on the base ({result.command.failure})"
+        return conclude("red", reason, result.command.tail)
+    tallies = [Tally(each.report, {}) for each in found.failures.values() if each.report]
+    base = replace(base, old_failures=sorted(name for each in tallies for name in each.names(each.failing)))
+    return conclude(*_break(steps, verifier, found))
+
+
+def _break(steps: TrialSteps, verifier: Verifier, base: Verification) -> tuple[Verdict, str, str]:
+    """Run the checks on broken code."""
+    recipe, sources = verifier.recipe, set[str]()
+    for each in recipe.checks:
+        own = [path.removeprefix(f"{each.directory}/") for path in steps.place.tracked if covers(each, path)]
+        sources |= {join(each.directory, path) for path in damage.find_sources(own, tests=each.tests)}
+    if not sources:
+        return "unproved", "no source file was found, so it is not known whether the check can fail", ""
+    steps.progress.has_seen_sign = False
+    found = verifier.run(
+        steps.commit, name="broken code", around=lambda: damage.broken(steps.place.area.root, [*sources])
+    )
+    failures, check = _unexcused(found, base), f"check `{recipe.summary}`"
+    if failures and (steps.progress.has_seen_sign or not damage.can_show_sign([*sources])):
+        return "proved", "", ""
+    output = (failures or [*found.results.values()])[0].command.tail
+    if failures:
+        return (
+            "unproved",
+            f"{check} fails on broken code, but was not seen to run it, so it may only be a linter",
+            output,
+        )
+    return "blind", f"{check} passes although every source file is broken", output
+
+
+def _unexcused(found: Verification, base: Verification) -> list[CheckResult]:
+    return [each for name, each in found.failures.items() if not _compare(name, each, base.results[name]).is_excused]
+
+
+def _compare(name: str, result: CheckResult, base: CheckResult) -> Comparison:
+    now, before = (Seen(each, each.report and Tally(each.report, {})) for each in (result, base))
+    return Comparison(check=name, head=now, base=before)

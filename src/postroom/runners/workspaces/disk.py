@@ -1,4 +1,4 @@
-"""Count and bound what a runner keeps between runs: idle workspaces, and its sandbox's package caches.
+"""Count and bound what a runner keeps between runs: idle workspaces, check workspaces, and package caches.
 
 Supervisors measure and evict after their run, and write the sizes down, so that nobody else walks a tree.
 """
@@ -7,16 +7,19 @@ import json
 import os
 import shutil
 import time
-from contextlib import AbstractContextManager, suppress
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
 from postroom.runners.job import MIN_FREE_BYTES, Job, folders_of
+from postroom.runners.recipe import Recipe
+from postroom.runners.workspaces import setups
 from postroom.runners.workspaces.files import Busy, delete, locked, size
-from postroom.runners.workspaces.setups import Recipe
 from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspace
 
+CHECKS = "checks"
 MAX_IDLE_S = 30 * 86_400
 """Also ends the workspaces of runners that were renamed or removed."""
 HANDOVER_S = 3600
@@ -89,44 +92,94 @@ class Caches:
         return ""
 
 
-def recipe(job: Job) -> Recipe:
-    """Return all that a job's setup depends on, besides the repository's files."""
-    caches = job.sandbox and Caches(Path(job.data), job.runner).generation
-    return Recipe(job.setup, json.dumps([job.directory, job.wrapper, caches]))
+class CheckFolder:
+    """Holds the check workspace of one of a runner's agents. It is disposable between runs."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder, self._size_file = folder, folder / "size"
+
+    @classmethod
+    def of(cls, job: Job) -> "CheckFolder":
+        return cls(Path(job.config.data).resolve() / CHECKS / job.config.runner / job.agent)
+
+    @classmethod
+    def find(cls, data: Path, runner: str = "*") -> list["CheckFolder"]:
+        return [cls(each) for each in sorted(data.resolve().glob(f"{CHECKS}/{runner}/*"))]
+
+    @contextmanager
+    def in_use(self) -> Iterator[Path]:
+        self.folder.mkdir(0o700, parents=True, exist_ok=True)
+        with locked(self.folder):
+            yield self.folder
+
+    @property
+    def bytes(self) -> int:
+        """The size after the last run."""
+        with suppress(FileNotFoundError):
+            return int(self._size_file.read_text())
+        return 0
+
+    def measure(self) -> None:
+        with suppress(FileNotFoundError):
+            _write(self._size_file, str(size(self.folder)))
+
+    def clear(self, *, unused_s: float = 0) -> None:
+        with suppress(Busy, FileNotFoundError), locked(self.folder, timeout_s=0):
+            if time.time() - self.folder.stat().st_mtime >= unused_s:
+                for each in list(self.folder.iterdir()):
+                    delete(each)
+
+
+def recipe(job: Job, commands: Recipe) -> setups.Recipe:
+    """Return all that the setup in a job's workspace depends on, besides the repository's files."""
+    config, found = job.config, commands.setups
+    caches = config.sandbox and Caches(Path(config.data), config.runner).generation
+    context = [[each.directory, each.environment] for each in found]
+    return setups.Recipe("\n".join(each.setup for each in found), json.dumps([context, config.wrapper, caches]))
 
 
 def release(job: Job, workspace: Workspace, *, is_handed_over: bool = False) -> list[str]:
     """Keep a finished run's workspace for the subject's next run or program, or else remove it. Return warnings."""
     with suppress(OSError, ValueError):  # a full disk, or a damaged state
-        if (job.reuse_workspace or is_handed_over) and workspace.keep():
+        if (job.policy.reuse_workspace or is_handed_over) and workspace.keep():
             folder = str(workspace.folder)
             Idle(
-                runner=job.runner, repository=job.repository, folder=folder, branch=job.branch, since=time.time()
+                runner=job.config.runner,
+                repository=job.config.repository,
+                folder=folder,
+                branch=job.branch,
+                since=time.time(),
             ).write()
             return []
-    return workspace.remove(later=shutil.disk_usage(job.data).free > MIN_FREE_BYTES)  # the report needs room
+    return workspace.remove(later=shutil.disk_usage(job.config.data).free > MIN_FREE_BYTES)  # the report needs room
 
 
 def trim(job: Job) -> list[str]:
-    """Bring the job's runner under its limit: the longest idle workspaces go first, the caches last."""
-    data, warnings = Path(job.data), []
-    caches = Caches(data, job.runner)
+    """Keep the runner under its limit: the longest idle workspaces go first, then check workspaces, then caches."""
+    data, warnings = Path(job.config.data), []
+    caches = Caches(data, job.config.runner)
     caches.measure()
+    CheckFolder.of(job).measure()
+    for each in CheckFolder.find(data):
+        each.clear(unused_s=MAX_IDLE_S)
     for trash in _find(data, f"*{TRASH}"):
         try:
             delete(trash)
         except OSError as error:
             warnings.append(f"The work is saved, but {trash} could not be deleted: {error}")
     for idle in _list_idle(data):
-        is_unwanted = idle.runner == job.runner and not job.reuse_workspace
-        if time.time() - idle.since >= (HANDOVER_S * job.has_fallback if is_unwanted else MAX_IDLE_S):
+        is_unwanted = idle.runner == job.config.runner and not job.policy.reuse_workspace
+        if time.time() - idle.since >= (HANDOVER_S * job.slot.has_fallback if is_unwanted else MAX_IDLE_S):
             warnings += idle.workspace.remove(if_idle=True)
         elif not idle.bytes:
             _measure(idle)
     for idle in _list_idle(data):
-        if idle.runner == job.runner and usage(data, job.runner).bytes > job.disk_limit_bytes:
+        if idle.runner == job.config.runner and usage(data, job.config.runner).bytes > job.policy.disk_limit_bytes:
             warnings += idle.workspace.remove(if_idle=True)
-    if caches.bytes and usage(data, job.runner).bytes > job.disk_limit_bytes:
+    for each in CheckFolder.find(data, job.config.runner):
+        if usage(data, job.config.runner).bytes > job.policy.disk_limit_bytes:
+            each.clear()
+    if caches.bytes and usage(data, job.config.runner).bytes > job.policy.disk_limit_bytes:
         caches.clear()
     return warnings
 
@@ -139,7 +192,8 @@ def remove_idle(data: Path, branch: str) -> list[str]:
 
 def usage(data: Path, runner: str) -> Usage:
     sizes = [idle.bytes for idle in _list_idle(data) if idle.runner == runner]
-    return Usage(workspaces=len(sizes), bytes=sum(sizes) + Caches(data, runner).bytes)
+    checks = sum(each.bytes for each in CheckFolder.find(data, runner))
+    return Usage(workspaces=len(sizes), bytes=sum(sizes) + checks + Caches(data, runner).bytes)
 
 
 def _list_idle(data: Path) -> list[Idle]:

@@ -1,7 +1,6 @@
 """Show another commit in a saved workspace for a while, with the environment that setup made. Nothing is saved."""
 
 import time
-from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -18,15 +17,6 @@ class Visits:
 
     clone: Clone
     state_file: Path
-
-    def combine(self, commit: str, files: Mapping[str, str]) -> str:
-        """Return a child of a commit with other files, given as "MODE ID" by path. Mode 0 deletes a file."""
-        with TemporaryDirectory() as scratch:
-            git = self.clone.git.using(GIT_INDEX_FILE=f"{scratch}/index")
-            git("read-tree", commit)
-            entries = "".join(f"{entry}\t{path}\0" for path, entry in files.items())
-            git("update-index", "-z", "--add", "--replace", "--index-info", stdin=entries)
-            return git.by("postroom").commit(git("write-tree"), [commit], "Combine tests and code")
 
     def begin(self, commit: str, *, repeats_setup: bool = False) -> None:
         state = State.read(self.state_file)

@@ -212,6 +212,11 @@ class Workspace:
             )
             state.write(self._state_file)
 
+    def forget_setup(self) -> None:
+        state = self._load()
+        state.setup = None
+        state.write(self._state_file)
+
     def begin_command(self) -> None:
         """Note that what changes from now on is not the agent's work. All its work must be saved."""
         state = self._load()
@@ -282,15 +287,8 @@ class Workspace:
 
     def mounts(self) -> Mounts:
         """Return what git needs inside a sandbox. Call this after `prepare`."""
-        objects = [self._source.git_dir / "objects", *map(Path, self._load().objects)]
-        for directory in objects:
-            with suppress(FileNotFoundError):
-                lines = (directory / "info/alternates").read_text().splitlines()
-                objects += {(directory / line).resolve() for line in lines} - set(objects)
-        objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
-        return Mounts(
-            writable=[self.folder, self._clone.git_dir], read_only=[path for path in objects if path.exists()]
-        )
+        objects = object_directories([self._source.git_dir / "objects", *map(Path, self._load().objects)])
+        return Mounts(writable=[self.folder, self._clone.git_dir], read_only=objects)
 
     def diff(self, *, limit: int = MAX_DIFF_BYTES) -> Diff:
         """Compare the folder's current files with the base. Changes nothing, so the agent may be running."""
@@ -454,6 +452,16 @@ class Workspace:
             base = remotes.current_commit(self._source, self._base, online=False, warnings=[])
             linked.adopt(self._clone, git_dir, branch=self.branch, base=base, state_file=self._state_file)
         return State.read(self._state_file)
+
+
+def object_directories(objects: list[Path]) -> list[Path]:
+    """Add those that these borrow from."""
+    for directory in objects:
+        with suppress(FileNotFoundError):
+            lines = (directory / "info/alternates").read_text().splitlines()
+            objects += {(directory / line).resolve() for line in lines} - set(objects)
+    objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
+    return [path for path in objects if path.exists()]
 
 
 def _dispose(aside: Path, *, keep: bool) -> list[str]:

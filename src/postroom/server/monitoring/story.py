@@ -68,6 +68,7 @@ class Story:
             for run in await self.runners.list_runs(todo.id, limit=1):
                 if run.outcome == "done" and run.commit:
                     check = {0: "check passed", None: "unchecked"}.get(run.check_exit_code, "check failed")
+                    check += " only in tests that fail on the base" * bool(run.check_exit_code and not run.fails_check)
                     text = f"commit {run.commit[:7]}, {check}"
             at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
             steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))

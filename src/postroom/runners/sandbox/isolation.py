@@ -1,0 +1,95 @@
+"""What keeps a run's commands apart from the machine. Each kind is a subclass."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import ClassVar, NamedTuple
+
+from postroom.runners.job import RunnerConfig
+from postroom.runners.programs import Program
+from postroom.runners.workspaces.clone import Settings
+
+Probe = Callable[[str], str | None]
+"""Looks for a command inside. Returns None if it is there, or else the output of the attempt."""
+
+
+class Area(NamedTuple):
+    """A workspace, and the folders that its commands need."""
+
+    root: Path
+    writable: Sequence[Path] = ()
+    read_only: Sequence[Path] = ()
+
+
+class Launch(NamedTuple):
+    """How to start one command."""
+
+    prefix: list[str]
+    variables: dict[str, str]
+    descriptors: Sequence[int] = ()
+
+
+@dataclass
+class Contacts:
+    """The hosts that commands have asked for, as entries of `allow_hosts`."""
+
+    reached: set[str] = field(default_factory=set)
+    refused: set[str] = field(default_factory=set)
+
+
+@dataclass(kw_only=True)
+class Isolation(ABC):
+    config: RunnerConfig
+    variables: dict[str, str]
+    """What a command would get without isolation."""
+    configured: Collection[str] = ()
+    """The variables of the runner's `environment`, which pass whatever their names."""
+    agent: Program | None = None
+    """The runner's program, whose model keys are withheld from setup and check too."""
+    home: Path | None = None
+    """Where to keep the home folder, if not with that of the runner's agents."""
+    is_learning: bool = False
+    """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
+    contacts: Contacts = field(default_factory=Contacts)
+
+    git_settings: ClassVar[Settings]
+    """How commands see the repository's git configuration."""
+    socket: ClassVar[str]
+    """The daemon's socket that commands can reach, in the data folder."""
+    is_airtight: ClassVar[bool] = False
+    """Whether commands share no processes, ports or files, so that they can run side by side."""
+
+    def __post_init__(self) -> None:  # noqa: B027
+        """A subclass may derive more from the fields."""
+
+    @abstractmethod
+    def enter(self, area: Area, folder: Path, program: Program | None = None) -> AbstractContextManager[Launch]:
+        """Serve one command that starts in `folder`. Name the `program` if the command is an agent."""
+
+    @property
+    def furnished(self) -> Collection[str]:
+        """The files in the home that are written anew for each command."""
+        return ()
+
+    def find_obstacle(self, probe: Probe) -> str | None:
+        """Return why no command can start."""
+        return None
+
+    def find_missing(self, program: str, probe: Probe) -> str | None:
+        """Return why the agent program cannot start inside. Further lines are output."""
+        return None
+
+    def lacks_login(self, program: Program, *, was_refused: bool) -> bool:
+        """Return whether a program is in trouble because the user's own login does not count inside."""
+        return False
+
+
+def activate(variables: dict[str, str], area: Area, folder: Path) -> dict[str, str]:
+    """Return the variables with the workspace's virtual environment active."""
+    found = {"PWD": str(folder)}
+    for venv in (area.root / ".venv", folder / ".venv"):
+        if (venv / "pyvenv.cfg").exists():
+            found |= {"VIRTUAL_ENV": str(venv), "PATH": f"{venv}/bin:{variables.get('PATH', '')}"}
+    return variables | found

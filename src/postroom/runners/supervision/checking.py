@@ -1,0 +1,182 @@
+"""A run's checks: where they run, what they tell the agent, and the evidence that they leave."""
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+
+from postroom.runners.evidence.changes import Changes
+from postroom.runners.evidence.comparison import Comparison
+from postroom.runners.evidence.model import Finding
+from postroom.runners.evidence.target import Base
+from postroom.runners.evidence.trees import Trees
+from postroom.runners.job import Job
+from postroom.runners.sandbox.isolation import Contacts
+from postroom.runners.supervision.course import Verified
+from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.shell import Interrupted, Log
+from postroom.runners.verification.check_workspace import HOME, CheckWorkspace
+from postroom.runners.verification.model import Verification
+from postroom.runners.verification.verifier import Verifier
+from postroom.runners.workspaces import disk
+from postroom.runners.workspaces.files import delete
+from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.workspace import Workspace
+
+SHOWN_IGNORED = 20
+SHOWN_TAIL_LINES = 15
+_TOLD = ("old_failures", "new_failures", "gone_tests", "skipped_tests")
+
+
+@contextmanager
+def open_check_workspace(job: Job, own: Verifier, *, base: str, credentials: dict[str, str]) -> Iterator[Verifier]:
+    """Yield a verifier like `own` in the check workspace of the job's agent. A stranger's code gets one of its own."""
+    is_foreign = job.start.has_foreign_code
+    with disk.CheckFolder.of(job).in_use() as kept:
+        folder = kept / ("foreign" if is_foreign else "own")
+        delete(kept / "foreign")
+        isolation = own.shell.isolation
+        isolation = replace(isolation, home=folder / HOME, contacts=Contacts())
+        place = CheckWorkspace(folder, isolation, base=base, credentials=credentials, edits_to=own.place.area.root)
+        try:
+            yield replace(own, place=place, shell=replace(own.shell, isolation=isolation))
+        finally:
+            delete(kept / "foreign")
+
+
+class Lookahead:
+    """Checks the base and runs setup while the agent works. The isolation must keep the two apart."""
+
+    def __init__(self, verifier: Verifier, *, base: str | None, start: str) -> None:
+        self._is_cancelled = False
+        interruption = verifier.shell.interruption
+        shell = replace(
+            verifier.shell, log=Log(), interruption=lambda: "ended" if self._is_cancelled else interruption()
+        )
+        self._thread = threading.Thread(target=self._run, args=[replace(verifier, shell=shell), base, start])
+        self._thread.start()
+
+    def wait(self) -> None:
+        """Each of its commands has a deadline."""
+        self._thread.join()
+
+    def cancel(self) -> None:
+        self._is_cancelled = True
+        self.wait()
+
+    def _run(self, verifier: Verifier, base: str | None, start: str) -> None:
+        with suppress(Interrupted, OSError):  # the check meets the same trouble, and reports it
+            if base:
+                verifier.verify_base(base)
+            verifier.run(start, only={})
+
+
+class Checking:
+    """For one preparation of a run's workspace."""
+
+    def __init__(
+        self, job: Job, verifier: Verifier, workspace: Workspace, journal: Journal, *, base_of: Callable[[str], Base]
+    ) -> None:
+        self._job, self._verifier, self._workspace, self._journal = job, verifier, workspace, journal
+        self._base_of = base_of
+        self._git = Git(job.config.repository)
+        self._agent_starts_at = time.time_ns()
+        self._trees: dict[str, Trees] = {}
+        self._passed: dict[str, Verification] = {}
+        self._evidence: dict[str, list[Finding]] = {}
+
+    def run(self, commit: str, *, keep_edits: bool) -> Verification:
+        """A commit that has passed is not checked again."""
+        self._journal.seen.phase = "check"
+        if commit in self._passed:
+            return self._passed[commit]
+        self._trees.pop(commit, None)
+        return self._verifier.verify_change(commit, keep_edits=keep_edits)
+
+    def judge(self, commit: str, found: Verification) -> Verified:
+        """Record the verdict. Only a failure needs the base for that."""
+        seen, failures = self._journal.seen, found.failures
+        shown = failures or found.results
+        seen.check_exit_code = next(iter(shown.values())).command.code
+        seen.check_output = "\n\n".join(
+            f"{name}:\n" * (len(shown) > 1) + each.command.tail for name, each in shown.items()
+        )
+        seen.phase = "evidence"
+        trees = self._trees_of(commit, found)
+        failed = [each for name, each in trees.comparisons.items() if name in failures and not each.is_excused]
+        verdicts = trees.judge()
+        self._record(self._evidence.get(commit) or [*verdicts, *(trees.describe() if failed else [])])
+        if not failed:
+            self._passed[commit] = replace(found, edits=[])
+            return Verified()
+        bases = [each.base for each in failed if each.base and not (each.base.result.has_passed or each.base.obstacle)]
+        return Verified(
+            objection="\n\n".join([*dict.fromkeys(_object(each, verdicts) for each in failed), *self._blame_ignored()]),
+            base_failure="\n\n".join(each.output for each in bases) if len(bases) == len(failed) else None,
+            has_new_failures=any(each.kind == "new_failures" for each in verdicts),
+        )
+
+    def gather(self, commit: str) -> list[Finding]:
+        """Record and return the whole evidence for a commit that has passed, or that has no check."""
+        if commit not in self._evidence:
+            self._journal.seen.phase = "evidence"
+            trees = self._trees_of(commit, Verification({}))
+            found = [*trees.judge(), *trees.mix()]
+            if self._verifier.recipe.checks and not self._verifier.place.is_clean and (ignored := self._find_ignored()):
+                found.append(Finding.about("ignored_files", ignored))
+            self._evidence[commit] = [*found, *trees.describe()]
+        return self._record(self._evidence[commit])
+
+    def _trees_of(self, commit: str, found: Verification) -> Trees:
+        if commit not in self._trees:
+            base = self._base_of(commit)
+            changes = Changes.read(self._git, base.commit, commit, self._verifier.recipe)
+            compares = self._job.policy.evidence and (changes.all or found.failures)
+            self._trees[commit] = Trees(self._verifier, changes, found, base=base if compares else None)
+        return self._trees[commit]
+
+    def _record(self, findings: list[Finding]) -> list[Finding]:
+        clean = replace(self._verifier.shell, area=self._verifier.place.area).for_others
+        self._journal.seen.evidence = [
+            replace(
+                each,
+                check=clean(each.check),
+                reason=clean(each.reason),
+                tests=[*map(clean, each.tests)],
+                paths=[*map(clean, each.paths)],
+                output=clean(each.output),
+            )
+            for each in findings
+        ]
+        return self._journal.seen.evidence
+
+    def _blame_ignored(self) -> list[str]:
+        if not self._verifier.place.is_clean:
+            return []
+        said = "The check runs in a clean checkout of your commit, after a fresh setup."
+        if not (paths := self._find_ignored()):
+            return [said]
+        rest = f" and {len(paths) - SHOWN_IGNORED:,} more" * (len(paths) > SHOWN_IGNORED)
+        return [
+            f"{said} Git ignores these files of yours, so they are not there: {', '.join(paths[:SHOWN_IGNORED])}{rest}."
+        ]
+
+    def _find_ignored(self) -> list[str]:
+        """Those of this run's agent, and those that an earlier run has named."""
+        named = [path for kind, *paths in self._job.task.told if kind == "ignored_files" for path in paths]
+        earlier = set(named).intersection(self._workspace.ignored_files(0)) if named else set()
+        return sorted(earlier.union(self._workspace.ignored_files(self._agent_starts_at)))
+
+
+def _object(comparison: Comparison, verdicts: list[Finding]) -> str:
+    """Tell the agent why a check fails: by its tests, and by its output if that may show another reason."""
+    result, tally = comparison.head.result, comparison.head.tally
+    parts = [result.reason, result.command.tail]
+    if tally and (tally.failing or tally.unloaded):
+        old = comparison.old_failures
+        parts[1] = tally.messages(tally.failing - old or old, with_unloaded=True)
+        parts += [f"{each.describe()}." for each in verdicts if each.check == comparison.check and each.kind in _TOLD]
+        if not result.is_runner_alone:
+            parts += ["\nThe end of the output:", *result.command.tail.splitlines()[-SHOWN_TAIL_LINES:]]
+    return "\n".join(filter(None, [*parts, result.command.refusal]))

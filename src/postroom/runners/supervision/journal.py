@@ -1,0 +1,40 @@
+"""What a supervisor writes down: the run's log, which is its stdout, and the observations for the daemon."""
+
+import os
+from collections.abc import Iterable, Sequence
+
+from postroom.runners.job import Observations
+from postroom.runners.redaction import Redactor
+from postroom.runners.supervision.shell import CommandResult, Log, describe_refusal
+
+
+class Journal(Log):
+    def __init__(self, runner: str, redactor: Redactor) -> None:
+        self.seen = Observations()
+        self.redactor = redactor
+        self._runner = runner
+        self._ends_line = True
+
+    def announce(self, step: str) -> None:
+        self.write(("" if self._ends_line else "\n") + self.redactor.text(f"[postroom] {step}\n"))
+
+    def warn(self, warnings: Sequence[str]) -> None:
+        self.seen.warnings = list(dict.fromkeys([*self.seen.warnings, *map(self.redactor.text, warnings)]))
+
+    def note_refusals(self, refusals: Iterable[str]) -> None:
+        self.seen.refusals = list(dict.fromkeys([*self.seen.refusals, *map(self.redactor.text, refusals)]))
+
+    def begin(self, step: str, script: str) -> None:
+        self.announce(f"{step}: {script}")
+
+    def write(self, text: str) -> None:
+        os.write(1, text.encode(errors="replace"))
+        self._ends_line = text.endswith("\n")
+
+    def end(self, step: str, result: CommandResult) -> None:
+        if result.failure or step.startswith("check"):
+            self.announce(f"{step} failed: {result.failure}" if result.failure else f"{step} passed")
+
+    def refuse(self, hosts: Sequence[str]) -> None:
+        self.warn([describe_refusal(self._runner, hosts)])
+        self.note_refusals(hosts)

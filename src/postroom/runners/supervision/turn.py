@@ -1,0 +1,69 @@
+"""Give an agent program one turn: the author of a change, its reviewer, or the one that a trial asks."""
+
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import NamedTuple
+
+from postroom.runners.programs import EntryKind, Parser, Program, Result, Usage
+from postroom.runners.supervision.processes import Limits
+from postroom.runners.supervision.shell import Shell, describe_cutoff
+
+MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
+MODEL_PATIENCE_S = 120.0
+"""At the time limit, a model that has been silent for so long is to blame."""
+
+
+class Turn(NamedTuple):
+    result: Result
+    cutoff: str | None = None
+    """The limit that ended the program, in words."""
+    unanswered: bool = False
+    """Whether the program was cut off while it waited for its model."""
+
+
+def take_turn(
+    shell: Shell,
+    program: Program,
+    prompt: str,
+    *,
+    directory: str,
+    time_limit_s: int,
+    used_s: float = 0,
+    silence_limit_s: int | None = None,
+    session: str | None = None,
+    spent: Usage | None = None,
+    variables: Mapping[str, str] | None = None,
+    observe: Callable[[Parser], None] = lambda _: None,
+    must_end: Callable[[], bool] = lambda: False,
+) -> Turn:
+    """`used_s` and `spent` are those of earlier turns. `observe` is called after each piece of output."""
+    parser, has_answered, heard_at = program.parser(spent=spent or Usage()), not program.is_known, time.monotonic()
+
+    def receive(text: str) -> None:
+        nonlocal has_answered, heard_at
+        for line in text.removesuffix("\n").split("\n") if program.is_known else [text]:
+            parser.feed(line)
+            has_answered = has_answered or any(
+                entry.kind in (EntryKind.TEXT, EntryKind.TOOL_CALL) for entry in program.transcript(line)
+            )
+        heard_at = time.monotonic()
+        observe(parser)
+
+    limits = Limits(time_s=time_limit_s - used_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_limit_s)
+    (code, cutoff), _ = shell.execute(
+        lambda given: program.invocation(environment={**given, **(variables or {})}, session=session),
+        directory=directory,
+        limits=limits,
+        receive=receive,
+        must_end=lambda: parser.trouble is not None or must_end(),
+        stdin=prompt,
+        program=program,
+    )
+    result = parser.finish(code)
+    is_silent = cutoff == "silence" or (cutoff == "time" and time.monotonic() > heard_at + MODEL_PATIENCE_S)
+    return Turn(
+        result=replace(result, note=shell.for_others(result.note), last_message=shell.for_others(result.last_message)),
+        cutoff=describe_cutoff(cutoff, limits, time_limit_s) if cutoff and not result.trouble else None,
+        unanswered=is_silent and (parser.awaits_model or not has_answered),
+    )

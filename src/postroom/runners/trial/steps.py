@@ -1,0 +1,142 @@
+"""Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from postroom.runners.job import Environment
+from postroom.runners.programs import Program, program_for
+from postroom.runners.project import FILE, BrokenProject, Project
+from postroom.runners.recipe import Recipe, combine
+from postroom.runners.redaction import Redactor
+from postroom.runners.sandbox import isolation_for
+from postroom.runners.supervision.shell import CommandResult, Log, Shell
+from postroom.runners.supervision.turn import take_turn
+from postroom.runners.trial import damage
+from postroom.runners.trial.model import Commands, Outcome, Request
+from postroom.runners.verification.check_workspace import HOME, CheckWorkspace
+from postroom.runners.verification.results import Results
+from postroom.runners.verification.verifier import Verifier
+from postroom.runners.workspaces import partial, remotes, secret_files
+from postroom.runners.workspaces.copies import check_copy_paths
+from postroom.runners.workspaces.git import Repository
+
+PROMPT = """\
+Find the shell commands that test this project in a fresh checkout. Nobody watches this session.
+- `setup` installs what the tests need, inside this folder; for Python into `.venv`, which is then active.
+- `check` runs the tests against the files in this folder. It passes now, and fails if the code is broken.
+Try them, change no tracked file, and write them as TOML to {file} in this folder:
+
+setup = "..."
+check = "..."
+
+The last guess failed: {reason}
+{output}
+"""
+
+
+class Progress(Log):
+    """Passes a trial's progress on."""
+
+    def __init__(self, tell: Callable[[str, str], None]) -> None:
+        self.tell = tell
+        self.has_seen_sign = False
+        """Whether some output has shown that a broken file was run."""
+        self.refused: set[str] = set()
+        self._started_at = 0.0
+
+    def begin(self, step: str, script: str) -> None:
+        self._started_at = time.monotonic()
+        self.tell("step", f"{step}: {script}")
+
+    def write(self, text: str) -> None:
+        self.has_seen_sign |= damage.SIGN in text
+        self.tell("output", text.rstrip().rpartition("\n")[2][-300:])
+
+    def end(self, step: str, result: CommandResult) -> None:
+        self.tell("result", f"{result.failure or 'passed'}, in {time.monotonic() - self._started_at:.0f} s")
+
+    def refuse(self, hosts: Sequence[str]) -> None:
+        self.refused.update(hosts)
+
+
+class TrialSteps:
+    """All is in `scratch`: a warm cache would hide a host, and a stored result would prove nothing."""
+
+    def __init__(
+        self,
+        request: Request,
+        environment: Environment,
+        *,
+        scratch: Path,
+        progress: Progress,
+        interruption: Callable[[], str | None],
+    ) -> None:
+        self.request, self.progress, config = request, progress, request.config
+        self.git, warnings = Repository(config.repository, **environment.fetch_variables), list[str]()
+        self.commit = remotes.current_commit(self.git, config.base, online=config.fetch, warnings=warnings)
+        partial.complete(self.git, base=self.commit, tips=[])
+        for each in warnings:
+            progress.tell("warning", each)
+        self.own = Project.read(self.git, self.commit)
+        self.project, _ = combine(config.commands, self.own)
+        """With the runner's settings over the repository's `own`."""
+        Recipe.of(self.project).require_directories(self.git, self.commit)
+        self.isolation = isolation_for(config)(
+            config=config,
+            variables=environment.variables | {"POSTROOM_RUN": scratch.name, "POSTROOM_DATA": str(scratch)},
+            configured=environment.configured,
+            agent=self._program(),
+            home=scratch / HOME,
+            is_learning=request.learns_hosts,
+        )
+        self.place = CheckWorkspace(scratch, self.isolation, base=self.commit, credentials=environment.fetch_variables)
+        self.results = Results(scratch, is_shared=False)
+        copied = check_copy_paths(config.repository, config.copy)
+        redactor = Redactor(
+            environment.secrets | secret_files.read(self.git, copied=copied, commits=[self.commit], warnings=[])
+        )
+        self._shell = Shell(
+            isolation=self.isolation, area=self.place.area, redactor=redactor, log=progress, interruption=interruption
+        )
+
+    def check_out(self) -> Path:
+        """Return the project's folder, with nothing but the base's files."""
+        self.place.show(self.commit, Recipe([]))
+        return self.place.area.root / (self.project.directory or "")
+
+    def verifier(self, recipe: Recipe) -> Verifier:
+        return Verifier(recipe=recipe, place=self.place, shell=self._shell, results=self.results)
+
+    def ask_agent(self, failed: Outcome) -> Commands:
+        """Return what the agent program proposes; raise BrokenProject if that is nothing."""
+        config, file = self.request.config, self.check_out() / FILE
+        self.progress.tell("step", f"asking {config.program}")
+        turn = take_turn(
+            replace(self._shell, area=self.place.area, log=Log()),
+            self._program(),
+            PROMPT.format(file=FILE, reason=failed.reason, output=failed.output),
+            directory=self.project.directory or "",
+            time_limit_s=config.command_limit_s,
+        )
+        try:
+            if file.is_symlink() or not file.is_file():
+                raise ValueError(turn.result.note[-500:])
+            proposed = Project.parse(file.read_bytes())
+        except ValueError as error:
+            raise BrokenProject(f"{config.program} proposed no commands: {error}") from None
+        self.progress.tell("result", "done")
+        self.place.renew()  # what the agent has installed is no proof of its setup
+        return Commands(proposed.setup or "", proposed.check or "")
+
+    def _program(self) -> Program:
+        config = self.request.config
+        return program_for(
+            config.program,
+            config.arguments,
+            protocol=config.protocol,
+            repository=config.repository,
+            is_sandboxed=config.sandbox,
+            allow_tools=["edit"],
+        )

@@ -1,0 +1,229 @@
+"""A checkout that no agent enters. Before each tree, all goes that neither the commit, `copy` nor setup has made.
+
+Checks run the agent's code, so nothing here is trusted afterwards: the git directory is written anew for each tree,
+and Postroom's own git works with the user's configuration and an index that commands cannot reach.
+"""
+
+import json
+import os
+import shutil
+from collections.abc import Collection
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import Path
+
+from postroom.runners.recipe import Recipe
+from postroom.runners.sandbox.isolation import Area, Isolation
+from postroom.runners.verification import caches, inventory
+from postroom.runners.verification.inputs import Reads, affects_setup
+from postroom.runners.verification.inventory import Inventory
+from postroom.runners.verification.results import digest
+from postroom.runners.verification.verifier import conditions_of
+from postroom.runners.workspaces import submodules
+from postroom.runners.workspaces.clone import SHARED_REFS, Clone, ignore
+from postroom.runners.workspaces.copies import check_copy_paths, copy_files
+from postroom.runners.workspaces.files import delete
+from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.workspace import object_directories
+
+HOME = "home"
+
+
+@dataclass(kw_only=True)
+class _State:
+    """It is on the disk only while it describes a finished setup."""
+
+    commit: str
+    setup: str
+    """A digest of the setup's commands and conditions."""
+    objects: list[str]
+    """The object directories that submodules borrow from."""
+    files: Inventory = field(default_factory=dict)
+    home: Inventory = field(default_factory=dict)
+    read: list[str] | None = None
+    """The tracked files that setup has read, if that is known."""
+    written: list[str] = field(default_factory=list)
+    """Those that it has changed."""
+
+
+class CheckWorkspace:
+    """Everything is in `folder`, which one process uses at a time. The isolation's home is `HOME` there."""
+
+    is_clean = True
+
+    def __init__(
+        self,
+        folder: Path,
+        isolation: Isolation,
+        *,
+        base: str,
+        credentials: dict[str, str] | None = None,
+        edits_to: Path | None = None,
+    ) -> None:
+        """Submodules are fetched from the URLs in `base`. A formatter's edits are copied to the folder `edits_to`."""
+        self._folder, self._isolation, self._base = folder, isolation, base
+        self._credentials, self._edits_to = credentials, edits_to
+        self._source = Repository(isolation.config.repository)
+        self._root = folder / "checkout" / self._source.folder.name
+        self._home, self._state_file = folder / HOME, folder / "state.json"
+        self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
+        self._git, self._index = self._clone.indexed, self._clone.index
+        self._state = _State(commit="", setup="", objects=[])
+        self._reads: Reads | None = None
+        self._listings: dict[str, set[str]] = {}
+
+    @property
+    def area(self) -> Area:
+        objects = object_directories([self._source.git_dir / "objects", *map(Path, self._state.objects)])
+        return Area(self._root, writable=[self._root, self._clone.git_dir], read_only=objects)
+
+    @property
+    def tracked(self) -> Collection[str]:
+        return self._list(self._state.commit)
+
+    def show(self, commit: str, recipe: Recipe) -> bool:
+        setup = digest(recipe.setups, conditions_of(self._isolation))
+        self._home.mkdir(0o700, parents=True, exist_ok=True)
+        with suppress(OSError, ValueError):  # then nothing there can be relied on
+            self._state = _State(**json.loads(self._state_file.read_text()))
+            self._state_file.unlink()
+            if self._state.setup == setup and self._index.exists() and self._switch(commit, recipe):
+                self._store()
+                return True
+        self._check_out(commit, setup)
+        if not recipe.setups:
+            self.end_setup(has_passed=True)
+        return not recipe.setups
+
+    def begin_setup(self) -> None:
+        """Make git trust the index, or a `git status` in the setup would read every file."""
+        index = self._clone.git_dir / "index"
+        later = index.stat().st_mtime + 2
+        os.utime(index, (later, later))
+        self._clone.files.append("config", "[core]\n\tcheckStat = minimal\n")  # the sandbox may show another owner
+        self._reads = Reads(self._root, self.tracked, probe=self._root / ".git")
+
+    def end_setup(self, *, has_passed: bool) -> None:
+        state = self._state
+        state.read, self._reads = self._reads.finish() if self._reads else [], None
+        before, state.files = state.files, self._take_inventory()
+        state.written = [path for path in self.tracked if state.files.get(path) != before.get(path)]
+        home = inventory.take(self._home, caches.IN_HOME)
+        state.home = {path: stamp for path, stamp in home.items() if path not in self._isolation.furnished}
+        self._write_git_directory(state.commit)
+        if has_passed:
+            self._store()
+
+    def begin_checks(self) -> None: ...
+
+    def end_checks(self, *, keep_edits: bool) -> list[str]:
+        if not (self._root.is_dir() and self._index.exists()):
+            raise GitError(f"the check workspace {self._folder} was deleted during the check")
+        files, paths = self._state.files, set(self.tracked).difference(self._state.written)
+        edits = sorted(path for path in paths if self._stamp(path) != files.get(path))
+        for path in edits if keep_edits and self._edits_to else ():
+            _copy_edit(self._root / path, Path(self._edits_to or "", path))
+        return edits
+
+    def renew(self) -> bool:
+        delete(self._folder)
+        return True
+
+    def _switch(self, commit: str, recipe: Recipe) -> bool:
+        """Bring the files to another commit, and keep setup's work. Return False if that does not hold for it."""
+        state, old, new = self._state, self._list(self._state.commit), self._list(commit)
+        changes = {} if commit == state.commit else self._source.changes("diff-tree", "-r", state.commit, commit)
+        command = "\n".join(each.setup for each in recipe.setups)
+        if command and affects_setup(changes, read=state.read, command=command):
+            return False
+        lost = inventory.sweep(self._root, state.files, caches.in_checkout(old))
+        old_folders, new_folders = inventory.parents(old), inventory.parents(new)
+        own, touched = (old | old_folders).difference(state.written), lost | changes.keys()
+        if (
+            inventory.sweep(self._home, state.home, caches.IN_HOME)
+            or any(path in state.files and path not in own for path in touched | (new_folders - old_folders))
+            or any(path not in old and path not in new for path in changes)  # a submodule
+            or any(path.endswith(".gitattributes") for path in changes)
+        ):
+            return False
+        for path in changes.keys() & old:
+            delete(self._root / path)
+        for path in sorted((old_folders - new_folders) - lost, reverse=True):
+            (self._root / path).rmdir()  # fails if setup has put something there
+        if changes:
+            self._git("read-tree", "--reset", commit)
+        if wanted := touched & new:
+            self._git("checkout-index", "--index", "-z", "--stdin", stdin="\0".join(wanted))
+            self._clone.settle()
+        for path in touched | (old_folders - new_folders):
+            state.files.pop(path, None)
+        state.files |= {path: self._stamp(path) for path in wanted | inventory.parents(wanted)}
+        state.commit = commit
+        caches.forget_own_artifacts(self._root, self._home, new)
+        self._write_git_directory(commit)
+        return True
+
+    def _check_out(self, commit: str, setup: str) -> None:
+        """Start from nothing but the caches: installing over an old environment would keep a removed package."""
+        self._state_file.unlink(missing_ok=True)
+        delete(self._index.parent)
+        for folder in (self._root, self._index.parent):
+            folder.mkdir(parents=True, exist_ok=True)
+        tracked = self._list(commit)
+        inventory.sweep(self._root, {}, caches.in_checkout(tracked))
+        inventory.sweep(self._home, {}, caches.IN_HOME)
+        self._clone.check_out(commit)
+        caches.forget_own_artifacts(self._root, self._home, tracked)
+        self._write_git_directory(commit)
+        inner = submodules.populate(self._clone, base=self._base, warnings=[], credentials=self._credentials)
+        copy_files(self._source.folder, self._root, self._copied, [])
+        objects = [str(each.source.git_dir / "objects") for each in inner]
+        self._state = _State(commit=commit, setup=setup, objects=objects)
+        self._state.files = self._take_inventory()
+
+    def _write_git_directory(self, commit: str) -> None:
+        git_dir = self._clone.git_dir
+        delete(git_dir)
+        delete(self._root / ".git")
+        self._clone.create(head=commit, refs=self._refs, settings=self._isolation.git_settings)
+        ignore(git_dir, self._copied)
+        self._clone.files.replace_index(self._index)
+
+    def _take_inventory(self) -> Inventory:
+        found = inventory.take(self._root, caches.in_checkout(self.tracked))
+        return {path: stamp for path, stamp in found.items() if path.partition("/")[0] != ".git"}
+
+    def _stamp(self, path: str) -> str:
+        with suppress(OSError):
+            return inventory.stamp(os.lstat(f"{self._root}/{path}"))
+        return ""
+
+    def _store(self) -> None:
+        draft = self._state_file.with_suffix(".new")
+        draft.write_text(json.dumps(vars(self._state)))
+        draft.replace(self._state_file)
+
+    def _list(self, commit: str) -> set[str]:
+        """Return a commit's files, without submodules."""
+        if commit not in self._listings:
+            records = self._source.records("ls-tree", "-r", "--full-tree", commit)
+            files = {each.partition("\t")[2] for each in records if not each.startswith(submodules.GITLINK)}
+            self._listings[commit] = files
+        return self._listings[commit]
+
+    @cached_property
+    def _refs(self) -> dict[str, str]:
+        return self._source.refs(*SHARED_REFS)
+
+    @cached_property
+    def _copied(self) -> list[str]:
+        return check_copy_paths(self._source.folder, self._isolation.config.copy)
+
+
+def _copy_edit(source: Path, target: Path) -> None:
+    """Commands have written both folders, so no link may be followed in either."""
+    is_direct = all(os.path.realpath(each) == str(each) for each in (source, target.parent))
+    if is_direct and source.is_file() and target.parent.is_dir():
+        delete(target)
+        shutil.copy(source, target)

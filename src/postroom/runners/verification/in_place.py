@@ -1,0 +1,88 @@
+"""The agent's own workspace as the place of setup and checks. Nothing that the agent has left there is removed."""
+
+import re
+from collections.abc import Callable, Collection, Sequence
+
+from postroom.runners.recipe import Recipe
+from postroom.runners.sandbox.isolation import Area
+from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.setups import is_input
+from postroom.runners.workspaces.submodules import GITLINK
+from postroom.runners.workspaces.workspace import Workspace
+
+MAX_NAMED = 5
+_SUBMODULE = re.compile(rf"^:(\d+ )?{GITLINK}", re.MULTILINE)
+
+
+class InPlace:
+    """Other commits than the last save are visited, and what commands write meanwhile is undone."""
+
+    is_clean = False
+
+    def __init__(
+        self, workspace: Workspace, git: Git, *, area: Area, commit: str, warn: Callable[[Sequence[str]], None]
+    ) -> None:
+        """`commit` is the one that the workspace was prepared with."""
+        self._workspace, self._git, self._warn = workspace, git, warn
+        self.area = area
+        self.saved = commit
+        """The last save. The caller keeps it current."""
+        self._shown = commit
+        self._installed: str | None = commit
+        """The commit whose manifests the environment follows."""
+        self.is_visiting = False
+
+    @property
+    def tracked(self) -> Collection[str]:
+        return set(self._git.records("ls-tree", "-r", "--full-tree", "--name-only", self._shown))
+
+    def show(self, commit: str, recipe: Recipe) -> bool:
+        is_visit = commit != self.saved
+        if is_visit and _SUBMODULE.search(self._git("diff-tree", "-r", self.saved, commit)):
+            raise OSError("the change moves a submodule")
+        self.is_visiting |= is_visit
+        is_set_up = not recipe.setups or self._follows(commit, "\n".join(each.setup for each in recipe.setups))
+        if is_visit:
+            self._workspace.visits.begin(commit, repeats_setup=not is_set_up)
+        else:
+            self._workspace.visits.end()
+        if not is_set_up:
+            self._workspace.forget_setup()
+        self._shown, self.is_visiting = commit, is_visit
+        self._installed = commit if is_set_up else None
+        return is_set_up
+
+    def begin_setup(self) -> None:
+        self.begin_checks()
+
+    def end_setup(self, *, has_passed: bool) -> None:
+        self._installed = self._shown if has_passed else None
+        self._end("setup", keep_edits=False)
+
+    def begin_checks(self) -> None:
+        if self._shown == self.saved:
+            self._workspace.begin_command()
+
+    def end_checks(self, *, keep_edits: bool) -> list[str]:
+        """The next save finds the edits."""
+        self._end("check", keep_edits=keep_edits)
+        return []
+
+    def renew(self) -> bool:
+        return False
+
+    def _end(self, step: str, *, keep_edits: bool) -> None:
+        if self._shown == self.saved and (paths := self._workspace.end_command(keep_edits=keep_edits)):
+            self._warn([describe_unsaved(step, paths)])
+
+    def _follows(self, commit: str, command: str) -> bool:
+        """A visit deletes what only the other tree ignores, which may be the work of setup."""
+        if not self._installed or self._installed == commit:
+            return bool(self._installed)
+        paths = self._git.changes("diff-tree", "-r", self._installed, commit)
+        return not any(is_input(path, command) or (self.is_visiting and path.endswith(".gitignore")) for path in paths)
+
+
+def describe_unsaved(step: str, paths: Sequence[str]) -> str:
+    rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
+    return f"Changes by {step} to unignored files are not saved: {', '.join(map(repr, paths[:MAX_NAMED]))}{rest}."

@@ -1,0 +1,82 @@
+"""What a recipe says about one tree, and the place in which it is run."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from typing import Any, Literal, Protocol
+
+from postroom.runners.recipe import Recipe
+from postroom.runners.sandbox.isolation import Area
+from postroom.runners.supervision.shell import CommandResult
+from postroom.runners.testing.model import Case, Report
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckResult:
+    step: Literal["setup", "prepare", "check"]
+    """The last one that ran."""
+    script: str
+    command: CommandResult
+    report: Report | None = None
+    report_problem: str = ""
+    """Why the report that the command should write is not used."""
+    is_runner_alone: bool = False
+    """Whether only failed tests can have caused the exit code."""
+    earlier_failure: str | None = None
+    """The output of a failure on the same tree, if the check passes now."""
+
+    @property
+    def has_passed(self) -> bool:
+        return not self.command.failure
+
+    @property
+    def reason(self) -> str:
+        return f"{self.step} `{self.script}` failed ({self.command.failure})"
+
+    @classmethod
+    def from_json(cls, values: dict[str, Any]) -> "CheckResult":
+        if report := values["report"]:
+            cases, unloaded, is_partial = report
+            report = Report([Case(*each) for each in cases], [Case(*each) for each in unloaded], is_partial)
+        return cls(**values | {"command": CommandResult(*values["command"]), "report": report})
+
+
+@dataclass(frozen=True)
+class Verification:
+    results: dict[str, CheckResult]
+    """By the name of the check."""
+    edits: list[str] = field(default_factory=list)
+    """The tracked files that the checks have written."""
+    is_repeated: bool = False
+    """Whether its failures have been seen twice."""
+
+    @property
+    def failures(self) -> dict[str, CheckResult]:
+        return {name: each for name, each in self.results.items() if not each.has_passed}
+
+
+class Place(Protocol):
+    """A workspace that shows one commit at a time. Its methods raise OSError."""
+
+    is_clean: bool
+
+    @property
+    def area(self) -> Area: ...
+
+    @property
+    def tracked(self) -> Collection[str]:
+        """The files of the commit that is shown."""
+
+    def show(self, commit: str, recipe: Recipe) -> bool:
+        """Put a commit's files there. Return whether the recipe's setup still holds."""
+
+    def begin_setup(self) -> None: ...
+
+    def end_setup(self, *, has_passed: bool) -> None: ...
+
+    def begin_checks(self) -> None: ...
+
+    def end_checks(self, *, keep_edits: bool) -> list[str]:
+        """Return the tracked files that have changed. With `keep_edits`, the agent's workspace has them too."""
+
+    def renew(self) -> bool:
+        """After damage, start again from nothing. Return False if that is not possible."""

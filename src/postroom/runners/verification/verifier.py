@@ -1,0 +1,208 @@
+"""The one way from a commit and a recipe to what the checks say."""
+
+import errno
+import os
+import shlex
+import shutil
+import signal
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from postroom.core.checks import FILES, REPORT, Check
+from postroom.runners.job import MIN_FREE_BYTES
+from postroom.runners.recipe import Recipe, setup_of
+from postroom.runners.sandbox.isolation import Isolation
+from postroom.runners.supervision.shell import CommandResult, Shell
+from postroom.runners.testing import reports
+from postroom.runners.testing.commands import is_runner_alone, without_report
+from postroom.runners.testing.model import BadReport, Case, Report
+from postroom.runners.verification.model import CheckResult, Place, Verification
+from postroom.runners.verification.results import Results, digest
+from postroom.runners.workspaces import copies
+from postroom.runners.workspaces.files import delete
+from postroom.runners.workspaces.git import Git
+
+Selection = Mapping[str, Sequence[str]]
+"""The checks to run by name, each with the test files for its `only`, or none for its whole command."""
+FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
+_KILLED = (-signal.SIGKILL, 128 + signal.SIGKILL)
+
+
+@dataclass(kw_only=True)
+class Verifier:
+    recipe: Recipe
+    place: Place
+    shell: Shell
+    """Its area is replaced by that of the place."""
+    results: Results
+    _trees: dict[str, str] = field(default_factory=dict)
+
+    def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
+        """Return the stored result for a commit's tree, or else find it. `name` says in the log what the tree is."""
+        key = self._key(commit, only)
+        if not (found := self.results.get(key)):
+            self.results.put(key, found := self.run(commit, name=name, only=only))
+        return found
+
+    def verify_change(self, commit: str, *, keep_edits: bool) -> Verification:
+        """Decide about an agent's work. Only a pass in a clean checkout is taken from the store."""
+        earlier = self.results.get(key := self._key(commit, None))
+        if earlier and self.place.is_clean and not (earlier.failures or earlier.edits):
+            return earlier
+        found = self.run(commit, keep_edits=keep_edits)
+        self.results.put(key, found := replace(found, results=_after(earlier, found)) if earlier else found)
+        return found
+
+    def verify_base(self, commit: str, *, name: str = "the base") -> Verification:
+        """Repeat a failure once, since the evidence and later runs build on it."""
+        found = self.verify(commit, name=name)
+        if not found.is_repeated and any(not each.command.was_cut_off for each in found.failures.values()):
+            again = self.run(commit, name=name)
+            results = {name: _best_of(each, again.results[name]) for name, each in found.results.items()}
+            self.results.put(self._key(commit, None), found := Verification(results, again.edits, is_repeated=True))
+        return found
+
+    def run(
+        self,
+        commit: str,
+        *,
+        name: str = "",
+        only: Selection | None = None,
+        keep_edits: bool = False,
+        around: Callable[[], AbstractContextManager[None]] = nullcontext,
+    ) -> Verification:
+        """Run the recipe, without the store. A damaged place is made again, once. `around` encloses the checks."""
+
+        def attempt() -> Verification:
+            failed = [] if self.place.show(commit, self.recipe) else self.set_up(name)
+            chosen = [each for each in self.recipe.checks if only is None or each.name in only]
+            self.place.begin_checks()
+            with around():
+                results = {
+                    each.name: next((result for setup, result in failed if setup == setup_of(each)), None)
+                    or self._check(each, name, (only or {}).get(each.name, ()))
+                    for each in chosen
+                }
+            if failed and not any(each.step == "setup" for each in results.values()):  # no check has it as its own
+                results = dict.fromkeys(results, failed[0][1])
+            is_whole = not any(each.command.was_cut_off for each in results.values())
+            return Verification(results, self.place.end_checks(keep_edits=keep_edits and is_whole))
+
+        try:
+            found = attempt()
+        except OSError:
+            if not self.place.renew():
+                raise
+        else:
+            if not (any(map(_is_accident, found.failures.values())) and self.place.renew()):
+                return found
+        found = attempt()
+        if found.failures and shutil.disk_usage(self.place.area.root).free < MIN_FREE_BYTES:
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+        return found
+
+    def set_up(self, name: str = "") -> list[tuple[Check, CheckResult]]:
+        """Run every setup in the place as it is, and return those that fail."""
+        self.place.begin_setup()
+        done = [(each, self._run("setup", each, each.setup, name)) for each in self.recipe.setups]
+        failed = [
+            (each, CheckResult(step="setup", script=each.setup, command=said)) for each, said in done if said.failure
+        ]
+        self.place.end_setup(has_passed=not failed)
+        return failed
+
+    def _check(self, check: Check, name: str, files: Sequence[str]) -> CheckResult:
+        if check.prepare and (said := self._run("prepare", check, check.prepare, name)).failure:
+            return CheckResult(step="prepare", script=check.prepare, command=said)
+        script, folder = check.only if files else check.command, self._shell.folder(check.directory)
+        has_option, is_conventional = bool(REPORT.search(script)), reports.has_conventional(script)
+        is_alone = (has_option or is_conventional) and is_runner_alone(script, folder)
+        for stale in reports.find_conventional(script, folder):
+            delete(stale)
+        with TemporaryDirectory(prefix="postroom-report-", ignore_cleanup_errors=True) as scratch:
+            file = Path(scratch, "report.xml").resolve()
+            filled = FILES.sub(lambda _: _words(files, check.directory), script) if files else script
+            said = self._run("check", check, REPORT.sub(lambda _: shlex.quote(str(file)), filled), name, file.parent)
+            result = CheckResult(step="check", script=without_report(filled), command=said, is_runner_alone=is_alone)
+            if said.was_cut_off or not (has_option or is_conventional):
+                return result
+            try:
+                cases, unloaded, is_partial = reports.read(
+                    [file] if has_option else reports.find_conventional(script, folder),
+                    root=self.place.area.root,
+                    directory=check.directory,
+                    tracked=self.place.tracked,
+                    output=said.tail,
+                )
+            except BadReport as error:
+                return replace(result, report_problem=str(error))
+        return replace(result, report=Report(self._redact(cases), self._redact(unloaded), is_partial))
+
+    def _run(self, step: str, check: Check, script: str, name: str, *writable: Path) -> CommandResult:
+        shell = self._shell
+        shell = replace(shell, area=shell.area._replace(writable=[*shell.area.writable, *writable]))
+        step += f" {check.name}" * bool(check.name and len(self.recipe.checks) > 1) + f" on {name}" * bool(name)
+        return shell.run(script, step=step, directory=check.directory, environment=check.environment)
+
+    @property
+    def _shell(self) -> Shell:
+        return replace(self.shell, area=self.place.area)
+
+    def _redact(self, cases: list[Case]) -> list[Case]:
+        for_others = self._shell.for_others
+        return [each._replace(message=for_others(each.message)) if each.message else each for each in cases]
+
+    def _key(self, commit: str, only: Selection | None) -> str:
+        if commit not in self._trees:
+            self._trees[commit] = Git(self.shell.isolation.config.repository)("rev-parse", f"{commit}^{{tree}}")
+        return digest(self._trees[commit], self.recipe.entries, only, self.place.is_clean, self._conditions)
+
+    @cached_property
+    def _conditions(self) -> str:
+        return conditions_of(self.shell.isolation)
+
+
+def conditions_of(isolation: Isolation) -> str:
+    """Return a digest of all that commands depend on, besides the recipe and the commit."""
+    config = isolation.config
+    copied = {path: copies.digest(Path(config.repository, path)) for path in config.copy}
+    variables = {name: isolation.variables.get(name) for name in isolation.configured}
+    return digest(config.runner, config.repository, config.sandbox, config.wrapper, copied, variables)
+
+
+def _words(files: Sequence[str], directory: str) -> str:
+    paths = [each.removeprefix(f"{directory}/") for each in files]
+    return shlex.join(f"./{each}" if each.startswith(("-", "@")) else each for each in paths)
+
+
+def _is_accident(result: CheckResult) -> bool:
+    """Whether a failure may be the fault of the place, and not of the commit."""
+    was_killed = result.step == "setup" and result.command.code in _KILLED and not result.command.was_cut_off
+    return was_killed or any(each in result.command.tail for each in FULL_DISK)
+
+
+def _after(earlier: Verification, now: Verification) -> dict[str, CheckResult]:
+    """Mark the checks that failed on the same tree, and pass now."""
+    failed = {name: each.command.tail for name, each in earlier.failures.items() if each.step == "check"}
+    return {
+        name: replace(each, earlier_failure=failed.get(name)) if each.has_passed else each
+        for name, each in now.results.items()
+    }
+
+
+def _best_of(first: CheckResult, second: CheckResult) -> CheckResult:
+    """A check or a test counts as failing only if it has failed both times."""
+    if first.has_passed or second.has_passed:
+        return first if first.has_passed else replace(second, earlier_failure=first.command.tail)
+    if not (first.report and second.report):
+        return second
+    passed = {each[:3]: each for each in first.report.cases if each.outcome == "passed"}
+    for each in first.report.cases:
+        if each.outcome != "passed":  # two tests may have one name
+            passed.pop(each[:3], None)
+    cases = [passed.get(each[:3], each) for each in second.report.cases]
+    return replace(second, report=second.report._replace(cases=cases))

@@ -1,0 +1,155 @@
+"""Whole runs with a clean check and the real pytest: what the agent hears, and what the reviewer reads."""
+
+import sys
+
+import pytest
+
+from postroom.issues.publishing import evidence
+from requirements import require
+from runners.repositories import files, sh
+from runners.rig import on_sqlite
+
+pytestmark = on_sqlite
+PYTEST = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest -q --color=yes --junitxml={{report}}"
+OLD = "import cart\ndef test_zero():\n    assert cart.total >= 0\n    assert cart.total < 9\n"
+FIX = "echo 'total = 2' > cart.py\n"
+
+
+def add_test(name, body, file="test_cart.py"):
+    return f"printf 'def {name}():\\n    {body}\\n' >> {file}\n"
+
+
+@pytest.fixture
+def begin(rig):
+    """Return a run, and the lines of its evidence on a pull request."""
+    sh(rig.shop, f"commit cart.py 'total = 1'; commit test_cart.py '{OLD}'; commit .gitignore 'lib/\nout/'")
+
+    async def run(script, *, once=True, command=PYTEST, **settings):
+        checks = [{"name": "tests", "command": command, "only": f"{PYTEST} {{files}}"}] * ("check" not in settings)
+        settings = {"evidence": True, "clean_check": True, "check_rounds": 2, "checks": checks} | settings
+        await rig.configure('case "$task" in *"Your work is saved"*) exit; esac\n' * once + script, **settings)
+        _, run = await rig.finish()
+        heading, _, *lines = evidence.block([run], commit="c", base="x").split("\n\n<details>")[0].split("\n")[2:]
+        assert heading.endswith("clean checkout") == settings["clean_check"], run.note
+        return run, [each.removeprefix("- ") for each in lines]
+
+    return run
+
+
+@pytest.mark.parametrize("sandbox", [False, True])
+async def test_a_new_test_is_named_and_a_second_issue_needs_no_setup(rig, begin, sandbox):
+    if sandbox:
+        require("bwrap")
+    script = FIX + add_test("test_total", "assert cart.total == 2")
+    run, lines = await begin(script, setup="mkdir out", sandbox=sandbox)
+    assert lines == ["✅ `tests`: 2 tests pass", "✅ `test_total` fails without the fix"]
+    assert run.rounds == 1
+    run, _ = await begin(f"{script}echo '# 2' >> cart.py", setup="mkdir out", sandbox=sandbox)
+    log = await rig.runners.read_log(run.id)
+    assert (log.count("[postroom] setup"), "on the base:" in log) == (1, False), log
+
+
+async def test_an_ignored_file_cannot_make_the_check_pass(rig, begin):
+    script = "mkdir lib; echo 'total = 2' > lib/money.py; echo 'from lib.money import total' > cart.py"
+    run, lines = await begin(script)
+    assert (run.outcome, lines[0]) == ("failed", "❌ `tests` fails, and passes on `main`")
+    assert "No module named 'lib'" in rig.prompts[1]
+    assert "ignores these files of yours, so they are not there: lib/money.py" in rig.prompts[1]
+    run, lines = await begin(script, clean_check=False)
+    assert "⚠️ The check ran beside ignored files of the agent, which a clone lacks (`lib/money.py`)" in lines
+
+
+async def test_stale_build_output_decides_nothing(rig, begin):
+    sh(rig.shop, "mkdir src; commit src/tax.py 'rate = 1'; commit cart.py 'from out.tax import rate as total'")
+    build = "mkdir -p out; cp src/* out"
+    check = {"checks": [{"name": "tests", "prepare": build, "command": PYTEST}]}
+    run, _ = await begin(f"{build}; mv src/tax.py src/other.py", **check)
+    assert (run.outcome, "out.tax" in run.note) == ("failed", True)
+    new = add_test("test_fee", 'assert __import__("os").path.exists("out/fee.py")')
+    _, lines = await begin(f"touch src/fee.py; {build}; {new}", **check)
+    assert "✅ `test_fee` fails without the fix" in lines
+
+
+@pytest.mark.parametrize("clean_check", [True, False])
+async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin, clean_check):
+    sh(rig.shop, "commit package.json 1; commit package-lock.json 1")
+    run, lines = await begin(
+        "echo 2 > package.json", setup="cmp package.json package-lock.json", clean_check=clean_check
+    )
+    assert "setup `cmp package.json package-lock.json` failed (exit code 1)\npackage.json" in rig.prompts[1]
+    assert (run.outcome, lines[0].startswith("❌ `tests` did not start: ")) == ("failed", True)
+
+
+async def test_a_test_file_that_no_report_has_is_not_run(rig, begin):
+    script = """mkdir -p web/test; echo "test('sums', () => {" > web/test/sum.test.js\n"""
+    _, lines = await begin(FIX + script)
+    assert lines[1] == "⚠️ Not run, as far as the test reports show: `web/test/sum.test.js`"
+    assert not any("without the fix" in each for each in lines)
+
+
+async def test_old_failures_are_excused_and_a_new_one_is_named(rig, begin):
+    sh(rig.shop, add_test("test_printer", "assert cart.total == 3") + "git commit -qam red")
+    run, lines = await begin(FIX)
+    assert (run.outcome, run.rounds, run.fails_check, run.check_exit_code) == ("done", 1, False, 1)
+    assert lines[:2] == [
+        "▫️ `tests`: 1 test passes, and only those fail that fail on `main` too",
+        "▫️ `test_printer` fails here and on `main`",
+    ]
+    run, lines = await begin("echo 'total = 3' > cart.py; sed -i s/9/3/ test_cart.py")
+    assert (run.fails_check, lines[1]) == (True, "❌ `test_zero` fails here, and not on `main`")
+    assert ("test_cart.py: test_zero\nassert 3 < 3" in rig.prompts[-1], "\x1b" in rig.prompts[-1]) == (True, False)
+    run, _ = await begin(FIX, command=f"{PYTEST} && true")
+    assert (run.outcome, run.fails_check) == ("failed", True)
+
+
+async def test_a_test_that_only_imports_a_new_name_gets_a_neutral_note(begin):
+    test = "echo 'from cart import fee' > test_fee.py\n" + add_test("test_fee", "pass", "test_fee.py")
+    _, lines = await begin(f"echo 'fee = 1' >> cart.py; {test}")
+    assert lines[1].startswith("▫️ Without the fix, `test_fee` cannot be loaded")
+
+
+async def test_removed_assertions_and_a_skipped_test_are_named_and_the_agent_is_told_once(rig, begin):
+    sh(rig.shop, add_test("test_tax", "pass") + "git commit -qam tax")
+    script = "sed -i -e '/< 9/d' -e 's/^def test_tax/@__import__(\"pytest\").mark.skip\\n&/' test_cart.py\n"
+    run, lines = await begin(FIX + script + add_test("test_total", "assert cart.total == 2"))
+    assert "⚠️ `test_tax` passed on `main`, and is now skipped" in lines
+    assert "⚠️ Removes or changes 1 line of existing tests (`test_cart.py`)" in lines
+    assert (run.rounds, "test_tax passed on main" in rig.prompts[1]) == (2, True)
+
+
+async def test_a_failure_of_the_base_is_repeated(rig, begin):
+    _, lines = await begin(FIX, check="grep -q 2 cart.py || test -e $RIG/failed || ! touch $RIG/failed")
+    assert ((rig.folder / "failed").exists(), "fails" in lines[0]) == (True, False)
+
+
+async def test_each_check_has_its_verdict_and_an_uncovered_file_is_named(rig, begin):
+    sh(rig.shop, "mkdir api web; commit api/a; commit web/a")
+    checks = [
+        {"name": "lint", "directory": "api", "command": "echo Too long; false"},
+        {"directory": "web", "command": 'test "$MODE" = "a b"', "environment": {"MODE": "a b"}},
+    ]
+    _, lines = await begin(FIX, checks=checks)
+    assert lines[:3] == [
+        "❌ `lint` fails; `main` fails too, perhaps for another reason",
+        '✅ `test "$MODE" = "a b"` passes',
+        "⚠️ No check covers `cart.py`",
+    ]
+    assert "done only if `echo Too long; false` in api and `test" in rig.prompts[0]
+
+
+async def test_a_formatters_edits_become_a_commit_and_copies_are_there(rig, begin):
+    (rig.shop / ".env").write_text("A=1")
+    check = "test -e .env && sed -i s/2/3/ cart.py && touch junk"
+    run, _ = await begin(FIX, check=check, copy=[".env"], reuse_workspace=True)
+    assert (run.outcome, sh(rig.shop, f"git show {run.commit}:cart.py")) == ("done", "total = 3")
+    assert files(rig.shop, run.commit) == files(rig.shop, "main")
+    assert sh(run.workspace, "cat cart.py; git status -s") == "total = 3"
+
+
+@pytest.mark.parametrize(
+    ("command", "reason"),
+    [("true {report}", "it is missing"), ("echo '<testsuite><testcase name=\"a\"/>' > {report}", "it is cut off")],
+)
+async def test_without_its_report_the_exit_code_decides(begin, command, reason):
+    run, lines = await begin(FIX, command=command)
+    assert (run.outcome, lines[0], lines[1].endswith(f"`{reason}`")) == ("done", "✅ `tests` passes", True)
