@@ -47,7 +47,7 @@ def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
     assert re.search(
         r"is a script.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return sum\(prices\)\n", said, re.S
     )
-    assert "✅ The new tests fail without the fix (`test_cart.py`)" in said
+    assert "in a clean checkout\n\n- ✅ `tests`: 2 tests pass\n- ✅ `test_empty_cart` fails without the fix" in said
     assert max(map(len, said.splitlines())) <= 80
     assert said.endswith(" postroom init\n")
     assert (processes(short_path), list(short_path.iterdir())) == ([], [])

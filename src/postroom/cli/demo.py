@@ -30,7 +30,21 @@ from postroom.errors import TooSlow, Unavailable
 from postroom.runners.workspaces.git import Git
 
 CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
-CHECK = "from cart import total\n\nassert total([2, 3]) == 5\n"
+TESTS = "from cart import total\n\n\ndef test_two_items():\n    assert total([2, 3]) == 5\n"
+TEST_RUNNER = """
+import sys, xml.etree.ElementTree as xml, test_cart
+
+suite = xml.Element("testsuite")
+for name in [name for name in dir(test_cart) if name.startswith("test_")]:
+    case = xml.SubElement(suite, "testcase", name=name, file="test_cart.py")
+    try:
+        getattr(test_cart, name)()
+    except Exception as error:
+        print(xml.SubElement(case, "failure", message=f"{type(error).__name__}: {error}").get("message"))
+xml.ElementTree(suite).write(sys.argv[1])
+sys.exit(suite.find("*/failure") is not None)
+"""
+"""Writes JUnit XML, as pytest would. The demo installs nothing."""
 AGENT = """
 import os, pathlib, re, sys, time
 from postroom.core.request import call
@@ -39,7 +53,8 @@ task, stage = sys.stdin.read(), pathlib.Path(__file__).parent
 has_feedback = "AssertionError: an empty cart costs 0" in task
 fix = "sum(prices)" if has_feedback else "sum(prices) or None"
 pathlib.Path("cart.py").write_text(f"def total(prices):\\n    return {fix}\\n")
-tests, new = pathlib.Path("test_cart.py"), 'assert total([]) == 0, "an empty cart costs 0"\\n'
+tests = pathlib.Path("test_cart.py")
+new = '\\n\\ndef test_empty_cart():\\n    assert total([]) == 0, "an empty cart costs 0"\\n'
 tests.write_text(tests.read_text().removesuffix(new) + new)
 id, lease_id = re.search(r"id (\\S+) and lease_id ([^,]+)", task).groups()
 summary = "`total` read the first price, which an empty cart lacks. It now adds up all prices."
@@ -117,7 +132,8 @@ class Stage:
     def create_project(self) -> None:
         """Write a repository with a bug, and the settings of its runner."""
         self.git.folder.mkdir()
-        for name, text in {"shop/cart.py": CART, "shop/test_cart.py": CHECK, "agent.py": AGENT}.items():
+        files = {"shop/cart.py": CART, "shop/test_cart.py": TESTS, "shop/run.py": TEST_RUNNER, "agent.py": AGENT}
+        for name, text in files.items():
             (self.folder / name).write_text(text)
         self.git("init", "--initial-branch=main")
         self.git("add", ".")
@@ -128,7 +144,8 @@ class Stage:
             "repository": str(self.git.folder),
             "program": sys.executable,
             "arguments": [str(self.folder / "agent.py")],
-            "check": "python3 -B -E test_cart.py",
+            "checks": [{"name": "tests", "command": "python3 -B -E run.py {report}"}],
+            "clean_check": True,
             "environment": {"PATH": f"{Path(sys.executable).parent}:{os.environ.get('PATH', '')}"},
             "evidence": True,
         }
