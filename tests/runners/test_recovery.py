@@ -2,6 +2,7 @@
 
 import json
 
+from postroom.runners.job import Job
 from processes import serve, until
 from runners.rig import make_repository, on_sqlite
 from runners.test_runners import configure, create, git, kill_supervisor, wait_for_end
@@ -56,3 +57,11 @@ async def test_an_unexpected_error_ends_the_run_and_keeps_its_work(rig, monkeypa
     await rig.boss.request("POST", f"/v1/todos/{todo['id']}/run-now")
     _, run = await rig.finish(todo["id"], 2)
     assert git(rig.shop, "show", f"{run.branch}:x").split() == ["x", "x"]
+
+
+def test_a_job_from_release_0_4_keeps_its_check(tmp_path):
+    flat = dict.fromkeys(("id", "title", "agent", "data", "repository", "workspace", "branch", "base"), "x")
+    flat |= {"lease_s": 1, "position": 2, "setup": "", "check": "make", "directory": "", "written": ["setup", "name"]}
+    (tmp_path / "job").write_text(json.dumps(flat))
+    job = Job.read(tmp_path / "job")
+    assert (job.config.commands, job.slot.position) == ({"setup": "", "check": "make"}, 2)

@@ -11,7 +11,7 @@ from postroom.cli.command import Group
 from postroom.cli.output import Column, short
 from postroom.core.money import dollars
 from postroom.core.request import call
-from postroom.runners.evidence.model import Finding
+from postroom.runners.evidence.model import Finding, fails_check
 
 ISSUES = [
     Column("ISSUE", lambda issue: issue["name"]),
@@ -79,6 +79,13 @@ def release(issue: str) -> None:
     _show(call("POST", f"/v1/issues/{quote(issue, safe='')}/release"))
 
 
+def describe_check(run: dict[str, Any]) -> str:
+    """Word the check of a run or a round."""
+    code, evidence = run["check_exit_code"], [Finding(**each) for each in run.get("evidence", [])]
+    failure = f"failed with exit code {code}" if fails_check(code, evidence) else "failed only where the base does"
+    return f"{ {None: 'no result', 0: 'passed'}.get(code, failure) }: {run['check_command']}"
+
+
 def describe_evidence(evidence: list[dict[str, Any]]) -> str:
     marks = {"good": "✓", "failure": "✗", "warning": "!", "note": "·"}
     return "\n".join(f"{marks[each.level]} {each.describe()}" for each in (Finding(**each) for each in evidence))
@@ -91,7 +98,7 @@ def _show(issue: dict[str, Any]) -> None:
         "waits for": issue["waits_for"],
         "link": issue["url"],
         "pull request": issue["pull"] and issue["pull"]["url"],
-        "check": checked and f"{'failed' if checked['check_exit_code'] else 'passed'}: {checked['check_command']}",
+        "check": checked and describe_check(checked),
         "if it is fine": issue["is_held"] and shlex.join(["postroom", "issues", "release", issue["name"]]),
         "otherwise": issue["is_held"] and "ask the agent for a change, in a comment or with `postroom todo follow-up`",
         "cost": dollars(issue["cost_usd"]),

@@ -8,7 +8,7 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Group, Id, Name, remember
-from postroom.cli.issues import describe_evidence
+from postroom.cli.issues import describe_check, describe_evidence
 from postroom.cli.output import Column, age, ago, short
 from postroom.core.money import dollars
 from postroom.core.request import call
@@ -250,7 +250,6 @@ def _describe_state(run: dict[str, Any]) -> str:
 
 def _describe_run(run: dict[str, Any]) -> str:
     code = run["check_exit_code"]
-    verdict = {None: "no result", 0: "passed"}.get(code, f"failed with exit code {code}")
     tokens = "{input_tokens:,} in ({cached_tokens:,} cached), {output_tokens:,} out".format_map(run)
     fields = {
         "state": _describe_state(run),
@@ -263,7 +262,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "branch": run["branch"],
         "more work": ", ".join(run["other_branches"]),
         "diff": run["branch"] and run["commit"] and f"git diff {run['base_commit']:.12} {run['commit']:.12}",
-        "check": run["check_command"] and f"{verdict}: {run['check_command']}",
+        "check": run["check_command"] and describe_check(run),
         "rounds": run["rounds"],
         "tokens": (run["input_tokens"] or run["output_tokens"]) and tokens,
         "cost": dollars(run["cost_usd"]),

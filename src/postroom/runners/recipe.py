@@ -49,7 +49,7 @@ class Recipe:
         """The commands, as a person would type them."""
         return "; ".join(without_report(each.command) for each in self.checks)
 
-    def describe(self) -> list[str]:
+    def describe(self, *, is_clean: bool) -> list[str]:
         """Return the sentences that tell an agent where it is, and what has to pass."""
         commands = [
             f"`{' && '.join(filter(None, [each.prepare, without_report(each.command)]))}`"
@@ -57,8 +57,10 @@ class Recipe:
             for each in self.checks
         ]
         verb = "passes" if len(commands) == 1 else "pass"
+        place = " That is checked in a clean checkout of your commit, without ignored files or what you have installed."
         return [
-            *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards."] * bool(commands),
+            *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards.{place * is_clean}"]
+            * bool(commands),
             *[f"The project is in {self.directory}/, where you start."] * bool(self.directory),
         ]
 

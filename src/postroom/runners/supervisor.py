@@ -30,7 +30,8 @@ def main(run_id: str, *, was_killed: bool) -> None:
     """Execute a job, or finish what a killed supervisor has left of it."""
     files = RunFiles(data_folder(), run_id)
     job, environment = Job.read(files.job), Environment(**json.load(sys.stdin))
-    journal = Journal(job.config.runner, Redactor(environment.secrets | {job.token: "the run's token"}))
+    journal = Journal(job.config.runner, Redactor(environment.secrets))
+    journal.redactor.learn({job.token: "the run's token"})
     heartbeat, report = Heartbeat(job, journal.seen), _read_report(files)
     vars(journal.seen).update({key: report[key] for key in vars(journal.seen).keys() & report.keys()})
     heartbeat.start()

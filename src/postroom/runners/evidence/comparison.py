@@ -47,7 +47,7 @@ class Comparison:
         head, found = self.head.result, [self._verdict(), *self._on_base()]
         if head.earlier_failure is not None:
             found.append(self._say("flaky", output=_end_of(head.earlier_failure)))
-        if head.report_problem and head.has_passed:
+        if head.report_problem:
             found.append(self._say("report_unread", reason=head.report_problem))
         if (now := self.head.tally) and head.has_passed:
             found += [] if now.passed or now.failing else [self._say("no_test_ran")]

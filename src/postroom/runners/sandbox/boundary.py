@@ -43,7 +43,7 @@ class Sandbox(Isolation):
 
     git_settings = "hidden"
     socket = SHARED_SOCKET
-    is_airtight = True
+    contains_processes = True
 
     def __post_init__(self) -> None:
         config, self.data = self.config, Path(self.config.data)
@@ -51,6 +51,12 @@ class Sandbox(Isolation):
         home, self.login = folders_of(self.data, config.runner)
         self._home = self.home or home
         self._tools = toolchains.find(self.variables, private=self.private)
+
+    @property
+    def keeps_apart(self) -> bool:
+        """An allowed port of this machine may be a test database."""
+        hosts = map(Host.parse, self.config.allow_hosts)
+        return not any(each.is_loopback and each not in self._tools.local_mirrors for each in hosts)
 
     @property
     def furnished(self) -> Collection[str]:

@@ -58,8 +58,8 @@ class Isolation(ABC):
     """How commands see the repository's git configuration."""
     socket: ClassVar[str]
     """The daemon's socket that commands can reach, in the data folder."""
-    is_airtight: ClassVar[bool] = False
-    """Whether commands share no processes, ports or files, so that they can run side by side."""
+    contains_processes: ClassVar[bool] = False
+    """Whether nothing that a command starts outlives its process group."""
 
     def __post_init__(self) -> None:  # noqa: B027
         """A subclass may derive more from the fields."""
@@ -67,6 +67,11 @@ class Isolation(ABC):
     @abstractmethod
     def enter(self, area: Area, folder: Path, program: Program | None = None) -> AbstractContextManager[Launch]:
         """Serve one command that starts in `folder`. Name the `program` if the command is an agent."""
+
+    @property
+    def keeps_apart(self) -> bool:
+        """Whether commands in two workspaces share no process, port or file, so that they can run side by side."""
+        return False
 
     @property
     def furnished(self) -> Collection[str]:

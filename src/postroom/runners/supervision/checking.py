@@ -1,5 +1,6 @@
 """A run's checks: where they run, what they tell the agent, and the evidence that they leave."""
 
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -57,13 +58,15 @@ class Lookahead:
         self._thread = threading.Thread(target=self._run, args=[replace(verifier, shell=shell), base, start])
         self._thread.start()
 
-    def wait(self) -> None:
+    def wait(self, journal: Journal) -> None:
         """Each of its commands has a deadline."""
+        if self._thread.is_alive():
+            journal.announce("waiting for setup and the base in the check workspace")
         self._thread.join()
 
     def cancel(self) -> None:
         self._is_cancelled = True
-        self.wait()
+        self._thread.join()
 
     def _run(self, verifier: Verifier, base: str | None, start: str) -> None:
         with suppress(Interrupted, OSError):  # the check meets the same trouble, and reports it
@@ -81,16 +84,25 @@ class Checking:
         self._job, self._verifier, self._workspace, self._journal = job, verifier, workspace, journal
         self._base_of = base_of
         self._git = Git(job.config.repository)
-        self._agent_starts_at = time.time_ns()
+        self._since_ns: int | None = time.time_ns()
+        """From when on only the agent has written files. None once a check has run among them."""
+        self._ignored: set[str] = set()
         self._trees: dict[str, Trees] = {}
         self._passed: dict[str, Verification] = {}
         self._evidence: dict[str, list[Finding]] = {}
 
+    def begin_turn(self) -> None:
+        """The ignored files that a check has left in the agent's workspace are not the agent's."""
+        if not self._verifier.place.is_clean:
+            self._since_ns = time.time_ns()
+
     def run(self, commit: str, *, keep_edits: bool) -> Verification:
         """A commit that has passed is not checked again."""
-        self._journal.seen.phase = "check"
         if commit in self._passed:
             return self._passed[commit]
+        if not self._verifier.place.is_clean:
+            self._find_ignored()
+            self._since_ns = None
         self._trees.pop(commit, None)
         return self._verifier.verify_change(commit, keep_edits=keep_edits)
 
@@ -163,10 +175,13 @@ class Checking:
         ]
 
     def _find_ignored(self) -> list[str]:
-        """Those of this run's agent, and those that an earlier run has named."""
-        named = [path for kind, *paths in self._job.task.told if kind == "ignored_files" for path in paths]
-        earlier = set(named).intersection(self._workspace.ignored_files(0)) if named else set()
-        return sorted(earlier.union(self._workspace.ignored_files(self._agent_starts_at)))
+        """Return those of this run's agent, and those that an earlier run has named."""
+        workspace, told = self._workspace, self._job.task.told
+        if self._since_ns is not None:
+            self._ignored.update(workspace.ignored_files(self._since_ns))
+        if named := {path for kind, *paths in told if kind == "ignored_files" for path in paths} - self._ignored:
+            self._ignored |= named.intersection(workspace.ignored_files(0))
+        return sorted(path for path in self._ignored if os.path.lexists(workspace.folder / path))
 
 
 def _object(comparison: Comparison, verdicts: list[Finding]) -> str:

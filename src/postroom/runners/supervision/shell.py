@@ -139,7 +139,7 @@ class Shell:
                 limits=limits,
                 is_interrupted=is_interrupted,
                 descriptors=descriptors,
-                is_contained=self.isolation.is_airtight,
+                is_contained=self.isolation.contains_processes,
             )
         refused, contacts.refused = sorted(contacts.refused), set()
         if refused:

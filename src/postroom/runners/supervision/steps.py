@@ -145,7 +145,7 @@ class Steps:
         if verdict := self._find_missing_command(shell, recipe):
             return verdict
         rules = [
-            *recipe.describe(),
+            *recipe.describe(is_clean=job.policy.clean_check),
             project.instructions or "",
             self._program.local_instructions(shell.folder(recipe.directory)),
         ]
@@ -223,7 +223,7 @@ class Steps:
             verifier = self._held.enter_context(
                 open_check_workspace(job, own, base=prepared.base, credentials=credentials)
             )
-            if own.shell.isolation.is_airtight:
+            if own.shell.isolation.keeps_apart:
                 base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
                 lookahead = Lookahead(verifier, base=base, start=prepared.commit)
                 self._held.callback(lookahead.cancel)
@@ -243,6 +243,7 @@ class Steps:
         if seen.rounds > 1 or stage.own.recipe.setups:
             self._journal.announce(f"round {seen.rounds}")
         proposals = self._heartbeat.directive.proposals
+        stage.checking.begin_turn()
         try:
             turn = self._conversation.converse(
                 stage.own.shell,
@@ -277,7 +278,7 @@ class Steps:
         stage, commit = self._stage, str(self._seen.commit)
         self._seen.phase = "check"
         if stage.lookahead:
-            stage.lookahead.wait()
+            stage.lookahead.wait(self._journal)
         found = stage.checking.run(commit, keep_edits=keep_edits)
         if keep_edits and (found.edits or not self.job.policy.clean_check):
             stage.place.saved = (saved := self.save("Apply the changes made by the check")).commit

@@ -32,7 +32,8 @@ def search(steps: TrialSteps, *, failed: Outcome | None = None) -> Outcome:
     else:
         found = candidates.find(steps.check_out(), root=steps.place.area.root) if request.search == "files" else []
     found = list(dict.fromkeys(each._replace(**fixed) for each in found or [Commands()]))
-    outcome = _try_all(steps, found, adds_report=request.adds_report and "check" not in from_project)
+    adds_report = request.adds_report and "check" not in from_project and not project.checks
+    outcome = _try_all(steps, found, adds_report=adds_report)
     reached, refused = sorted(steps.isolation.contacts.reached), sorted(steps.progress.refused)
     return replace(outcome, from_project=from_project, reached=reached, refused=refused)
 

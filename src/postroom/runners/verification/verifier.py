@@ -125,9 +125,10 @@ class Verifier:
             delete(stale)
         with TemporaryDirectory(prefix="postroom-report-", ignore_cleanup_errors=True) as scratch:
             file = Path(scratch, "report.xml").resolve()
-            filled = FILES.sub(lambda _: _words(files, check.directory), script) if files else script
-            said = self._run("check", check, REPORT.sub(lambda _: shlex.quote(str(file)), filled), name, file.parent)
-            result = CheckResult(step="check", script=without_report(filled), command=said, is_runner_alone=is_alone)
+            filled = REPORT.sub(lambda _: shlex.quote(str(file)), script)
+            filled = FILES.sub(lambda _: _words(files, check.directory), filled) if files else filled
+            said = self._run("check", check, filled, name, file.parent)
+            result = CheckResult(step="check", script=without_report(script), command=said, is_runner_alone=is_alone)
             if said.was_cut_off or not (has_option or is_conventional):
                 return result
             try:

@@ -120,7 +120,7 @@ class CheckFolder:
         return 0
 
     def measure(self) -> None:
-        with suppress(FileNotFoundError):
+        if self.folder.exists():
             _write(self._size_file, str(size(self.folder)))
 
     def clear(self, *, unused_s: float = 0) -> None:
