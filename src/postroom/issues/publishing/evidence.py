@@ -8,7 +8,7 @@ from postroom.runners.evidence.model import VERDICTS, Finding
 from postroom.runners.model import Run, list_authors
 
 START, END = "<!-- postroom evidence -->", "<!-- /postroom evidence -->"
-MARKS = {"good": "✅", "failure": "❌", "warning": "⚠️", "note": "▫️"}
+MARKS = {"failure": "❌", "good": "✅", "warning": "⚠️", "note": "▫️"}
 MAX_DETAILS = 30_000
 _IN_OTHER_LINES = ("clean_checkout", "base_passes", "base_fails")
 _BY_TEST = ("new_failures", "old_failures", "mended_tests")
@@ -18,7 +18,8 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
     """`runs` are all that went into the pull request. The first has made the commit."""
     run = runs[0]
     evidence = _with_verdict(run, base)
-    lines = [_line(each, evidence) for each in evidence if each.kind not in _IN_OTHER_LINES]
+    ordered = sorted(evidence, key=lambda each: -1 if each.kind in VERDICTS else list(MARKS).index(each.level))
+    lines = [_line(each, evidence) for each in ordered if each.kind not in _IN_OTHER_LINES]
     if not any(each.kind in VERDICTS for each in evidence):
         lines.insert(0, f"{MARKS['warning']} No check was run")
     lines += [f"{MARKS['warning']} {each}" for each in notes]

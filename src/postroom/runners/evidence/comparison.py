@@ -83,7 +83,7 @@ class Comparison:
 
     def without_fix(self, mixed: Seen, *, alone: Seen | None, paths: Collection[str]) -> list[Finding]:
         """Judge the base with the new tests. `alone` is the same selection of tests on the change."""
-        if reason := mixed.obstacle:
+        if reason := self._doubt(mixed):
             return [self._say("new_tests_unobserved", paths, reason=reason, output=mixed.output)]
         if not ((now := self.head.tally) and (then := mixed.tally)):
             if mixed.result.has_passed:
@@ -117,7 +117,7 @@ class Comparison:
 
     def with_old_tests(self, mixed: Seen, *, paths: Collection[str]) -> list[Finding]:
         """Judge the change with the old tests. An agent can only be blamed for those that pass on the base."""
-        if reason := mixed.obstacle:
+        if reason := self._doubt(mixed):
             return [self._say("old_tests_unobserved", paths, reason=reason, output=mixed.output)]
         then, before = mixed.tally, self.base.tally if self.base else None
         if then and before and not then.unloaded and (then.failing or mixed.result.has_passed):
@@ -133,12 +133,17 @@ class Comparison:
         is_base_red = self.base and not (self.base.result.has_passed or self.base.obstacle)
         return [self._say("old_tests_still_fail" if is_base_red else "old_tests_fail", paths, output=mixed.output)]
 
+    def _doubt(self, mixed: Seen) -> str:
+        """Return why a mixed tree's result says nothing. Where a report is missing, the command itself may be wrong."""
+        problem = mixed.result.report_problem if self.head.tally else ""
+        return mixed.obstacle or (problem and f"there is no test report ({problem})")
+
     def _verdict(self) -> Finding:
         head, now = self.head.result, self.head.tally
         if head.has_passed or self.is_excused:
             return self._say("check_passes" if head.has_passed else "check_excused", number=now.passed if now else 0)
         reason = "" if head.step == "check" else head.reason
-        tests = now.names(now.failing) if now else []
+        tests = now.names(now.failing | now.unloaded_files) if now else []
         return self._say("check_fails", tests=tests, reason=reason, output=self.head.output)
 
     def _on_base(self) -> list[Finding]:
@@ -154,6 +159,8 @@ class Comparison:
             for each in now.failing
             if not (before[each].bad or now[each].is_ambiguous) and (before[each].passed or before.is_whole)
         }
+        passed_in = before.count("passed", "file")
+        new |= {each for each in now.unloaded_files - before.unloaded_files if before.is_whole or passed_in[each.file]}
         mended = {each for each in before.failing & now.passing if not before[each].is_ambiguous}
         gone, skipped = self._find_lost(before, now) if now.is_whole or self.head.result.has_passed else ((), ())
         return [

@@ -43,6 +43,7 @@ class Tally:
         """A test without a file belongs to the one among `texts` that has its name."""
         self.tests: dict[Test, Counts] = {}
         self.unloaded = report.unloaded
+        self.unloaded_files = {Test(each.file, each.file) for each in report.unloaded if each.file}
         self.is_whole = not (report.is_partial or report.unloaded)
         seen = set()
         for case in report.cases:

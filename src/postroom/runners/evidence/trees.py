@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Mapping
 from functools import cached_property
 
-from postroom.core.checks import Check
 from postroom.runners.evidence.changes import Changes
 from postroom.runners.evidence.comparison import Comparison, Seen
 from postroom.runners.evidence.model import Finding, Kind
@@ -80,7 +79,9 @@ class Trees:
             finding
             for name, result in mixed.results.items()
             for finding in self.comparisons[name].without_fix(
-                self._see(result), alone=self._see(alone.results[name]) if name in suspects else None, paths=paths
+                self._see(result),
+                alone=self._see(alone.results[name]) if name in suspects else None,
+                paths=self._covered(name, paths),
             )
         ]
         return _unless_contradicted("passes_without_fix", found)
@@ -95,7 +96,9 @@ class Trees:
         found = [
             finding
             for name, result in mixed.results.items()
-            for finding in self.comparisons[name].with_old_tests(self._see(result, is_old=True), paths=paths)
+            for finding in self.comparisons[name].with_old_tests(
+                self._see(result, is_old=True), paths=self._covered(name, paths)
+            )
         ]
         return _unless_contradicted("old_tests_pass", found)
 
@@ -112,14 +115,11 @@ class Trees:
                     selection[check.name] = files if check.only else []
         for check in self._recipe.checks:
             if check.name not in tallies and any(covers(check, each) for each in rest):
-                selection[check.name] = self._runnable(check, rest)
+                selection[check.name] = []  # only a report tells which files the runner takes
         return selection
 
-    def _runnable(self, check: Check, paths: Collection[str]) -> list[str]:
-        if not check.only:
-            return []
-        declared = self._changes.new_texts.keys() | self._changes.old_texts.keys()
-        return sorted(each for each in paths if each in declared and covers(check, each))
+    def _covered(self, name: str, paths: Collection[str]) -> list[str]:
+        return [path for path in paths for each in self._recipe.checks if each.name == name and covers(each, path)]
 
     @cached_property
     def _not_run(self) -> list[str]:

@@ -62,6 +62,8 @@ def _with_report(steps: TrialSteps, project: Project, check: str, only: str) -> 
     [(name, whole)] = verifier.verify(steps.commit).results.items()
     if not whole.report:
         return reporting if whole.step == "setup" else project
+    if not (whole.has_passed or steps.verifier(Recipe.of(project)).verify(steps.commit).failures):
+        return project  # a test may read the runner's arguments
     tally = Tally(whole.report, {})
     files = sorted({each.file for each in tally.passing} - {each.file for each in tally.failing} - {""})
     files = files or _list_tests(steps, verifier.recipe)
