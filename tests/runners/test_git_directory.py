@@ -61,7 +61,7 @@ GARBAGE = {
     "caches": "git commit-graph write --reachable; chmod +w objects/info/*; truncate -s 99 objects/info/commit-graph",
     "pack": "git repack -qadl; chmod +w objects/pack/*; truncate -s 40 objects/pack/*.pack",
     "object with another's content": "cp -f $(loose HEAD:other) $(loose HEAD:one)",
-    "permissions": "chmod -R 0 .",
+    "permissions": "chmod 0 $(find . -depth)",
     "nothing": "rm -rf ./*",
     "reftable": "git refs migrate --ref-format=reftable || mkdir reftable",
 }
