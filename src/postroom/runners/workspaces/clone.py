@@ -47,6 +47,7 @@ class Clone:
         """The clone's files under the source's configuration, refs and objects."""
         self.indexed = self.git.using(GIT_INDEX_FILE=str(self.index))
         self._trees: dict[str, str] = {}
+        self._parents: dict[str, list[str]] = {}
         self._forks: dict[tuple[str, str], str] = {}
 
     def inner(self, *, source: Repository, folder: Path, git_dir: Path) -> "Clone":
@@ -70,18 +71,18 @@ class Clone:
 
     def fork(self, base: str, commit: str) -> str:
         """Return the newest commit of a base that `commit` contains, or else the base. Both are given by id."""
+        if base in (commit, *self._parents.get(commit, ())):
+            return base
         if (base, commit) not in self._forks:
-            self._forks[base, commit] = base if base == commit else self.git.query("merge-base", base, commit) or base
+            self._forks[base, commit] = self.git.query("merge-base", base, commit) or base
         return self._forks[base, commit]
 
-    def independent(self, commits: Iterable[str]) -> list[str]:
-        """Return those commits that no other of them contains, in their order."""
-        commits = list(dict.fromkeys(commits))
-        needed = self.git("merge-base", "--independent", *commits).split() if len(commits) > 1 else commits
-        return [each for each in commits if each in needed]
+    def contains(self, commit: str, ancestor: str) -> bool:
+        return ancestor in self._parents.get(commit, ()) or self.git.contains(commit, ancestor)
 
-    def commit(self, tree: str, parents: Iterable[str], message: str, *, author: str) -> str:
-        self._trees[commit := self.git.by(author).commit(tree, parents, message)] = tree
+    def commit(self, tree: str, parents: list[str], message: str, *, author: str) -> str:
+        commit = self.git.by(author).commit(tree, parents, message)
+        self._trees[commit], self._parents[commit] = tree, parents
         return commit
 
     def create(self, *, head: str, refs: dict[str, str], settings: Settings = "included", committer: str = "") -> None:

@@ -63,8 +63,7 @@ class Rewrite:
             return new.get(tip, tip)
         inside = {each.id for each in last}
         parents = [new.get(id, id) for each in last for id in each.parents if id not in inside]
-        needed = self.git("merge-base", "--independent", *parents).split()
-        return self._commit(last[-1], [id for id in parents if id in needed], self.message, author=None)
+        return self._commit(last[-1], self.git.independent(parents), self.message, author=None)
 
     def _copy(self, commit: _Commit, new: Mapping[str, str], *, is_tip: bool) -> str:
         if not commit.is_ours:

@@ -149,6 +149,12 @@ class Git:
     def contains(self, commit: str, ancestor: str) -> bool:
         return commit == ancestor or not self("rev-list", "-1", ancestor, f"^{commit}", "--")
 
+    def independent(self, commits: Iterable[str]) -> list[str]:
+        """Return those commits that no other of them contains, in their order. They are given by id."""
+        commits = list(dict.fromkeys(commits))
+        needed = self("merge-base", "--independent", *commits).split() if len(commits) > 1 else commits
+        return [each for each in commits if each in needed]
+
     def refs(self, *patterns: str) -> dict[str, str]:
         """Map full ref names to object ids."""
         lines = self("for-each-ref", "--format=%(refname) %(objectname)", *patterns).split("\n")
@@ -196,6 +202,9 @@ class Repository(Git):
 
     @cached_property
     def git_dir(self) -> Path:
+        usual = self.folder / self._variables.get("GIT_DIR", ".git")
+        if (usual / "HEAD").is_file() and (usual / "objects").is_dir() and not (usual / "commondir").exists():
+            return usual.resolve()
         return Path(self("rev-parse", "--path-format=absolute", "--git-common-dir"))
 
     @cached_property

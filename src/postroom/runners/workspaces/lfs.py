@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
-from postroom.runners.workspaces import objects
+from postroom.runners.workspaces import objects, remotes
 from postroom.runners.workspaces.git import Git, GitError, Repository
 
 _POINTER = re.compile(rb"version https://git-lfs\.github\.com/spec/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})\n")
@@ -15,11 +15,12 @@ def is_used(git: Git, commits: Sequence[str]) -> bool:
     return bool(git.using(GIT_LITERAL_PATHSPECS="0").query("grep", "-lF", "filter=lfs", *commits, *attributes))
 
 
-def download(git: Repository, remote: str, commits: Sequence[str]) -> None:
+def download(git: Repository, base: str, commits: Sequence[str]) -> None:
     """Fetch the objects of these commits. For what is missing, the checkout tries the user's own credentials."""
-    if "filter.lfs.smudge" in git.config and is_used(git, commits):
-        with suppress(GitError):
-            git("lfs", "fetch", remote, *commits)
+    if "filter.lfs.smudge" in git.config and is_used(git, commits) and (upstream := remotes.find_upstream(git, base)):
+        for remote in dict.fromkeys(filter(None, [upstream[0], remotes.branch_remote(git)])):
+            with suppress(GitError):
+                git("lfs", "fetch", remote, *commits)
 
 
 def pointed_to(content: bytes) -> str:

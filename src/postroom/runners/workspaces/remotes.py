@@ -87,16 +87,18 @@ def check_name(git: Repository, branch: str, *, remote: str | None) -> list[str]
     """Refuse a branch like `a/b` if there is a branch `a`, here or on the forge: git cannot have both."""
     for name in map(str, Path(branch).parents[:-1]):
         ref, trouble = f"refs/heads/{name}", f"Git cannot create {branch} beside the branch {name}"
-        if git.resolve(ref):
+        tracking, own = f"refs/remotes/{remote}/{name}", f"refs/remotes/{remote}/{branch}"
+        present = git.refs(ref, tracking)
+        if ref in present:
             raise RepositoryError(f"{trouble} in {git.folder}. Rename that: git branch -m {name} {name}-old")
-        if not remote or git.resolve(f"refs/remotes/{remote}/{branch}"):
+        if not remote or own in present:
             continue
         found = _list_branches(git, remote, ref)
         if found and ref in found:
             if git.has_credentials:
                 raise RepositoryError(f"{trouble} on {remote}. Rename or delete that branch there.")
             return [f"{trouble} on {remote}, so it cannot be pushed."]
-        if found is not None and git.resolve(tracking := f"refs/remotes/{remote}/{name}"):
+        if found is not None and tracking in present:
             git("update-ref", "-d", tracking)
     return []
 

@@ -208,7 +208,7 @@ class Saver:
         roots = clone.intake.roots(parents)
         if parents[0] not in roots and len(roots - set(parents)) == 0:
             roots.update(fallback)
-        return clone.independent(sorted(roots, key=lambda each: each not in (parents[0], *fallback)))
+        return clone.git.independent(sorted(roots, key=lambda each: each not in (parents[0], *fallback)))
 
     def _take(self, clone: Clone, commits: Sequence[str]) -> bool:
         try:
@@ -312,7 +312,7 @@ class Saver:
         if is_raw:
             state.known.append(work)
             return self._squash(work)
-        if git.contains(work, tip):
+        if self.clone.contains(work, tip):
             return work
         return self._squash(work) if git.contains(tip, work) else git.commit(work, [tip, work], self.message)
 
@@ -321,7 +321,7 @@ class Saver:
         clone, tip = self.clone, self.state.tip
         options = ("--boundary", "--ignore-missing", "--stdin")
         listed = clone.git("rev-list", *options, stdin=revisions(work, self.state.trusted)).split()
-        parents = clone.independent([tip, *(each[1:] for each in listed if each.startswith("-"))])
+        parents = clone.git.independent([tip, *(each[1:] for each in listed if each.startswith("-"))])
         if len(parents) == 1 and clone.tree_of(parents[0]) == clone.tree_of(work):
             return parents[0]
         return clone.commit(clone.tree_of(work), parents, self.message, author=self.author)

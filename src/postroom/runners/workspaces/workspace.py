@@ -162,9 +162,8 @@ class Workspace:
         start = lines.pop(next(iter(lines))) if lines else base
         lines |= {name: commits[name] for name in merge} | self._required
         partial.complete(self._fetcher, base=base, tips=[start, *lines.values(), *(each.tip for each in stale)])
-        if self._fetcher.has_credentials and (upstream := remotes.find_upstream(source, self._base)):
-            for name in dict.fromkeys(filter(None, [upstream[0], remote])):
-                lfs.download(self._fetcher, name, [start, *lines.values()])
+        if self._fetcher.has_credentials:
+            lfs.download(self._fetcher, self._base, [start, *lines.values()])
         if leftover:
             self._state_file.unlink()  # from here on, the folder holds no work
             leftover.make_way(
