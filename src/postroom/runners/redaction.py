@@ -31,13 +31,13 @@ _TOKENS = [
 _PRIVATE_KEY = re.compile(r"-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----((?:(?:\s|\\[rn])+-?[A-Za-z0-9+/=]{40,})+)")
 _PLACEHOLDER = re.compile(r"EXAMPLE|(.)\1{9}")
 _STAND_IN = re.compile(
-    r"[a-z_-]{,12}|(?i:[a-z_-]*(dummy|placeholder|example|change.?(me|this)|not.?(needed|required|used)|no.?key|your[_-])[a-z_-]*)"
+    r"[a-z_-]{,10}|(?i:[a-z_-]*(dummy|placeholder|example|change.?(me|this)|not.?(needed|required|used)|no.?key|your[_-])[a-z_-]*)"
 )
 
 SECRET_NAME = re.compile(
     r"(token|secrets?|passw(or)?d|passphrase|[_.-](key|pat|pass|pwd|salt)|apikey|(?-i:[a-z]Key))$", re.IGNORECASE
 )
-_URL_PASSWORD = re.compile(r"://[^/:@\s]*:([^@\s]+)@|\bpassword=([^&\s]+)")
+_URL_PASSWORD = re.compile(r"://[^/:@\s]*:([^@\s]{1,2000})@|\bpassword=([^&\s]+)")
 _ASSIGNMENT = re.compile(
     r"""(?<![\w.-])([\w.-]{1,100})["']?[ \t]*(?:=>?|:(?!//))[ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\s{\["'].*))"""
 )

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import groupby
+from itertools import groupby, islice
 from tempfile import TemporaryDirectory, TemporaryFile
 from typing import NamedTuple
 
@@ -43,12 +43,14 @@ class Search:
     def find(self, git: Repository, commit: str, *, published: Sequence[str]) -> list[Leak]:
         """Search every new file and message. A value that the published files have already is no leak."""
         filters, redactor = Filters(git), Redactor(self.secrets)
+        values: dict[str, str] = {}
         samples: dict[str, set[tuple[str, int]]] = {}
         for path, text in (file for each in dict.fromkeys([commit, *published]) for file in filters.decrypted(each)):
-            redactor.learn(dict(list(find_in_file(path, text, is_confidential=True).items())[:MAX_VALUES]))
+            values.update(islice(find_in_file(path, text, is_confidential=True).items(), MAX_VALUES))
             lines = sorted(_lines(text), key=lambda line: (-len(line), line))[:SAMPLE_LINES]
             for line in lines:
                 samples.setdefault(line, set()).add((path, len(lines)))
+        redactor.learn(values)
         found, commits, leaks = set[tuple[str, str]](), [], set[str]()
         for (id, kind, path), parts in groupby(
             objects.read_new(git, commit, published=published), lambda part: part[:3]
