@@ -3,10 +3,14 @@
 import os
 import subprocess
 
+import pytest
+
 from postroom.runners.workspaces.workspace import Workspace
 
 BRANCH = "postroom/td_1"
 COMMIT = 'commit() { echo "${2:-$1}" > "$1" && git add -f "$1" && git commit -qm "$1"; }\n'
+on_one_git = pytest.mark.parametrize("each_git", ["git"], indirect=True)
+"""For a slow test of Postroom's own logic, in a file whose other tests run on each git."""
 
 
 def sh(folder, script, check=True):

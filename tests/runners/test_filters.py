@@ -8,7 +8,8 @@ from postroom.runners.sandbox import bubblewrap
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.leaks import Search
 from requirements import require
-from runners.repositories import BRANCH, COMMIT, attempt, files, make_repository, sh, workspace
+from runners.repositories import BRANCH, COMMIT, attempt, files, make_repository, on_one_git, sh, workspace
+from standins.forges.web import Reply, serve
 
 pytestmark = pytest.mark.usefixtures("each_git")
 
@@ -72,6 +73,7 @@ def assert_encrypted(shop):
     ],
     ids=["committed", "staged", "untouched", "intermediate", "checked out", "checked out later", "older version"],
 )
+@on_one_git
 def test_an_encrypted_file_is_encrypted_once_in_every_commit(shop, turns, added):
     assert work(shop, *turns)[1] == []
     assert decrypt(shop) == PLAIN + added
@@ -147,3 +149,15 @@ def test_a_large_file_becomes_a_pointer_and_the_global_ignore_file_applies(tmp_p
         sh(shop, f"git show {BRANCH}:icon.png | git lfs pointer --check --stdin; git switch -q {BRANCH}; cat icon.png")
         == "pixels"
     )
+
+
+def test_the_agents_settings_for_git_lfs_are_not_followed(tmp_path):
+    require("git-lfs")
+    sh(shop := make_repository(tmp_path), "git lfs install --local; commit .gitattributes '*.png filter=lfs -text'")
+    sh(tmp_path, "git clone file://$PWD/shop laptop; git -C laptop lfs install --local")
+    asked = []
+    with serve(lambda request: asked.append(request) or Reply(404, b"")) as url:
+        attempt(tmp_path / "laptop", f"git config -f .lfsconfig lfs.url {url}")
+        sh(shop, "commit new.png pixels")
+        (space := workspace(tmp_path / "laptop")).prepare(merge=["main"])
+    assert (asked, (space.folder / "new.png").read_text()) == ([], "pixels\n")

@@ -4,7 +4,7 @@ import psutil
 import pytest
 
 from requirements import require
-from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
+from runners.repositories import BRANCH, attempt, files, make_repository, on_one_git, sh, workspace
 from runners.rig import on_sqlite
 
 pytestmark = pytest.mark.usefixtures("each_git")
@@ -15,6 +15,7 @@ def branches(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_only_what_the_agent_wrote_or_staged_is_saved(rig):
     sh(rig.folder, "git init -q lib; cd lib; commit code")
     sh(rig.shop, "git submodule add ../lib; commit lock; commit stale")
@@ -30,6 +31,7 @@ async def test_only_what_the_agent_wrote_or_staged_is_saved(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_a_failed_setup_leaves_no_branch(rig):
     await rig.configure(setup="touch debug.log; false")
     _, run = await rig.finish()
@@ -37,6 +39,7 @@ async def test_a_failed_setup_leaves_no_branch(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_edits_by_the_check_are_committed_and_checked(rig):
     await rig.configure("echo ugly > code", check="git rev-parse HEAD; echo pretty > code")
     todo, run = await rig.finish()
@@ -46,6 +49,7 @@ async def test_edits_by_the_check_are_committed_and_checked(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_a_check_that_edits_every_time_is_repeated_once(rig):
     await rig.configure("touch stamps", check="echo x >> stamps; cat stamps")
     todo, run = await rig.finish()
@@ -54,6 +58,7 @@ async def test_a_check_that_edits_every_time_is_repeated_once(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig):
     check = "touch coverage; echo $PPID > $RIG/pid; echo x > $RIG/token; sleep 100"
     await rig.configure("touch fix", check=check)
@@ -65,6 +70,7 @@ async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig)
 
 
 @on_sqlite
+@on_one_git
 async def test_installed_packages_and_python_byproducts_are_never_work(rig):
     sh(rig.shop, "mkdir -p web fixture.egg-info; commit web/app; commit fixture.egg-info/old")
     made = "env/pyvenv.cfg .tox/py/pyvenv.cfg web/node_modules/a shop.egg-info/a web/__pycache__/a"

@@ -9,7 +9,7 @@ import pytest
 
 from postroom.runners.workspaces import limits
 from requirements import require
-from runners.repositories import BRANCH, attempt, files, make_repository, sh, workspace
+from runners.repositories import BRANCH, attempt, files, make_repository, on_one_git, sh, workspace
 
 pytestmark = pytest.mark.usefixtures("each_git")
 
@@ -67,6 +67,7 @@ GARBAGE = {
 }
 
 
+@pytest.mark.parametrize("each_git", ["git-newest"], indirect=True)  # it reads more, such as reftable
 @pytest.mark.parametrize("damage", GARBAGE)
 def test_garbage_loses_no_file_and_changes_nothing_of_the_user(shop, damage):
     users = "git rev-parse main release; cat .git/logs/HEAD .git/info/exclude .git/config; cksum .git/index"
@@ -110,6 +111,7 @@ def test_a_repository_of_the_agent_does_not_become_a_submodules(tmp_path):
 
 
 @pytest.mark.parametrize("then", ["true", "git add .; git commit -m all"])
+@on_one_git
 def test_a_large_file_is_refused_by_name_and_the_rest_is_kept(shop, then):
     space = workspace(shop)
     space.prepare()
@@ -134,6 +136,7 @@ def test_many_files_are_refused_and_stay_in_the_folder(shop, monkeypatch, limit,
     assert "kept in" in space.remove()[-1]
 
 
+@on_one_git
 def test_a_large_file_is_searched_in_little_memory(shop):
     sh(shop, "truncate -s 60M big; echo s3cret-value >> big; git add big; git commit -m big")
     code = """

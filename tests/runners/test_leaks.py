@@ -69,7 +69,10 @@ def test_only_what_the_change_adds_is_a_finding(tmp_path):
     lines = [noise(64 + number) for number in range(125)]
     keys = [f"-----BEGIN PRIVATE {'KEY'}-----\n" + "\n".join(lines[start::5]) for start in range(5)]
     (shop := make_repository(tmp_path)).joinpath("keys").write_text("\n".join(keys))
-    sh(shop, "git add keys; git commit -m keys; echo >> keys; git add keys; commit guide 'Use lm-studio or my-password'")
+    sh(
+        shop,
+        "git add keys; git commit -m keys; echo >> keys; git add keys; commit guide 'Use lm-studio or my-password'",
+    )
     secrets = Secrets().environment({"OPENAI_API_KEY": "lm-studio", "SHOP_TOKEN": "my-password"}).secrets
     leaks = Search(secrets=secrets).find(Repository(shop), "main", published=["main~"])
     assert [each.what for each in leaks] == ["the value of the variable SHOP_TOKEN in guide"]

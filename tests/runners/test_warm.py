@@ -7,7 +7,7 @@ import pytest
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.setups import Recipe
 from processes import until
-from runners.repositories import BRANCH, files, make_repository, sh, workspace
+from runners.repositories import BRANCH, files, make_repository, on_one_git, sh, workspace
 from runners.rig import on_sqlite
 
 pytestmark = pytest.mark.usefixtures("each_git")
@@ -42,6 +42,7 @@ def run(repository, script="true", *, setup=INSTALL, check="", merge=(), publish
 
 
 @on_sqlite
+@on_one_git
 async def test_a_follow_up_skips_setup_until_it_has_to_run_again(rig):
     async def count_setups():
         await rig.finish(await rig.create(subject="cart"))
@@ -58,6 +59,7 @@ async def test_a_follow_up_skips_setup_until_it_has_to_run_again(rig):
 
 
 @on_sqlite
+@on_one_git
 async def test_the_longest_idle_workspace_goes_first_and_the_caches_last(rig):
     sandbox = rig.folder / "sandboxes/fixer"
     sh(rig.folder, f"mkdir -p {sandbox}/home {sandbox}/login; head -c 1000000 /dev/urandom > {sandbox}/home/wheel")
@@ -97,6 +99,7 @@ def test_pushes_merges_and_rewrites_arrive_and_ignored_files_stay(shop):
 @pytest.mark.parametrize(
     "script", ["mkdir web; commit web/package.json", "commit uv.lock", "commit prepare.sh", "rm -r .venv"]
 )
+@on_one_git
 def test_setup_runs_again_after_a_change_to_what_it_depends_on(shop, script):
     setup = f"{INSTALL} # ./prepare.sh"
     assert [run(shop, each, setup=setup) for each in (script, "true", "true")] == [True, True, False]
