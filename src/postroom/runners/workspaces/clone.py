@@ -158,6 +158,7 @@ class Clone:
     def reclaim(self) -> None:
         """Take the git directory over from the agent, so that no path in it leads elsewhere."""
         self.files.reclaim()
+        self.intake.forget_refusals()
         self._write("objects/info/alternates", [str(self.source.git_dir / "objects")])
 
     def _local_settings(self) -> list[tuple[str, str]]:

@@ -16,8 +16,6 @@ TIMEOUT_S = 600.0
 FETCH_TIMEOUT_S = 120.0
 ERROR_BYTES = 1000
 MAX_OUTPUT_BYTES = 128 * 1024 * 1024
-MAX_MEMORY_KIB = 1024 * 1024
-"""For a git that reads objects or an index that an agent wrote."""
 DOMAIN = "@postroom.localhost"
 """Ends the address of a committer whose commits are provisional. See `commits.py`."""
 _SETTINGS = {
@@ -178,9 +176,8 @@ class Git:
 class Confined(Git):
     """A git for data that an agent wrote. It has little memory and no network, and uses no cache beside the objects."""
 
-    _command = ("/bin/sh", "-c", f'ulimit -d {MAX_MEMORY_KIB} 2>/dev/null; exec git "$@"', "git")
-
-    def __init__(self, source: "Repository", **variables: str) -> None:
+    def __init__(self, source: "Repository", *, memory_mib: int = 1024, **variables: str) -> None:
+        self._command = ("/bin/sh", "-c", f'ulimit -d {memory_mib * 1024} 2>/dev/null; exec git "$@"', "git")
         settings = dict.fromkeys(("core.commitGraph", "core.multiPackIndex", "pack.useBitmaps"), "false")
         offline = {"GIT_ALLOW_PROTOCOL": "", "GIT_NO_LAZY_FETCH": "1", "GIT_NO_REPLACE_OBJECTS": "1"}
         super().__init__(source.folder, settings, GIT_DIR=str(source.git_dir), **offline, **variables)

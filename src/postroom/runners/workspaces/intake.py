@@ -18,6 +18,7 @@ class Intake:
     def __init__(self, source: Repository, objects: Path) -> None:
         self._source, self._objects = source, objects
         self._taken = {""}
+        self._refused: dict[frozenset[str], GitError] = {}
 
     @cached_property
     def _theirs(self) -> Confined:
@@ -33,8 +34,22 @@ class Intake:
 
     def take(self, *commits: str) -> None:
         """Copy commits with their history; raise GitError if they are damaged, incomplete or beyond the limits."""
-        if not (wanted := set(commits) - self._taken):
+        if not (wanted := frozenset(commits) - self._taken):
             return
+        if wanted not in self._refused:
+            try:
+                self._copy(wanted)
+                self._taken |= wanted
+                return
+            except GitError as error:
+                self._refused[wanted] = error
+        raise self._refused[wanted]
+
+    def forget_refusals(self) -> None:
+        """Call this when the agent may have mended its objects."""
+        self._refused.clear()
+
+    def _copy(self, wanted: frozenset[str]) -> None:
         if listed := self._theirs("rev-list", "--objects", "--stdin", *_USERS, stdin=_lines(wanted)):
             ids = self._measure(listed)
             store = ("unpack-objects", "-q") if len(ids) <= _FEW_OBJECTS else ("index-pack", "--stdin")
@@ -43,7 +58,6 @@ class Intake:
                 self._ours(*store, "--strict", stdin=pack)  # computes each id anew, and follows each link
         if missing := wanted - self.commits_among(wanted):
             raise GitError(f"the commit {min(missing)[:10]} is damaged")
-        self._taken |= wanted
 
     def commits_among(self, ids: Iterable[str]) -> set[str]:
         """Return those that are commits of the user's repository."""
@@ -83,7 +97,8 @@ class Intake:
             raise GitError(clause)
         # A few trees that name each other many times stand for billions of files. This git runs out of memory first.
         commits = _lines(id for id, kind, *_ in rows if kind == "commit")
-        self._theirs.read("diff-tree", "--stdin", "-r", "-m", "--root", "--name-only", stdin=commits)
+        small = Confined(self._source, memory_mib=256, GIT_OBJECT_DIRECTORY=str(self._objects))
+        small.read("diff-tree", "--stdin", "-r", "-m", "--root", "--name-only", stdin=commits)
         return [row[0] for row in rows]
 
 
