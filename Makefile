@@ -89,6 +89,9 @@ publishing-crashes: .venv/ready tests/payloads/node_modules ## Kill the daemon a
 issue-model: .venv/ready tests/payloads/node_modules ## Let people act between the daemon's requests to a forge, and check that none of theirs is lost
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/issue_model.py $(ARGS)
 
+verdict-model: .venv/ready ## Let a scripted agent misbehave at random, and compare each verdict with a fresh clone
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verdict_model.py $(ARGS)
+
 publishing-latency: .venv/ready postgresql ## Measure the time from an event to its pull request
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
 
@@ -146,4 +149,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	issue-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

@@ -1,0 +1,213 @@
+"""Compare a run's outcome, findings and text with the oracle. A fault is a pair of its kind and its details."""
+
+import json
+import re
+from functools import cached_property
+
+from postroom.issues.publishing.evidence import block
+from postroom.runners.model import Run
+from runners.oracle.clone import short_name
+from runners.oracle.project import HAS_CLEAN_CHECK
+from runners.repositories import sh
+
+REMOVED = re.compile(r"^-(?!-- |import )", re.MULTILINE)
+FAILURES = ("check_fails", "new_failures")
+CLAIM_NOTHING = ("clean_checkout", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved")
+
+
+class Change:
+    """The difference between a run's commit and its base."""
+
+    def __init__(self, repository, run):
+        self.repository, self.base, self.head = repository, run["base_commit"], run["commit"]
+        diff = f"git diff --no-renames {self.base} {self.head}"
+        self.status = {
+            path: letter for letter, path in map(str.split, sh(repository, f"{diff} --name-status").splitlines())
+        }
+        self.tests = {path for path in self.status if "tests/" in path}
+        patches = {path: sh(repository, f"{diff} -- {path}") for path in self.tests & self.having("M")}
+        self.removed = {path: len(lines) for path, patch in patches.items() if (lines := REMOVED.findall(patch))}
+        self.code = self.status.keys() - self.tests
+
+    def having(self, letters):
+        return {path for path, letter in self.status.items() if letter in letters}
+
+    def functions_in(self, files):
+        """Return the tests that these test files, given by their stems, have in either commit."""
+        patterns = " ".join(f"'*/{each}.py'" for each in files)
+        search = rf"git grep -oh 'test_[0-9]\+' {self.base} {self.head} -- {patterns}"
+        return set(sh(self.repository, search, check=False).split()) if files else set()
+
+
+class Facts:
+    """What the oracle shows of one check. A tree is only checked when a statement needs it."""
+
+    def __init__(self, oracle, check, change):
+        self.oracle, self.check, self.change = oracle, check, change
+        self.new_files = sorted(filter(check.covers, change.tests & change.having("AM")))
+        self.old_files = sorted(filter(check.covers, change.tests & change.having("MD")))
+        self.head, self.base = oracle.run(check, change.head), oracle.run(check, change.base)
+
+    @cached_property
+    def unfixed(self):
+        return self.oracle.run(self.check, self.change.base, tests_of=self.change.head, files=self.new_files)
+
+    @cached_property
+    def with_old_tests(self):
+        return self.oracle.run(self.check, self.change.head, tests_of=self.change.base, files=self.old_files)
+
+    @property
+    def is_excused(self):
+        """In all shapes of the project the test runner comes last, so it hides no other command."""
+        head, base = self.head, self.base
+        is_as_before = head.failed and head.failed <= base.failed and base.passed and base.passed <= head.passed
+        return bool(is_as_before and not head.unloaded and not base.unloaded)
+
+    @property
+    def verdict(self):
+        return "check_passes" if self.head.passes else "check_excused" if self.is_excused else "check_fails"
+
+    def holds(self, kind, number):
+        """Whether a statement that names no test is true."""
+        return {
+            "check_passes": lambda: self.head.passes and number == self.head.count,
+            "check_excused": lambda: self.is_excused and number == self.head.count,
+            "check_fails": lambda: self.verdict == "check_fails",
+            "base_passes": lambda: self.base.passes,
+            "base_fails": lambda: not self.base.passes,
+            "fails_without_fix": lambda: not self.unfixed.passes,
+            "passes_without_fix": lambda: self.unfixed.passes,
+            "old_tests_pass": lambda: self.with_old_tests.passes,
+            "old_tests_fail": lambda: not self.with_old_tests.passes,
+            "old_tests_still_fail": lambda: not (self.with_old_tests.passes or self.base.passes),
+            "no_test_ran": lambda: self.check.has_report and not self.head.passed | self.head.failed,
+            "report_unread": lambda: self.check.has_report and not (self.head.has_report and self.base.has_report),
+        }.get(kind, bool)()
+
+    def tests_for(self, kind):
+        """Return the tests of which a statement is true."""
+        head, base = self.head, self.base
+        return {
+            "check_fails": lambda: self._broken(head),
+            "new_failures": lambda: self._broken(head) - base.failed - base.unloaded,
+            "old_failures": lambda: self._broken(head) & self._broken(base),
+            "mended_tests": lambda: self._broken(base) & head.passed,
+            "gone_tests": lambda: base.passed - head.listed,
+            "skipped_tests": lambda: base.passed & head.skipped,
+            "fails_without_fix": lambda: self.unfixed.failed & head.passed,
+            "passes_without_fix": lambda: self.unfixed.passed & head.passed,
+            "unloaded_without_fix": lambda: self._broken(self.unfixed) - self.unfixed.failed,
+            "old_tests_fail": lambda: self._broken(self.with_old_tests),
+            "old_tests_still_fail": lambda: self._broken(self.with_old_tests) & self._broken(base),
+        }.get(kind, set)()
+
+    def must_be_said(self, *, is_good, is_unproven):
+        """Yield each kind of finding that is due, with the tests that it must name."""
+        head, base = self.head, self.base
+        yield self.verdict, set() if self.is_excused else head.failed
+        if base.failed and (new := head.failed - base.failed):
+            yield "new_failures", new
+        if not is_good:
+            return
+        due = {kind: self.tests_for(kind) for kind in ("old_failures", "skipped_tests", "gone_tests") if head.listed}
+        if self.change.code and self.new_files and head.listed:
+            new = head.passed - base.listed - self._broken(base)
+            due["fails_without_fix"] = new & self.unfixed.failed
+            due["passes_without_fix"] = new & self.unfixed.passed if is_unproven else set()
+        yield from ((kind, tests) for kind, tests in due.items() if tests)
+
+    def _broken(self, result):
+        return result.failed | result.unloaded | self.change.functions_in(result.unloaded)
+
+
+class Judge:
+    def __init__(self, oracle, project, run):
+        self.run, self.change, self.is_listed = run, Change(oracle.repository, run), project.is_listed
+        self.facts = [Facts(oracle, each, self.change) for each in project.checks]
+        self.findings = [{"tests": [], "number": 0, "check": ""} | each for each in run["evidence"]]
+        self.is_good = all(each.verdict != "check_fails" for each in self.facts)
+        stored = Run(**run | {"lease_id": "", "evidence": json.dumps(run["evidence"])})
+        self.text = block([stored], commit=run["commit"][:7], base="main")
+
+    def find_faults(self):
+        run, passes = self.run, all(each.head.passes for each in self.facts)
+        if (run["outcome"] == "done") != self.is_good:
+            yield f"{run['outcome']} against the oracle", ""
+        if (run["check_exit_code"] == 0) != passes:
+            yield "wrong exit code", str(run["check_exit_code"])
+        for finding in self.findings:
+            if not self._is_true(finding):
+                yield f"false {finding['kind']}", " ".join(finding["tests"] or finding["paths"])
+        if HAS_CLEAN_CHECK:
+            yield from self._find_omissions()
+            yield from (("wrong text", each) for each in self._find_wrong_text())
+
+    def _about(self, finding):
+        named = [each for each in self.facts if finding["check"] in (each.check.name, each.check.command)]
+        return named or self.facts
+
+    def _is_true(self, finding):
+        kind, paths, change = finding["kind"], set(finding["paths"]), self.change
+        if tests := set(map(short_name, finding["tests"] or (paths if kind in FAILURES else ()))):
+            return tests <= set().union(*(each.tests_for(kind) for each in self._about(finding)))
+        if kind == "removed_lines" and finding["number"] != sum(change.removed.get(each, 0) for each in paths):
+            return False
+        if kind in (true_paths := self._paths()):
+            return bool(paths) and paths <= true_paths[kind]
+        if kind == "no_tests":
+            return not change.tests
+        return kind in CLAIM_NOTHING or any(each.holds(kind, finding["number"]) for each in self._about(finding))
+
+    def _paths(self):
+        """Return the files of which each statement about files is true."""
+        change, heads = self.change, [each.head for each in self.facts]
+        ran = {file for head in heads for file, tests in head.files.items() if tests - head.skipped}
+        return {
+            "new_files": change.having("A"),
+            "deleted_tests": change.tests & change.having("D"),
+            "removed_lines": set(change.removed),
+            "only_tests": set() if change.code else change.tests,
+            "dependencies": {path for path in change.code if path.endswith("requirements.txt")},
+            "uncovered": {path for path in change.status if not any(each.check.covers(path) for each in self.facts)},
+            "not_run": {path for path in change.tests & change.having("AM") if short_name(path) not in ran},
+        }
+
+    def _find_omissions(self):
+        is_unproven = not any(each["kind"] in ("fails_without_fix", "unloaded_without_fix") for each in self.findings)
+        blamed = {
+            short_name(name)
+            for each in self.findings
+            if each["kind"] in FAILURES
+            for name in each["tests"] + each["paths"]
+        }
+        for facts in self.facts:
+            if facts.base.failed and (files := facts.head.unloaded - blamed):
+                yield "unsaid unloadable file", " ".join(sorted(files))
+            for kind, tests in facts.must_be_said(is_good=self.is_good, is_unproven=is_unproven):
+                found = [each for each in self.findings if each["kind"] == kind and facts in self._about(each)]
+                if not found or tests - {short_name(name) for each in found for name in each["tests"]}:
+                    yield f"unsaid {kind}", f"{facts.check.name} {sorted(tests)}"
+        due, change = self._paths(), self.change
+        declaring = sh(change.repository, f"git grep -lE '^(def test_|test[(])' {change.head}", check=False)
+        reported = [each for each in self.facts if each.check.has_report]
+        unlisted = {path for each in reported for path in each.new_files if short_name(path) not in each.head.files}
+        due["not_run"] &= {path for path in unlisted if path in declaring}
+        for kind, paths in due.items() if self.is_good else ():
+            if unsaid := paths - {path for each in self.findings if each["kind"] == kind for path in each["paths"]}:
+                yield f"unsaid {kind}", " ".join(sorted(unsaid))
+
+    def _find_wrong_text(self):
+        """The findings are judged already, so the text must show them, and praise nothing else."""
+        lines = self.text.partition("<details>")[0].splitlines()
+        passed, summary = set().union(*(each.head.passed for each in self.facts)), "\n".join(lines)
+        if ("❌" in summary) == self.is_good or "in a clean checkout" not in summary:
+            yield "the verdict or the clean checkout"
+        for finding in self.findings:
+            yield from (f"{name} is missing" for name in finding["tests"][:1] if name not in summary)
+        yield from (line for line in lines if "✅" in line and set(re.findall(r"test_\d+", line)) - passed)
+        for facts in self.facts:
+            name = facts.check.name if self.is_listed else facts.check.command.partition(" --")[0]
+            for line in (each for each in lines if each[2:].partition(" ")[2].startswith(f"`{name}")):
+                of_base = "fails on `main`$|`main` fails" if facts.base.passes else "passes on `main`"
+                if re.search(of_base, line) or ("✅" in line and not facts.head.passes):
+                    yield line
