@@ -68,6 +68,9 @@ bench-workspaces: .venv/ready postgresql ## Measure a run's overhead in a reposi
 bench-sandbox: .venv/ready npm postgresql ## Measure what the sandbox adds to a step and to `npm ci` (2 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/sandbox_speed.py $(ARGS)
 
+bench-verdict: .venv/ready postgresql ## Measure the time from the agent's last word to the pull request, in checks (10 minutes)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verdict_speed.py $(ARGS)
+
 bench-review: .venv/ready postgresql ## Measure the search for secrets, and the Issues page beside 100,000 issues (1 minute)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/review_speed.py
 
@@ -149,4 +152,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	bench-verdict issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

@@ -1,0 +1,122 @@
+"""Measure the time from the agent's last word to the pull request, as a multiple of one check."""
+
+import argparse
+import asyncio
+import os
+import subprocess
+import time
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+import report
+from issues.publishing.project import configure
+from processes import client, serve
+from requirements import require
+from runners.oracle.project import IGNORED, INSTALL, SITE
+from standins.forges.gitea import serve_gitea
+from standins.forges.web import Reply
+from standins.forges.web import serve as serve_web
+
+FILES = 20
+GOAL = 1.25
+CHECK = ".venv/bin/pytest --junitxml={report}"
+AGENT = """\
+sleep {work_s}
+echo 'PRICES["new"] = {number}' >> cart.py
+sed 's/"old"/"new"/; s/== 1/== {number}/; s/_0/_new/' tests/test_0.py > tests/test_new.py
+sed -i 's/== 1/== 1, "price {number}"/' tests/test_1.py
+date +%s.%N
+"""
+ABOUT = """\
+The clock runs from the agent's last word to the open pull request on a loopback Gitea. The check is pytest on {files}
+test files of equal duration, and took {check_s:.1f} s alone. Each change has a fix, a new test file and an edited one,
+and `only` is set. A runner's first issue is cold. For its second, setup is warm and the base's result is stored.
+In the sandbox, the agent works on the first issue for longer than a check, and the base is checked meanwhile.
+"""
+
+
+class Measurement(NamedTuple):
+    seconds: float
+    setups: int
+    """How often setup ran in the check workspace."""
+
+
+def make_files(check_s: float) -> dict[str, str]:
+    test = 'import time, cart\n\ndef test_{}():\n    time.sleep({})\n    assert cart.PRICES.get("old") == 1\n'
+    return {
+        ".gitignore": IGNORED,
+        "install.sh": INSTALL.format(packages=SITE),
+        "requirements.txt": "package=1\n",
+        "pytest.ini": "[pytest]\naddopts = --disable-plugin-autoload\npythonpath = .\n",
+        "cart.py": 'PRICES = {"old": 1}\n',
+    } | {f"tests/test_{each}.py": test.format(each, check_s / FILES) for each in range(FILES)}
+
+
+def time_check(clone: Path) -> float:
+    subprocess.run(["sh", "install.sh"], cwd=clone, check=True)
+    started = time.monotonic()
+    subprocess.run(CHECK.format(report="report.xml"), shell=True, cwd=clone, check=True, capture_output=True)
+    return time.monotonic() - started
+
+
+async def time_issue(data: Path, hosted, setups: list[str], *, work_s: float, limit_s: float) -> Measurement:
+    setups.clear()
+    before = len(hosted.pulls())
+    (data / "agent").write_text(AGENT.format(number=before + 2, work_s=work_s))
+    hosted.label(hosted.open_issue())
+    async with client(data, "boss") as boss, asyncio.timeout(limit_s):
+        await boss.request("POST", "/v1/sources/forge/poll")
+        while len(hosted.pulls()) == before:
+            await asyncio.sleep(0.1)
+        opened_at = time.time()
+        [run, *_] = await boss.request("GET", "/v1/runs")
+    kinds = {each["kind"] for each in run["evidence"]}
+    assert run["rounds"] == 1, run
+    assert {"check_passes", "fails_without_fix", "removed_lines"} <= kinds, run
+    return Measurement(opened_at - float(run["summary"]), sum(each != run["workspace"] for each in setups))
+
+
+def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measurement]:
+    """Take a new runner through two issues. Each setup reports its folder to a server, also from the sandbox."""
+    setups: list[str] = []
+    with serve_web(lambda request: setups.append(request.path) or Reply(200, b"")) as url:
+        runner = {"setup": f"curl -s --noproxy 127.0.0.1 {url}$PWD && sh install.sh", "check": CHECK}
+        runner |= {"only": f"{CHECK} {{files}}", "clean_check": True, "evidence": True, "sandbox": sandbox}
+        runner |= {"allow_hosts": [urlsplit(url).netloc]} if sandbox else {}
+        data.mkdir()
+        configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
+        with serve(data):
+            return [
+                asyncio.run(time_issue(data, hosted, setups, work_s=work_s, limit_s=120 + 10 * check_s))
+                for work_s in ((check_s + 10) * sandbox, 0)
+            ]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--check-s", type=float, default=60, help="the duration of the check")
+    parser.add_argument("--write", action="store_true", help="write the results into docs/reference/evidence.md")
+    options, load = parser.parse_args(), os.getloadavg()[0]
+    with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
+        plain, boxed = server.create_repository(), server.create_repository()
+        for hosted in (plain, boxed):
+            hosted.commit("main", make_files(options.check_s))
+        check_s = time_check(plain.clone(Path(folder, "clone")))
+        cold, warm = measure(Path(folder, "plain"), plain, sandbox=False, check_s=check_s)
+        boxed_cold, boxed_warm = measure(Path(folder, "boxed"), boxed, sandbox=True, check_s=check_s)
+    rows = [["", "seconds", "checks", "target", "setups in the check workspace"]]
+    cases = {"Warm": warm, "Warm, in the sandbox": boxed_warm, "Cold": cold, "Cold, in the sandbox": boxed_cold}
+    for name, (seconds, setups) in cases.items():
+        target = f"≤ {GOAL}" * name.startswith("Warm")
+        rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", target, str(setups)])
+    text = f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}\n\n"
+    print(text := f"{text}The machine's load average was {load:.1f} at the start.")
+    if options.write:
+        report.write("evidence", "Speed", "make bench-verdict ARGS=--write", text)
+    raise SystemExit(any(each.seconds > GOAL * check_s or each.setups for each in (warm, boxed_warm)))
+
+
+if __name__ == "__main__":
+    main()
