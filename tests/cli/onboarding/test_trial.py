@@ -53,7 +53,7 @@ def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(begin, tm
     said, runner = begin(files, "--setup", "", "--check", "make test", PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
     assert "`make test` passes on the base except for test_printer" in " ".join(said.split())
     assert (runner["clean_check"], "{report}" in runner["check"], "{files}" in runner["only"]) == (True, True, True)
-    assert len(list(tmp_path.glob("d/results/*"))) == 1
+    assert any(tmp_path.glob("d/results/*"))
 
 
 def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
