@@ -79,12 +79,12 @@ async def time_issue(data: Path, hosted, setups: list[str], *, work_s: float, li
 
 
 def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measurement]:
-    """Take a new runner through two issues. Each setup reports its folder to a server, also from the sandbox."""
+    """Take a new runner through two issues. Each setup reports its folder to a server, as if to a local mirror."""
     setups: list[str] = []
     with serve_web(lambda request: setups.append(request.path) or Reply(200, b"")) as url:
         runner = {"setup": f"curl -s --noproxy 127.0.0.1 {url}$PWD && sh install.sh", "check": CHECK}
         runner |= {"only": f"{CHECK} {{files}}", "clean_check": True, "evidence": True, "sandbox": sandbox}
-        runner |= {"allow_hosts": [urlsplit(url).netloc]} if sandbox else {}
+        runner |= {"allow_hosts": [urlsplit(url).netloc], "environment": {"PIP_INDEX_URL": url}} if sandbox else {}
         data.mkdir()
         configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
         with serve(data):

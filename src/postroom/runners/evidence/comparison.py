@@ -82,7 +82,7 @@ class Comparison:
         )
 
     def without_fix(self, mixed: Seen, *, alone: Seen | None, paths: Collection[str]) -> list[Finding]:
-        """Judge the base with the new tests. `alone` is the same selection of tests on the change."""
+        """Judge the base with the new tests. `alone` is the result of the failing files alone on the change."""
         if reason := self._doubt(mixed):
             return [self._say("new_tests_unobserved", paths, reason=reason, output=mixed.output)]
         if not ((now := self.head.tally) and (then := mixed.tally)):

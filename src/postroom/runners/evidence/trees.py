@@ -71,15 +71,16 @@ class Trees:
         if not (changes.code and only):
             return []
         mixed = self._mixed("new_tests_unobserved", paths, changes.without_fix, "the base with the new tests", only)
-        suspects = {name: files for name, files in only.items() if files and name in mixed.failures}
-        alone = Verification({})
-        if suspects := {name: files for name, files in suspects.items() if mixed.results[name].report}:
+        seen, alone = {name: self._see(each) for name, each in mixed.results.items()}, Verification({})
+        failing = {name: {test.file for test in each.tally.failing} for name, each in seen.items() if each.tally}
+        suspects = {name: [path for path in only[name] if files & {path, ""}] for name, files in failing.items()}
+        if suspects := {name: files for name, files in suspects.items() if files}:
             alone = self._verifier.verify(changes.head, name="the change, with only the new tests", only=suspects)
         found = [
             finding
-            for name, result in mixed.results.items()
+            for name, each in seen.items()
             for finding in self.comparisons[name].without_fix(
-                self._see(result),
+                each,
                 alone=self._see(alone.results[name]) if name in suspects else None,
                 paths=self._covered(name, paths),
             )
