@@ -25,7 +25,6 @@ from postroom.runners.workspaces.clone import SHARED_REFS, Clone, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
 from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import GitError, Repository
-from postroom.runners.workspaces.workspace import object_directories
 
 HOME = "home"
 
@@ -75,7 +74,7 @@ class CheckWorkspace:
 
     @property
     def area(self) -> Area:
-        objects = object_directories([self._source.git_dir / "objects", *map(Path, self._state.objects)])
+        objects = self._clone.borrowed(self._state.objects)
         return Area(self._root, writable=[self._root, self._clone.git_dir], read_only=objects)
 
     @property

@@ -155,6 +155,16 @@ class Clone:
         patterns = [*(f"{name}/" for name in _BYPRODUCTS), *(f"!{_pattern(path)}" for path in sorted(tracked))]
         self._write("info/exclude", [*patterns, self.files.read("info/exclude")])
 
+    def borrowed(self, of_submodules: Iterable[str]) -> list[Path]:
+        """Return the object directories that the clone's git reads, given those of its submodules' sources."""
+        objects = [self.source.git_dir / "objects", *map(Path, of_submodules)]
+        for directory in objects:
+            with suppress(FileNotFoundError):
+                lines = (directory / "info/alternates").read_text().splitlines()
+                objects += {(directory / line).resolve() for line in lines} - set(objects)
+        objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
+        return [path for path in objects if path.exists()]
+
     def reclaim(self) -> None:
         """Take the git directory over from the agent, so that no path in it leads elsewhere."""
         self.files.reclaim()

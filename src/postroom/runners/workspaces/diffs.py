@@ -1,9 +1,16 @@
-"""Compare two commits or trees, within a limit."""
+"""Compare two commits, or a workspace's current files with its base, within a limit."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from postroom.runners.workspaces.clone import Clone
+from postroom.runners.workspaces.generated import untouched
 from postroom.runners.workspaces.git import Git
+from postroom.runners.workspaces.saving import State
+from postroom.runners.workspaces.snapshot import Snapshot
 
 MAX_DIFF_BYTES = 1024 * 1024
 DIFF_TIMEOUT_S = 20.0
@@ -24,3 +31,16 @@ def compare(git: Git, old: str, new: str, limit: int) -> Diff:
     options = ("--patch", "--find-renames", "--no-ext-diff", "--no-textconv", "--end-of-options")
     patch = git.read("diff-tree", *options, old, new, "--", limit=limit + 1, timeout_s=DIFF_TIMEOUT_S)
     return Diff(patch=patch[:limit].decode(errors="replace"), truncated=len(patch) > limit)
+
+
+@contextmanager
+def present(clone: Clone, state: State) -> Iterator[tuple[Git, str, str]]:
+    """Yield a git that has the tree of a workspace's current files, the base, and that tree."""
+    with TemporaryDirectory() as scratch:
+        base, skip = clone.fork(state.base, state.tip), untouched(clone.folder, state.generated)
+        if state.own_head:
+            yield clone.source, base, state.tip
+            return
+        files = Snapshot(clone, head=state.tip, scratch=Path(scratch), omit=state.omitted, skip=skip, is_temporary=True)
+        files.apply_filters(saved=state.tip, base=state.base)
+        yield clone.source.using(GIT_OBJECT_DIRECTORY=scratch), base, files.tree()

@@ -4,11 +4,11 @@ All calls block, and raise OSError (usually GitError) with a reason for the user
 """
 
 import re
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, nullcontext, suppress
+from collections.abc import Sequence
+from contextlib import nullcontext, suppress
 from functools import cached_property
 from pathlib import Path
-from tempfile import TemporaryDirectory, mkdtemp
+from tempfile import mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.job import Inherited
@@ -26,12 +26,11 @@ from postroom.runners.workspaces import (
 )
 from postroom.runners.workspaces.clone import SHARED_REFS, Clone, Settings, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
-from postroom.runners.workspaces.diffs import DIFF_TIMEOUT_S, MAX_DIFF_BYTES, Diff, compare, diff
+from postroom.runners.workspaces.diffs import DIFF_TIMEOUT_S, MAX_DIFF_BYTES, Diff, compare, diff, present
 from postroom.runners.workspaces.files import delete, locked
-from postroom.runners.workspaces.git import Git, GitError, Repository
+from postroom.runners.workspaces.git import GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
-from postroom.runners.workspaces.snapshot import Snapshot
 from postroom.runners.workspaces.visits import Visits
 from postroom.runners.workspaces.warm import Leftover
 
@@ -286,32 +285,16 @@ class Workspace:
 
     def mounts(self) -> Mounts:
         """Return what git needs inside a sandbox. Call this after `prepare`."""
-        objects = object_directories([self._source.git_dir / "objects", *map(Path, self._load().objects)])
-        return Mounts(writable=[self.folder, self._clone.git_dir], read_only=objects)
+        return Mounts(writable=[self.folder, self._clone.git_dir], read_only=self._clone.borrowed(self._load().objects))
 
     def diff(self, *, limit: int = MAX_DIFF_BYTES) -> Diff:
         """Compare the folder's current files with the base. Changes nothing, so the agent may be running."""
-        with self._present() as (git, base, tree):
+        with present(self._clone, State.read(self._state_file)) as (git, base, tree):
             return compare(git, base, tree, limit)
 
     def new_files(self) -> list[str]:
-        with self._present() as (git, base, tree):
+        with present(self._clone, State.read(self._state_file)) as (git, base, tree):
             return git.records("diff-tree", "-r", "--name-only", "--find-renames", "--diff-filter=A", base, tree)
-
-    @contextmanager
-    def _present(self) -> Iterator[tuple[Git, str, str]]:
-        """Yield a git that has the tree of the current files, the base, and that tree."""
-        state, clone = State.read(self._state_file), self._clone
-        with TemporaryDirectory() as scratch:
-            base, skip = clone.fork(state.base, state.tip), generated.untouched(self.folder, state.generated)
-            if state.own_head:
-                yield clone.source, base, state.tip
-                return
-            files = Snapshot(
-                clone, head=state.tip, scratch=Path(scratch), omit=state.omitted, skip=skip, is_temporary=True
-            )
-            files.apply_filters(saved=state.tip, base=state.base)
-            yield clone.source.using(GIT_OBJECT_DIRECTORY=scratch), base, files.tree()
 
     def _save(self, message: str, author: str, *, advance: bool) -> tuple[Saved, Saver]:
         state, clone = self._load(), self._clone
@@ -451,16 +434,6 @@ class Workspace:
             base = remotes.current_commit(self._source, self._base, online=False, warnings=[])
             linked.adopt(self._clone, git_dir, branch=self.branch, base=base, state_file=self._state_file)
         return State.read(self._state_file)
-
-
-def object_directories(objects: list[Path]) -> list[Path]:
-    """Add those that these borrow from."""
-    for directory in objects:
-        with suppress(FileNotFoundError):
-            lines = (directory / "info/alternates").read_text().splitlines()
-            objects += {(directory / line).resolve() for line in lines} - set(objects)
-    objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
-    return [path for path in objects if path.exists()]
 
 
 def _dispose(aside: Path, *, keep: bool) -> list[str]:
