@@ -122,7 +122,7 @@ async def test_after_a_refused_command_the_check_decides(rig):
     [
         ('[checks]\ncommand = "a"', "list of tables"),
         ('[[checks]]\nname = "a"', "needs a command"),
-        ('[[checks]]\ncheck = "a"', "check cannot be set here, only name"),
+        ('[[checks]]\ncheck = "a"', "check cannot be set here; the settings are name"),
         ('[[checks]]\ncommand = "a"\n[[checks]]\ncommand = "a"', "same name: a"),
         ('[[checks]]\ncommand = "a"\nenvironment = {"A;b" = "c"}', "not the name of a variable"),
         ('[[checks]]\ncommand = "a"\nenvironment = {A = 1}', "table of strings"),

@@ -35,7 +35,7 @@ class Check:
 def parse_checks(tables: Any) -> list[Check]:
     """Raise ValueError with the mistake."""
     if not (isinstance(tables, list) and all(isinstance(each, dict) for each in tables)):
-        raise ValueError("checks must be a list of tables, each begun with [[checks]]")
+        raise ValueError("checks must be a list of tables: [[runner.checks]], or [[checks]] in .postroom.toml")
     if len(tables) > MAX_CHECKS:
         raise ValueError(f"there are more than {MAX_CHECKS} checks")
     checks = [Check(**parse_table(each, {field.name: field.type for field in fields(Check)})) for each in tables]
@@ -49,7 +49,7 @@ def parse_table(table: Mapping[str, Any], types: Mapping[str, Any]) -> dict[str,
     """Return settings for commands, if they have these names and types; raise ValueError."""
     for name, value in table.items():
         if name not in types:
-            raise ValueError(f"{name[:100]} cannot be set here, only {', '.join(types)}")
+            raise ValueError(f"{name[:100]} cannot be set here; the settings are {', '.join(types)}")
         kind = get_origin(types[name])
         if kind is list and not (isinstance(value, list) and all(map(_is_text, value))):
             raise ValueError(f"{name} must be a list of strings")
@@ -61,12 +61,19 @@ def parse_table(table: Mapping[str, Any], types: Mapping[str, Any]) -> dict[str,
         if not (name.isascii() and name.isidentifier()):
             raise ValueError(f"{name[:100]!r} is not the name of a variable")
     check_only(table.get("only", ""))
+    check_command(table.get("check") or table.get("command", ""))
     return {name: check_directory(value) if name == "directory" else value for name, value in table.items()}
 
 
 def check_only(command: str) -> str:
     if command and not FILES.search(command):
         raise ValueError("only needs the placeholder {files}")
+    return command
+
+
+def check_command(command: str) -> str:
+    if FILES.search(command):
+        raise ValueError("{files} is a placeholder of only; a check runs all tests")
     return command
 
 

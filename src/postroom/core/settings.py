@@ -19,7 +19,7 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.checks import Check, check_only, parse_checks
+from postroom.core.checks import Check, check_command, check_only, parse_checks
 from postroom.core.files import check_database_url, expand_path, parse_toml, read_text
 from postroom.core.hosts import Host
 from postroom.core.repository import check_directory
@@ -181,7 +181,7 @@ class Runner(Table):
     """Disk space for idle workspaces and the sandbox's package caches. The longest idle go first."""
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
-    check: str = ""
+    check: Annotated[str, AfterValidator(check_command)] = ""
     """Shell command that must pass before a todo is done, such as `npm test`. `{report}` names its test report."""
     only: Annotated[str, AfterValidator(check_only)] = ""
     """Shell command that runs just the test files `{files}`, for the evidence."""

@@ -56,6 +56,14 @@ def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(begin, tm
     assert any(tmp_path.glob("d/results/*"))
 
 
+def test_a_trial_names_an_only_that_does_not_work(begin):
+    check = f"{sys.executable} -m pytest --junitxml={{report}}"
+    files = SHOP | {"test_cart.py": "import cart\ndef test_total(): pass\n"}
+    files[".postroom.toml"] = f'setup = ""\ncheck = "{check}"\nonly = "pytst {{files}}"'
+    said, _ = begin(files, PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
+    assert "it reports no test for test_cart.py" in " ".join(said.split())
+
+
 def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
     said, _ = begin(SHOP, "--check", "! grep raise cart.py")
     assert ("was not seen to run it" in said, "passes on the base, and fails" in said) == (True, False), said

@@ -4,7 +4,7 @@ from dataclasses import replace
 from posixpath import join
 from typing import get_args
 
-from postroom.core.checks import REPORT
+from postroom.core.checks import REPORT, Check
 from postroom.runners.evidence.changes import is_test
 from postroom.runners.evidence.comparison import Comparison, Seen
 from postroom.runners.evidence.tally import Tally
@@ -56,28 +56,35 @@ def _try_all(steps: TrialSteps, found: list[Commands], *, adds_report: bool) -> 
 
 
 def _with_report(steps: TrialSteps, project: Project, check: str, only: str) -> Project:
-    """Return the settings with the option for a report and with `only`, as far as these work."""
+    """Return the settings with the option for a report, if that works. A test may read the runner's arguments."""
     reporting = replace(project, check=check, only=project.only or only)
-    verifier = steps.verifier(Recipe.of(reporting))
-    [(name, whole)] = verifier.verify(steps.commit).results.items()
+    [result] = steps.verifier(Recipe.of(reporting)).verify(steps.commit).results.values()
+    if not result.report:
+        return reporting if result.step == "setup" else project
+    return (
+        reporting if result.has_passed or steps.verifier(Recipe.of(project)).verify(steps.commit).failures else project
+    )
+
+
+def _find_fault_in_only(steps: TrialSteps, verifier: Verifier, check: Check, whole: CheckResult) -> str:
+    """Run one test file, and return what is wrong."""
     if not whole.report:
-        return reporting if whole.step == "setup" else project
-    if not (whole.has_passed or steps.verifier(Recipe.of(project)).verify(steps.commit).failures):
-        return project  # a test may read the runner's arguments
+        return "it is used only beside a test report"
     tally = Tally(whole.report, {})
     files = sorted({each.file for each in tally.passing} - {each.file for each in tally.failing} - {""})
-    files = files or _list_tests(steps, verifier.recipe)
-    if not (only and files and (whole.has_passed or _compare(name, whole, whole).is_excused)):
-        return reporting
-    [part] = verifier.run(steps.commit, name="one test file", only={name: files[:1]}).results.values()
-    works = part.report and part.report.cases and {each.file for each in part.report.cases} <= {files[0], ""}
-    return reporting if works and (part.has_passed or not whole.has_passed) else replace(reporting, only=project.only)
-
-
-def _list_tests(steps: TrialSteps, recipe: Recipe) -> list[str]:
-    """For a report without files. Those whose own name makes them tests come first."""
-    tests = [each for each in steps.place.tracked if is_test(each, recipe) and covers(recipe.checks[0], each)]
-    return sorted((each for each in tests if each.endswith(("js", "ts"))), key=lambda each: ("test." not in each, each))
+    if not files:  # the report names none, so those whose own name makes them tests come first
+        tests = [each for each in steps.place.tracked if is_test(each, verifier.recipe) and covers(check, each)]
+        files = sorted(
+            (each for each in tests if each.endswith(("js", "ts"))), key=lambda each: ("test." not in each, each)
+        )
+    if not files:
+        return ""
+    [part] = verifier.run(steps.commit, name="one test file", only={check.name: files[:1]}).results.values()
+    if not (part.report and part.report.cases):
+        return f"it reports no test for {files[0]}"
+    if not {each.file for each in part.report.cases} <= {files[0], ""}:
+        return f"it runs more than {files[0]}"
+    return f"it fails for {files[0]}" * (whole.has_passed and not part.has_passed)
 
 
 def _try(steps: TrialSteps, project: Project) -> Outcome:
@@ -101,6 +108,14 @@ def _try(steps: TrialSteps, project: Project) -> Outcome:
         return conclude("red", reason, result.command.tail)
     tallies = [Tally(each.report, {}) for each in found.failures.values() if each.report]
     base = replace(base, old_failures=sorted(name for each in tallies for name in each.names(each.failing)))
+    for each in recipe.checks:
+        if problem := found.results[each.name].report_problem:
+            steps.progress.tell("warning", f"the test report of `{each.name}` is not used: {problem}")
+        if each.only and (fault := _find_fault_in_only(steps, verifier, each, found.results[each.name])):
+            if project.only and not steps.project.only:  # the trial has proposed it
+                base = replace(base, only="")
+            else:
+                steps.progress.tell("warning", f"`only` does not work for `{each.name}`: {fault}")
     return conclude(*_break(steps, verifier, found))
 
 

@@ -77,11 +77,9 @@ class TrialSteps:
         self.git, warnings = Repository(config.repository, **environment.fetch_variables), list[str]()
         self.commit = remotes.current_commit(self.git, config.base, online=config.fetch, warnings=warnings)
         partial.complete(self.git, base=self.commit, tips=[])
-        for each in warnings:
+        self.project, conflicts = combine(config.commands, Project.read(self.git, self.commit))
+        for each in (*warnings, *conflicts):
             progress.tell("warning", each)
-        self.own = Project.read(self.git, self.commit)
-        self.project, _ = combine(config.commands, self.own)
-        """With the runner's settings over the repository's `own`."""
         Recipe.of(self.project).require_directories(self.git, self.commit)
         self.isolation = isolation_for(config)(
             config=config,

@@ -160,7 +160,8 @@ class Verifier:
     def _key(self, commit: str, only: Selection | None) -> str:
         if commit not in self._trees:
             self._trees[commit] = Git(self.shell.isolation.config.repository)("rev-parse", f"{commit}^{{tree}}")
-        return digest(self._trees[commit], self.recipe.entries, only, self.place.is_clean, self._conditions)
+        entries = [each if only else replace(each, only="") for each in self.recipe.entries]
+        return digest(self._trees[commit], entries, only, self.place.is_clean, self._conditions)
 
     @cached_property
     def _conditions(self) -> str:
