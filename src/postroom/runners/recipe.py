@@ -61,6 +61,7 @@ class Recipe:
         return [
             *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards.{place * is_clean}"]
             * bool(commands),
+            *["The project's dependencies are installed."] * bool(self.setups),
             *[f"The project is in {self.directory}/, where you start."] * bool(self.directory),
         ]
 

@@ -165,6 +165,7 @@ def test_the_file_of_a_path():
 
 
 def test_plain():
+    assert plain("#x1B[0m#x1B[91m- 1#x1B[39;49;00m") == "- 1"
     assert (
         plain("\x1b[1;31mred\x1b[0m\r\n10%\r\x1b[K100%\n\x1b]8;;file:a\x07link\x1b]8;;\x07\x1b(B") == "red\n100%\nlink"
     )

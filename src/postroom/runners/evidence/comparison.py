@@ -141,7 +141,8 @@ class Comparison:
     def _verdict(self) -> Finding:
         head, now = self.head.result, self.head.tally
         if head.has_passed or self.is_excused:
-            return self._say("check_passes" if head.has_passed else "check_excused", number=now.passed if now else 0)
+            counts = {"number": now.passed, "skipped": now.skipped} if now else {}
+            return self._say("check_passes" if head.has_passed else "check_excused", (), **counts)
         reason = "" if head.step == "check" else head.reason
         tests = now.names(now.failing | now.unloaded_files) if now else []
         return self._say("check_fails", tests=tests, reason=reason, output=self.head.output)

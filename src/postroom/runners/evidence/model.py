@@ -24,7 +24,10 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
-    "check_excused": ("note", "{check}: {number} test{ns} pass{nes}, and only those fail that fail on {base} too"),
+    "check_excused": (
+        "note",
+        "{check}: {number} test{ns} pass{nes}{skipped}, and only those fail that fail on {base} too",
+    ),
     "base_passes": ("good", "{check} passes on {base}"),
     "base_fails": ("note", "{check} fails on {base}"),
     "flaky": ("warning", "{check} failed and then passed on the same files"),
@@ -67,7 +70,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "review_unobserved": ("note", "The review by a second agent has no result: {reason}"),
 }
 _WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
-    "check_passes": ("good", "{check}: {number} test{ns} pass{nes}"),
+    "check_passes": ("good", "{check}: {number} test{ns} pass{nes}{skipped}"),
     "check_fails": ("failure", "{check} fails in {tests}"),
     "fails_without_fix": ("good", "{tests} fail{s} without the fix"),
     "passes_without_fix": ("warning", "{tests} also pass{es} without the fix"),
@@ -92,6 +95,8 @@ class Finding:
     """The first 50 of the tests concerned, from the test runner's report. Untrusted."""
     number: int = 0
     """How many tests pass, or how many lines are removed."""
+    skipped: int = 0
+    """How many tests a check that passes has skipped."""
     check: str = ""
     """The name of the check concerned, or its command."""
     base: str = ""
@@ -123,6 +128,7 @@ class Finding:
                 "check": literal(self.check) if self.check else "The check" if words[0] == "{" else "the check",
                 "base": literal(self.base) if self.base else "the base",
                 "number": f"{self.number:,}",
+                "skipped": f" ({self.skipped:,} skipped)" * bool(self.skipped),
                 "s": "s" * is_one,
                 "es": "es" * is_one,
                 "is": "is" if is_one else "are",

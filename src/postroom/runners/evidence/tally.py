@@ -25,13 +25,20 @@ class Counts:
     skipped: int = 0
     failing: set[str] = field(default_factory=set)
     """The parameters with which it does not pass."""
+    first: str = ""
     message: str = ""
+    """Those of its first failure."""
     is_ambiguous: bool = False
     """Whether several tests have this name."""
 
     @property
     def bad(self) -> int:
         return self.failed + self.error
+
+    @property
+    def cases(self) -> str:
+        """Name the parameters that `message` is about, and count the other failures."""
+        return self.first + f" and {self.bad - 1} more of its cases" * (self.bad > 1)
 
     @property
     def cannot_load(self) -> bool:
@@ -53,10 +60,12 @@ class Tally:
             counts.is_ambiguous |= (test, case.parameters) in seen
             seen.add((test, case.parameters))
             if case.outcome in ("failed", "error"):
+                if not counts.failing:
+                    counts.first, counts.message = case.parameters, case.message
                 counts.failing.add(case.parameters)
-                counts.message = counts.message or case.message
         self.files = {each.file for each in self.tests}
         self.passed = sum(each.passed for each in self.tests.values())
+        self.skipped = sum(each.skipped for each in self.tests.values())
         self.failing = {test for test, counts in self.tests.items() if counts.bad}
         self.passing = {
             test for test, each in self.tests.items() if each.passed and not (each.bad or each.is_ambiguous)
@@ -80,7 +89,9 @@ class Tally:
     def messages(self, tests: Collection[Test], *, with_unloaded: bool = False) -> str:
         """Return why tests fail, as text for an agent or a reviewer."""
         parts = [f"{each.file or each.function} cannot be loaded\n{each.message}" for each in self.unloaded]
-        parts = parts * with_unloaded + [f"{_full_name(each)}\n{self[each].message}" for each in sorted(tests)]
+        parts = parts * with_unloaded + [
+            f"{_full_name(each)}{self[each].cases}\n{self[each].message}" for each in sorted(tests)
+        ]
         shown, room = list[str](), MAX_MESSAGES
         for part in parts:
             part = part.strip()[: max(MAX_MESSAGES // len(parts), 600)]
@@ -91,7 +102,8 @@ class Tally:
 
 
 def _full_name(test: Test) -> str:
-    return f"{test.file}: {test.function}" if test.file else test.function
+    """Where it can be, this is how the test runner selects it."""
+    return ("::" if test.file.endswith(".py") else " > ").join(filter(None, test))
 
 
 def _find_file(function: str, texts: Mapping[str, str]) -> str:

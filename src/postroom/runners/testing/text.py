@@ -8,7 +8,8 @@ from postroom.core.text import clean, printable
 MAX_NAME = 300
 MAX_MESSAGE = 2000
 
-_ESCAPE = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b\n]*(?:\x07|\x1b\\)|[ -/]*[0-~])")
+_ESCAPE = re.compile(r"#x1B\[[\d;]*m|\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b\n]*(?:\x07|\x1b\\)|[ -/]*[0-~])")
+"""In XML, pytest spells the escape character out."""
 _FOREIGN_FRAME = re.compile(
     r"\s*(at|\u276f) (.*(node_modules/|\bnode:|\(<anonymous>\))|"
     r"(\S*/)?(java|jdk|sun|(worker\.)?org\.(junit|gradle|apache\.maven))\.)"
