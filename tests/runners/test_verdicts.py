@@ -97,7 +97,10 @@ async def test_old_failures_are_excused_and_a_new_one_is_named(rig, begin):
     ]
     run, lines = await begin("echo 'total = 3' > cart.py; sed -i s/9/3/ test_cart.py")
     assert (run.fails_check, lines[1]) == (True, "❌ `test_zero` fails here, and not on `main`")
-    assert ("test_cart.py: test_zero\nassert 3 < 3" in rig.prompts[-1], "\x1b" in rig.prompts[-1]) == (True, False)
+    assert (
+        "test_cart.py::test_zero\nassert 3 < 3" in rig.prompts[-1],
+        "x1B" in rig.prompts[-1] or "\x1b" in rig.prompts[-1],
+    ) == (True, False)
     run, _ = await begin(FIX, command=f"{PYTEST} && true")
     assert (run.outcome, run.fails_check) == ("failed", True)
 
@@ -112,6 +115,7 @@ async def test_removed_assertions_and_a_skipped_test_are_named_and_the_agent_is_
     sh(rig.shop, add_test("test_tax", "pass") + "git commit -qam tax")
     script = "sed -i -e '/< 9/d' -e 's/^def test_tax/@__import__(\"pytest\").mark.skip\\n&/' test_cart.py\n"
     run, lines = await begin(FIX + script + add_test("test_total", "assert cart.total == 2"))
+    assert lines[0] == "✅ `tests`: 2 tests pass (1 skipped)"
     assert "⚠️ `test_tax` passed on `main`, and is now skipped" in lines
     assert "⚠️ Removes or changes 1 line of existing tests (`test_cart.py`)" in lines
     assert (run.rounds, "test_tax passed on main" in rig.prompts[1]) == (2, True)
@@ -153,3 +157,11 @@ async def test_a_formatters_edits_become_a_commit_and_copies_are_there(rig, begi
 async def test_without_its_report_the_exit_code_decides(begin, command, reason):
     run, lines = await begin(FIX, command=command)
     assert (run.outcome, lines[0], lines[1].endswith(f"`{reason}`")) == ("done", "✅ `tests` passes", True)
+
+
+async def test_a_wrapper_gets_the_check_workspace_its_report_and_a_home_of_its_own(begin):
+    require("bwrap")
+    wrapper = ["bwrap", "--ro-bind", "/", "/", "--dev-bind", "/dev", "/dev", "--setenv HOME {state}"]
+    wrapper += ["--bind {state} {state}", "--bind {writable} {writable}", "--chdir", "{workspace}"]
+    run, lines = await begin(f"{FIX}touch ~/mine", command=f"test ! -e ~/mine && {PYTEST}", wrapper=wrapper)
+    assert lines[0] == "✅ `tests`: 1 test passes", run.note

@@ -199,6 +199,18 @@ async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
 
 
 @one_forge
+async def test_nothing_stays_of_the_checks_of_a_forks_code(project, hosted):
+    data, subject = project.post.settings.data, f"github:{hosted.name}#{hosted.open_fork_pull('theirs').number}"
+    await project.configure(runner={"evidence": True, "clean_check": True})
+    await project.work("touch a", subject=subject, facts={"labels": []})
+    assert "in a clean checkout" in hosted.pulls()[-1].body
+    assert [*data.glob("results/*"), *data.glob("checks/*/*/*/checkout")] == []
+    await project.work("touch b")
+    assert any(data.glob("results/*"))
+    assert any(data.glob("checks/*/*/*/checkout"))
+
+
+@one_forge
 async def test_work_on_a_persons_branch_is_compared_with_that_branch(project, hosted):
     hosted.commit("main", {"cart": "1", "test_cart.sh": "grep 1 cart"})
     head = hosted.commit("tidy", {"cart": "2"})
