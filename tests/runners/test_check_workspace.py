@@ -106,13 +106,16 @@ def test_setup_starts_from_empty_when_a_manifest_changes(slot):
 def test_a_setup_that_builds_follows_the_sources_that_it_reads(slot):
     setup = "git status -s; cp -r src out"
     slot.check(":", setup)
-    assert (slot.check("cat out/code", setup, change="echo new > cart; mkdir t; touch t/a"), slot.setups) == (
-        "src/code",
-        1,
-    )
+    assert (slot.check("cat out/code", setup, change="echo new > cart; touch new.py"), slot.setups) == ("src/code", 1)
     assert slot.check("cat out/code", setup, change="echo new > src/code") == "new"
     assert slot.check("ls out | xargs", setup, change="touch src/more") == "code more"
     assert slot.check("ls out", setup, change="rm src/code") == "more"
+
+
+def test_a_setup_that_looks_for_packages_follows_the_folders(slot):
+    setup = 'test "$(echo */)" = src/'
+    slot.check(":", setup)
+    assert slot.check("echo fine", setup, change="mkdir other; touch other/code") == "setup failed: "
 
 
 def test_without_access_times_every_change_affects_setup():

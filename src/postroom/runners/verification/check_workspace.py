@@ -41,7 +41,7 @@ class _State:
     files: Inventory = field(default_factory=dict)
     home: Inventory = field(default_factory=dict)
     read: list[str] | None = None
-    """The tracked files that setup has read, if that is known."""
+    """The tracked files and folders that setup has read, if that is known."""
     written: list[str] = field(default_factory=list)
     """Those that it has changed."""
 
@@ -134,10 +134,10 @@ class CheckWorkspace:
         state, old, new = self._state, self._list(self._state.commit), self._list(commit)
         changes = {} if commit == state.commit else self._source.changes("diff-tree", "-r", state.commit, commit)
         command = "\n".join(each.setup for each in recipe.setups)
-        if command and affects_setup(changes, read=state.read, command=command):
+        old_folders, new_folders = inventory.parents(old), inventory.parents(new)
+        if command and affects_setup(changes, folders=old_folders ^ new_folders, read=state.read, command=command):
             return False
         lost = inventory.sweep(self._root, state.files, caches.in_checkout(old))
-        old_folders, new_folders = inventory.parents(old), inventory.parents(new)
         own, touched = (old | old_folders).difference(state.written), lost | changes.keys()
         if (
             inventory.sweep(self._home, state.home, caches.IN_HOME)

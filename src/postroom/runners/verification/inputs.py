@@ -9,42 +9,51 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
+from postroom.runners.verification.inventory import parents
 from postroom.runners.workspaces.setups import is_input, is_manifest
 
 _CLOCK_TICK_S = 0.02
 
 
 class Reads:
-    """Watches the files of a fresh checkout, from the moment it is made."""
+    """Watches the files of a fresh checkout and their folders, from the moment it is made."""
 
     def __init__(self, root: Path, paths: Collection[str], *, probe: Path) -> None:
         """`probe` is a file that has just been written, on the same file system."""
         self._root = root
-        self._before = {path: _unread(root / path) for path in paths}
+        watched = [*paths, *map(_as_folder, {"", *parents(paths)})]
+        self._before = {path: _unread(root / path) for path in watched}
         probed_at = _unread(probe)
         time.sleep(_CLOCK_TICK_S)
         probe.read_bytes()
         self._is_recorded = probe.stat().st_atime_ns != probed_at
 
     def finish(self) -> list[str] | None:
-        """Return the files that were read, or None if the file system does not tell."""
+        """Return the files and folders that were read, or None if the file system does not tell."""
         if not self._is_recorded:
             return None
         return [path for path, before in self._before.items() if _read_at(self._root / path) != before]
 
 
-def affects_setup(changes: Mapping[str, str], *, read: Collection[str] | None, command: str) -> bool:
+def affects_setup(
+    changes: Mapping[str, str], *, folders: Collection[str] = (), read: Collection[str] | None, command: str
+) -> bool:
     """Whether changes, as git's status letters by path, may change what a setup makes.
 
     A new file counts if setup has read its kind: a source in the same top folder or, in the root, with its suffix.
+    The `folders` that come or go count if it has listed their parent, as when it looks for packages.
     """
     if read is None:
         return bool(changes)
-    read, kinds = set(read), {_kind(path) for path in read if not is_manifest(path)}
-    return any(
+    read, kinds = set(read), {_kind(path) for path in read if not (is_manifest(path) or path.endswith("/"))}
+    return any(_as_folder(each.rpartition("/")[0]) in read for each in folders) or any(
         path in read or is_input(path, command) or (status == "A" and _kind(path) in kinds)
         for path, status in changes.items()
     )
+
+
+def _as_folder(path: str) -> str:
+    return f"{path or '.'}/"
 
 
 def _kind(path: str) -> str:
