@@ -51,7 +51,7 @@ async def test_further_issues_wait_for_a_merge_and_the_totals_outlive_the_todos(
     assert [total[name] for name in ("program", "merged", "closed", "cost_per_merge_usd")] == ["claude", 1, 1, 0.5]
     assert {each["state"] for each in page["issues"] + rest["issues"]} == {"merged", "the pull request was closed"}
     issue = await anna.request("GET", f"/v1/issues/{quote(first['name'].upper())}")
-    assert (issue["title"], issue["evidence"][0]["kind"], len(issue["rounds"])) == ("Fix the cart", "base_passes", 1)
+    assert (issue["title"], issue["evidence"][1]["kind"], len(issue["rounds"])) == ("Fix the cart", "base_passes", 1)
 
 
 @sqlite

@@ -203,7 +203,7 @@ async def test_a_reviewer_reads_the_change_and_cannot_complete_the_todo(site):
     author = {"program": "sh", "arguments": ["-c", "echo full > cart"]}
     async with site.serving(reviewer=site.program, **author):
         todo, run = await site.work()
-    assert (todo["state"], run["rounds"], run["evidence"][0]["output"]) == ("done", 2, "- Name the cart better")
+    assert (todo["state"], run["rounds"], run["evidence"][-1]["output"]) == ("done", 2, "- Name the cart better")
     assert ("+full" in site.heard("user"), "complete" in str(site.model.tools)) == (True, False)
 
 
