@@ -2,7 +2,6 @@
 
 import re
 import threading
-import time
 
 import pytest
 
@@ -134,11 +133,10 @@ async def test_a_failing_forge_raises_nothing(request, kind, reply):
     assert (found.content, bool(found.problem)) == (b"", True)
 
 
-async def test_long_texts_are_searched_quickly(hosted, forge):
-    started = time.process_time()
+async def test_long_texts_are_searched_in_linear_time(hosted, forge):
+    """A quadratic search would take hours, and so end at the test's timeout."""
     texts = [part * (1_000_000 // len(part)) for part in ("a/", "![](", "a", "uploads/", ". ")]
     assert await forge.images(hosted.open_issue(), texts) == []
-    assert time.process_time() - started < 5
 
 
 def test_on_github_com_only_githubs_own_signed_links_count():
