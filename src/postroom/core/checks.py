@@ -1,4 +1,4 @@
-"""One check of a project. The settings file and a repository's `.postroom.toml` both list them."""
+"""A project's checks, their services and its preview. The settings file and `.postroom.toml` both have them."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -10,6 +10,30 @@ from postroom.core.repository import check_directory
 REPORT, FILES = (re.compile(rf"(?<!\$)\{{{name}\}}") for name in ("report", "files"))
 """The placeholders in commands. After a dollar sign, they are the shell's variables."""
 MAX_CHECKS = 50
+MAX_SERVICES = 10
+SERVICE_PORTS = {"postgresql": 5432, "redis": 6379, "mysql": 3306}
+"""The services that Postroom knows how to start, with their usual ports."""
+TOOLS = ("python", "node")
+VERSION = re.compile(r"\d{1,3}(\.\d{1,3})?")
+_HOST = re.compile(r"(\w[\w.-]{0,99})?", re.ASCII)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Service:
+    name: str = ""
+    """`postgresql`, `redis` or `mysql`. With a `command`, any name."""
+    command: str = ""
+    """Shell command that runs any other server in the foreground."""
+    port: int = 0
+    """Port on the sandbox's own loopback. By default, the usual one."""
+    host: str = ""
+    """A further host name that leads to it, such as `db`."""
+    user: str = ""
+    """Account with all rights, besides the server's usual one."""
+    password: str = ""
+    """Password of that account."""
+    database: str = ""
+    """Empty database to create."""
 
 
 @dataclass(kw_only=True)
@@ -30,6 +54,20 @@ class Check:
     """Patterns for its test files, relative to `directory`. By default, the usual names."""
     environment: dict[str, str] = field(default_factory=dict)
     """Extra environment variables for its commands."""
+    tools: dict[str, str] = field(default_factory=dict)
+    """Installed versions of `python` and `node` to use, such as `{ python = "3.12" }`."""
+    services: list[Service] = field(default_factory=list)
+    """Servers that start empty before `prepare`, in the sandbox: names, or tables."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Preview:
+    command: str = ""
+    """Shell command that serves the application, such as `npm run dev`."""
+    port: int = 0
+    """Port on which it listens."""
+    directory: str = ""
+    """Subfolder of the repository in which the command starts."""
 
 
 def parse_checks(tables: Any) -> list[Check]:
@@ -38,11 +76,61 @@ def parse_checks(tables: Any) -> list[Check]:
         raise ValueError("checks must be a list of tables: [[runner.checks]], or [[checks]] in .postroom.toml")
     if len(tables) > MAX_CHECKS:
         raise ValueError(f"there are more than {MAX_CHECKS} checks")
-    checks = [Check(**parse_table(each, {field.name: field.type for field in fields(Check)})) for each in tables]
+    checks = [_parse_check(each) for each in tables]
     if not all(each.command.strip() for each in checks):
         raise ValueError("each check needs a command")
     _refuse_repeats([each.name or each.command for each in checks])
     return checks
+
+
+def parse_preview(table: Any) -> Preview:
+    """Raise ValueError with the mistake."""
+    preview = Preview(**parse_table(table, _types(Preview))) if isinstance(table, dict) else Preview()
+    if not (preview.command.strip() and preview.port):
+        raise ValueError('preview needs a command and a port: preview = { command = "npm run dev", port = 5173 }')
+    return preview
+
+
+def _parse_check(table: Mapping[str, Any]) -> Check:
+    values = parse_table(table, _types(Check) | {"services": None})
+    for name, version in values.get("tools", {}).items():
+        if name not in TOOLS or not VERSION.fullmatch(version):
+            raise ValueError('tools names versions of python and node, such as { python = "3.12", node = "22" }')
+    return Check(**values | {"services": _parse_services(values.get("services", []))})
+
+
+def _parse_services(entries: Any) -> list[Service]:
+    if not (isinstance(entries, list) and all(isinstance(each, str | dict) for each in entries)):
+        raise ValueError('services must be a list, such as ["postgresql", { command = "memcached", port = 11211 }]')
+    if len(entries) > MAX_SERVICES:
+        raise ValueError(f"a check has more than {MAX_SERVICES} services")
+    tables = ({"name": each} if isinstance(each, str) else each for each in entries)
+    services = [Service(**parse_table(each, _types(Service))) for each in tables]
+    for each in services:
+        if not (each.port if each.command.strip() else each.name in SERVICE_PORTS):
+            raise ValueError(f"a service is one of {', '.join(SERVICE_PORTS)}, or has a command and a port")
+        if not _HOST.fullmatch(each.host):
+            raise ValueError(f"{each.host[:100]!r} is not a host name")
+    ports = [port_of(each) for each in services]
+    if repeated := [each for each in ports if ports.count(each) > 1]:
+        raise ValueError(f"two services of a check have the port {repeated[0]}")
+    return services
+
+
+def port_of(service: Service) -> int:
+    return service.port or SERVICE_PORTS[service.name]
+
+
+def as_table(value: Check | Service | Preview) -> dict[str, Any]:
+    """Return settings as a person would write them, without the defaults."""
+    table = {name: each for name, each in vars(value).items() if each}
+    if services := [as_table(each) for each in table.get("services", ())]:
+        table["services"] = [each["name"] if each.keys() == {"name"} else each for each in services]
+    return table
+
+
+def _types(kind: type) -> dict[str, Any]:
+    return {each.name: each.type for each in fields(kind)}
 
 
 def parse_table(table: Mapping[str, Any], types: Mapping[str, Any]) -> dict[str, Any]:
@@ -57,6 +145,8 @@ def parse_table(table: Mapping[str, Any], types: Mapping[str, Any]) -> dict[str,
             raise ValueError(f"{name} must be a table of strings")
         if types[name] is str and not _is_text(value):
             raise ValueError(f"{name} must be a string")
+        if types[name] is int and not (type(value) is int and (value == 0 or 1024 <= value <= 65535)):
+            raise ValueError(f"{name} must be a number from 1024 to 65535")
     for name in table.get("environment", ()):
         if not (name.isascii() and name.isidentifier()):
             raise ValueError(f"{name[:100]!r} is not the name of a variable")

@@ -19,7 +19,7 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.checks import Check, check_command, check_only, parse_checks
+from postroom.core.checks import Check, Preview, check_command, check_only, parse_checks, parse_preview
 from postroom.core.files import check_database_url, expand_path, parse_toml, read_text
 from postroom.core.hosts import Host
 from postroom.core.repository import check_directory
@@ -187,6 +187,10 @@ class Runner(Table):
     """Shell command that runs just the test files `{files}`, for the evidence."""
     checks: Annotated[list[Check], BeforeValidator(parse_checks)] = []
     """Several checks, instead of `check` or after it."""
+    unchecked: list[str] = []
+    """Folders, or patterns such as `*.js`, that no check tests. A pull request that changes them says so."""
+    preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
+    """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     clean_check: bool = False
     """Whether checks run in a clean checkout of the commit, which no agent enters, instead of the agent's workspace."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3

@@ -5,14 +5,23 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Self
 
-from postroom.core.checks import Check, parse_checks, parse_table
+from postroom.core.checks import Check, Preview, parse_checks, parse_preview, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
 from postroom.runners.workspaces.git import Git
 
 FILE = ".postroom.toml"
 MAX_BYTES = 64 * 1024
 _FENCE = re.compile(r"\A\s*?```\w*$|^```\s*\Z", re.MULTILINE)
-COMMAND_SETTINGS = {"setup": str, "check": str, "only": str, "directory": str, "tests": list[str], "checks": None}
+COMMAND_SETTINGS = {
+    "setup": str,
+    "check": str,
+    "only": str,
+    "directory": str,
+    "tests": list[str],
+    "checks": None,
+    "unchecked": list[str],
+    "preview": None,
+}
 """What both a runner and the file can set."""
 
 
@@ -28,6 +37,8 @@ class Project:
     check: str | None = None
     only: str | None = None
     checks: list[Check] | None = None
+    unchecked: list[str] | None = None
+    preview: Preview | None = None
     directory: str | None = None
     instructions: str | None = None
     tests: list[str] | None = None
@@ -56,4 +67,5 @@ class Project:
     def of(cls, table: Mapping[str, Any]) -> Self:
         """Raise ValueError."""
         values = parse_table(table, COMMAND_SETTINGS | {"instructions": str})
-        return cls(**values | ({"checks": parse_checks(values["checks"])} if "checks" in values else {}))
+        parsers = {"checks": parse_checks, "preview": parse_preview}
+        return cls(**values | {name: parse(values[name]) for name, parse in parsers.items() if name in values})

@@ -1,16 +1,27 @@
 """A project's setup and checks as one value, for runs, the trial and the keys of stored results."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any, Self
 
-from postroom.core.checks import Check
+from postroom.core.checks import Check, Preview, Service, port_of
 from postroom.runners.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
 from postroom.runners.testing.commands import without_report
 from postroom.runners.workspaces.git import Git
 
-_THE_CHECK = {"check", "only", "checks"}
+_THE_CHECK = {"check", "only", "checks", "unchecked"}
 """These belong together, so a runner that names its check takes none of them from the repository."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Needs:
+    """What a command gets besides its workspace."""
+
+    environment: Mapping[str, str] = field(default_factory=dict)
+    tools: Mapping[str, str] = field(default_factory=dict)
+    services: Sequence[Service] = ()
+    prepare: Sequence[Check] = ()
+    """The checks whose `prepare` runs between the start of the services and the command."""
 
 
 @dataclass(frozen=True)
@@ -19,6 +30,8 @@ class Recipe:
     """Each has a name. The first may have no command, only a setup or the patterns for tests."""
     directory: str = ""
     """Where the agent starts."""
+    unchecked: Sequence[str] = ()
+    preview: Preview | None = None
 
     @classmethod
     def of(cls, project: Project) -> Self:
@@ -32,7 +45,7 @@ class Recipe:
         )
         entries = [first] * bool(first.setup or first.command or first.tests) + (project.checks or [])
         named = [replace(each, name=each.name or without_report(each.command)) for each in entries]
-        return cls(named, first.directory)
+        return cls(named, first.directory, project.unchecked or (), project.preview)
 
     @property
     def checks(self) -> list[Check]:
@@ -43,6 +56,17 @@ class Recipe:
         """The distinct setups, each without the rest of its entry."""
         found = [setup_of(each) for each in self.entries if each.setup]
         return [each for number, each in enumerate(found) if each not in found[:number]]
+
+    @property
+    def needs(self) -> Needs:
+        """Those of an agent's turn and of the preview: what any check has. Where two differ, the first wins."""
+        entries = self.entries[::-1]
+        return Needs(
+            environment={name: value for each in entries for name, value in each.environment.items()},
+            tools={name: version for each in entries for name, version in each.tools.items()},
+            services=[*{port_of(service): service for each in entries for service in each.services}.values()],
+            prepare=[each for each in self.entries if each.services and each.prepare],
+        )
 
     @property
     def summary(self) -> str:
@@ -73,7 +97,7 @@ class Recipe:
 
 
 def setup_of(check: Check) -> Check:
-    return Check(directory=check.directory, setup=check.setup, environment=check.environment)
+    return Check(directory=check.directory, setup=check.setup, environment=check.environment, tools=check.tools)
 
 
 def covers(check: Check, path: str) -> bool:

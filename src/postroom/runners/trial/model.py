@@ -4,12 +4,15 @@ import json
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, Self
 
 from postroom.runners.job import RunnerConfig
 
-Verdict = Literal["proved", "unproved", "red", "blind", "no_setup", "no_check", "impossible"]
-"""Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that."""
+Verdict = Literal["proved", "unproved", "partial", "red", "blind", "no_setup", "no_check", "impossible"]
+"""Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that.
+
+A trial is `partial` if some parts pass and others do not.
+"""
 
 
 class Commands(NamedTuple):
@@ -30,6 +33,37 @@ class Request:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Result:
+    """What a trial has found for one part of the project, or for one check that the user has written."""
+
+    name: str
+    """Such as `backend`. Empty for a project's only part."""
+    verdict: Verdict
+    command: str = ""
+    """As a person would type it."""
+    reason: str = ""
+    """What is wrong, as a clause."""
+    remedy: str = ""
+    """How to mend it, as a sentence, if that is known."""
+    output: str = ""
+    """The end of the failed command's output."""
+    origin: str = ""
+    """The CI file that the commands come from, if any."""
+    uses: list[str] = field(default_factory=list)
+    """Its tools and services, such as `Python 3.12` and `postgresql`."""
+    tests: int = 0
+    """How many pass, if a report says so."""
+    old_failures: list[str] = field(default_factory=list)
+    """The tests that fail on the base. They do not keep a check from being proved."""
+    linters: list[str] = field(default_factory=list)
+    """The commands of its further checks, which pass."""
+
+    @property
+    def has_passed(self) -> bool:
+        return self.verdict in ("proved", "unproved")
+
+
+@dataclass(frozen=True, kw_only=True)
 class Outcome:
     verdict: Verdict
     reason: str = ""
@@ -38,16 +72,28 @@ class Outcome:
     setup: str = ""
     check: str = ""
     only: str = ""
+    checks: list[dict[str, Any]] = field(default_factory=list)
+    """If the search has found more than the three settings above can say: the setting that replaces them."""
+    unchecked: list[str] = field(default_factory=list)
+    preview: dict[str, Any] | None = None
+    """One that the search has proposed and proved."""
+    results: list[Result] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    """Sentences that the user should read, such as what was not understood in a workflow."""
     old_failures: list[str] = field(default_factory=list)
-    """The tests that fail on the base. They do not keep a check from being proved."""
     from_project: list[str] = field(default_factory=list)
     """The settings that `.postroom.toml` has supplied."""
     reached: list[str] = field(default_factory=list)
     refused: list[str] = field(default_factory=list)
 
+    @classmethod
+    def from_json(cls, values: dict[str, Any]) -> Self:
+        return cls(**values | {"results": [Result(**each) for each in values["results"]]})
+
     @property
     def has_passed(self) -> bool:
-        return self.verdict in ("proved", "unproved")
+        """Whether there are checks to work with."""
+        return self.verdict in ("proved", "unproved", "partial")
 
 
 class Failure:
@@ -58,7 +104,7 @@ class Failure:
 
     def store(self, outcome: Outcome, written: Commands) -> None:
         """`written` are the commands in the runner's settings."""
-        if outcome.has_passed or outcome.verdict == "no_check":
+        if outcome.verdict in ("proved", "unproved", "no_check"):
             self._file.unlink(missing_ok=True)
         else:
             self._file.parent.mkdir(parents=True, exist_ok=True)
@@ -69,8 +115,8 @@ class Failure:
         return reason if commands == written else None
 
     def settle(self) -> None:
-        """A run has passed the check. That does not mend a check that cannot fail."""
-        if self._read()[1] not in (None, "blind"):
+        """A run has passed the check. That mends neither a check that cannot fail, nor a part without one."""
+        if self._read()[1] not in (None, "blind", "partial"):
             self._file.unlink(missing_ok=True)
 
     def _read(self) -> tuple[Commands | None, Verdict | None, str | None]:

@@ -24,9 +24,17 @@ CLEANUP_TIMEOUT_S = 120
 
 
 def run_trial(
-    request: Request, environment: Environment, *, tell: Callable[[str, str], None], failed: Outcome | None = None
+    request: Request,
+    environment: Environment,
+    *,
+    tell: Callable[[str, str], None],
+    ask: Callable[[str], bool] = lambda _: False,
+    failed: Outcome | None = None,
 ) -> Outcome:
-    """`tell` gets the progress: `step`, `output`, `result` or `warning`, with a line of text."""
+    """`tell` gets the progress: `part`, `step`, `output`, `result` or `warning`, with a line of text.
+
+    `ask` gets the commands from CI that would run outside a sandbox, and returns whether the user allows that.
+    """
     command, pipe = [sys.executable, "-P", "-m", __name__], subprocess.PIPE
     process = subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True, start_new_session=True)
     assert process.stdin
@@ -39,8 +47,11 @@ def run_trial(
         )
         for kind, content in map(json.loads, process.stdout):
             if kind == "outcome":
-                return Outcome(**content)
-            tell(kind, content)
+                return Outcome.from_json(content)
+            if kind == "question":
+                print(json.dumps(ask(content)), file=process.stdin, flush=True)
+            else:
+                tell(kind, content)
         return Outcome(verdict="impossible", reason="the trial's process was ended")
     finally:
         process.communicate(timeout=CLEANUP_TIMEOUT_S)  # this closes its input, which ends a running command
@@ -61,10 +72,10 @@ def main() -> None:
                 request,
                 Environment(**environment),
                 scratch=Path(scratch),
-                progress=Progress(_tell),
+                progress=Progress(_tell, _ask),
                 interruption=_find_interruption,
             )
-            outcome = search(steps, failed=failed and Outcome(**failed))
+            outcome = search(steps, failed=failed and Outcome.from_json(failed))
             if outcome.has_passed:
                 steps.results.copy_to(Results(data))
         except (OSError, ValueError) as error:
@@ -80,6 +91,11 @@ def _tell(kind: str, content: Any) -> None:
         line = f"{json.dumps([kind, content])}\n".encode()
         while line:
             line = line[os.write(1, line) :]
+
+
+def _ask(commands: str) -> bool:
+    _tell("question", commands)
+    return sys.stdin.readline().strip() == "true"
 
 
 def _find_interruption() -> str | None:

@@ -39,8 +39,8 @@ The last guess failed: {reason}
 class Progress(Log):
     """Passes a trial's progress on."""
 
-    def __init__(self, tell: Callable[[str, str], None]) -> None:
-        self.tell = tell
+    def __init__(self, tell: Callable[[str, str], None], ask: Callable[[str], bool]) -> None:
+        self.tell, self.ask = tell, ask
         self.has_seen_sign = False
         """Whether some output has shown that a broken file was run."""
         self.refused: set[str] = set()
