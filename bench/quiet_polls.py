@@ -10,8 +10,8 @@ from pathlib import Path
 import tomlkit
 
 import report
-from postroom.cli.onboarding.plan import POLL_INTERVAL_S
 from postroom.issues.service import SWEEP_S
+from postroom.onboarding.plan import POLL_INTERVAL_S
 from processes import client, serve
 from standins.forges.github import GitHubServer
 

@@ -8,7 +8,7 @@ import time
 import pytest
 
 from issues.publishing.project import STATUS_MARKER
-from postroom.cli.onboarding.credentials import VARIABLES
+from postroom.onboarding.credentials import VARIABLES
 from processes import client, serve, until
 from runners.test_real_mail import PNG
 from runners.test_real_programs import LEASE

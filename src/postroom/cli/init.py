@@ -9,12 +9,6 @@ from pathlib import Path
 import click
 
 from postroom.cli import output, service, service_environment
-from postroom.cli.onboarding import accounts, audience, boundary, credentials, forks, programs
-from postroom.cli.onboarding.checkout import Checkout
-from postroom.cli.onboarding.credentials import Credential
-from postroom.cli.onboarding.dialog import confirm, say
-from postroom.cli.onboarding.plan import KINDS, Plan
-from postroom.cli.onboarding.workplace import Workplace
 from postroom.cli.serve import load_settings
 from postroom.core.files import expand_path
 from postroom.core.request import call
@@ -23,6 +17,12 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomErro
 from postroom.forges.connect import FORGES, connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Access, ForgeKind, Location
+from postroom.onboarding import accounts, audience, boundary, credentials, forks, programs
+from postroom.onboarding.checkout import Checkout
+from postroom.onboarding.credentials import Credential
+from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.plan import KINDS, Plan
+from postroom.onboarding.workplace import Workplace
 from postroom.runners.lineup import tried_commands, variants
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.trial.model import Commands, Failure, Outcome

@@ -7,12 +7,12 @@ import subprocess
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.cli.onboarding import document, plan, proof
-from postroom.cli.onboarding.dialog import say
 from postroom.cli.serve import load_settings
 from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
+from postroom.onboarding import document, plan, proof
+from postroom.onboarding.dialog import say
 from postroom.runners.job import folders_of
 from postroom.runners.lineup import name_of, program_of, tried_commands, variants
 from postroom.runners.programs.acp.rules import rules_for

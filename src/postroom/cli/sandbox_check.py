@@ -7,9 +7,9 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.cli.onboarding import boundary
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
+from postroom.onboarding import boundary
 from postroom.runners.lineup import config_of
 from postroom.runners.sandbox.boundary import Sandbox
 from postroom.runners.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle

@@ -104,7 +104,7 @@ def _describe_service(command: list[str], environment: dict[str, str]) -> str:
 
 def _confirm_keys(settings: "Settings", carried: dict[str, str], *, named: Sequence[str]) -> None:
     """Leave out each API key that would replace a subscription, unless a person wants it."""
-    from postroom.cli.onboarding import accounts, dialog
+    from postroom.onboarding import accounts, dialog
 
     keys = {
         each.variable: (program, each)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.cli.onboarding.commands import guess
+from postroom.onboarding.commands import guess
 
 NODE = '{"scripts": {"test": "vitest"}}'
 

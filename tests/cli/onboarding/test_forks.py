@@ -4,7 +4,7 @@ import tomllib
 
 import pytest
 
-from postroom.cli.onboarding.credentials import VARIABLES
+from postroom.onboarding.credentials import VARIABLES
 from processes import serve, until
 from standins.forges.driver import git
 

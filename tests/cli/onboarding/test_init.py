@@ -8,7 +8,7 @@ import tomllib
 
 import pytest
 
-from postroom.cli.onboarding.credentials import VARIABLES
+from postroom.onboarding.credentials import VARIABLES
 from processes import client, serve, until
 from standins.forges.driver import git
 

@@ -6,9 +6,9 @@ import tomllib
 
 import pytest
 
-from postroom.cli.onboarding import programs
-from postroom.cli.onboarding.plan import Plan
 from postroom.forges.model import Location
+from postroom.onboarding import programs
+from postroom.onboarding.plan import Plan
 from processes import serve
 
 FLAGS = ("--yes", "--no-trial", "--no-service", "--no-sandbox", "--check", "make test")

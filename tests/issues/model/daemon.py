@@ -10,8 +10,8 @@ import psutil
 import psycopg
 import tomlkit
 
-from postroom.cli.onboarding.plan import NEWER_FOR_SOURCE
 from postroom.core.address import ADMIN_TOKEN, SOCKET
+from postroom.onboarding.plan import NEWER_FOR_SOURCE
 from standins.forges.driver import git
 from standins.forges.gitea import write_key
 

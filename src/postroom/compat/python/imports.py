@@ -13,7 +13,6 @@ from typing import Any
 
 REGROUPED = {
     ("", "agents"): "delivery messages",
-    ("", "cli"): "onboarding",
     ("", "core"): "auth caller db fields files formats ids machine metrics money plan_file process repository settings "
     "text",
     ("", "issues"): "feedback publishing",
@@ -30,6 +29,7 @@ REGROUPED = {
 MOVED_MODULES = {
     **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},
     "cli.connect": "core.request",
+    "cli.onboarding": "onboarding",
     "compat.cli": "cli.v0_1",
     "edges": "core.http",
     "library": "client",
@@ -109,7 +109,7 @@ MOVED_NAMES = {
     "queue.todos.service": {"queue.todos.search": "PAGE"},
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
     # 0.3
-    "cli.onboarding.commands": {"runners.trial.candidates": "CHECKS NODE_INSTALLS"},
+    "onboarding.commands": {"runners.trial.candidates": "CHECKS NODE_INSTALLS"},
     "core.http.mcp": {"compat.python.mcp": "mount"},
     "runners.programs.claude_rules": {"compat.python.runners": "repository_rules"},
     "runners.workspaces.generated": {"compat.python.runners": "find_unstaged"},

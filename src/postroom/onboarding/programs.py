@@ -4,10 +4,10 @@ import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.cli.onboarding import accounts
-from postroom.cli.onboarding.dialog import confirm, say
-from postroom.cli.onboarding.plan import Plan, find_program
 from postroom.core.settings import Fallback
+from postroom.onboarding import accounts
+from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.plan import Plan, find_program
 from postroom.runners.lineup import name_of, variants
 from postroom.runners.programs import KNOWN
 

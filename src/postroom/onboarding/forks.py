@@ -7,14 +7,14 @@ from urllib.parse import urlsplit
 
 import click
 
-from postroom.cli.onboarding.checkout import Checkout
-from postroom.cli.onboarding.credentials import Credential
-from postroom.cli.onboarding.plan import Plan
 from postroom.errors import Conflict, PostroomError
 from postroom.forges.connect import connect, locate, parse_remote
 from postroom.forges.errors import Denied, ForgeError, Missing, Moved, UnknownForge
 from postroom.forges.forge import Forge
 from postroom.forges.model import Access, Location, Repository
+from postroom.onboarding.checkout import Checkout
+from postroom.onboarding.credentials import Credential
+from postroom.onboarding.plan import Plan
 from postroom.runners.workspaces import git, remotes
 
 

@@ -9,16 +9,16 @@ from itertools import chain, count
 from pathlib import Path
 from typing import Any
 
-from postroom.cli.onboarding import document
-from postroom.cli.onboarding.checkout import Checkout
-from postroom.cli.onboarding.commands import Commands
-from postroom.cli.onboarding.credentials import Credential, resolve
 from postroom.core import settings
 from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
 from postroom.forges.connect import connect, locate
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import ForgeKind, Location
+from postroom.onboarding import document
+from postroom.onboarding.checkout import Checkout
+from postroom.onboarding.commands import Commands
+from postroom.onboarding.credentials import Credential, resolve
 from postroom.runners.lineup import program_of, variants
 from postroom.runners.programs import KNOWN, Program, program_for
 from postroom.runners.testing.commands import without_report

@@ -2,10 +2,10 @@
 
 import click
 
-from postroom.cli.onboarding.dialog import say
-from postroom.cli.onboarding.plan import Plan
 from postroom.errors import Invalid
 from postroom.forges.accounts import has_bot_name
+from postroom.onboarding.dialog import say
+from postroom.onboarding.plan import Plan
 
 
 def check_target(url: str) -> str:

@@ -8,8 +8,8 @@ from typing import Literal
 import click
 
 from postroom.cli import output
-from postroom.cli.onboarding.dialog import say
 from postroom.core.settings import Runner, Settings, read
+from postroom.onboarding.dialog import say
 from postroom.runners.environment import Secrets
 from postroom.runners.lineup import config_of, variants
 from postroom.runners.supervision.shell import describe_refusal

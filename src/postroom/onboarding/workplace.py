@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from functools import partial
 from shutil import which
 
-from postroom.cli.onboarding import boundary, commands, proof
-from postroom.cli.onboarding.dialog import confirm, say
-from postroom.cli.onboarding.plan import Plan
 from postroom.core.checks import REPORT
 from postroom.core.settings import Settings
+from postroom.onboarding import boundary, commands, proof
+from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.plan import Plan
 from postroom.runners.lineup import commands_of, variants
 from postroom.runners.project import Project
 from postroom.runners.recipe import Recipe, combine

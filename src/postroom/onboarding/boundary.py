@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
-from postroom.cli.onboarding.accounts import variables_of
-from postroom.cli.onboarding.dialog import confirm, say
 from postroom.core.settings import Runner
 from postroom.errors import Invalid
+from postroom.onboarding.accounts import variables_of
+from postroom.onboarding.dialog import confirm, say
 from postroom.runners.job import folders_of
 from postroom.runners.lineup import name_of, program_of, variants
 from postroom.runners.sandbox.bubblewrap import find_obstacle
