@@ -72,6 +72,10 @@ class CheckWorkspace:
         self._reads: Reads | None = None
         self._listings: dict[str, set[str]] = {}
 
+    def another(self, folder: Path, isolation: Isolation) -> "CheckWorkspace":
+        """Return another workspace for the same commits, which shares no files with this one."""
+        return CheckWorkspace(folder, isolation, base=self._base, credentials=self._credentials)
+
     @property
     def area(self) -> Area:
         objects = self._clone.borrowed(self._state.objects)
