@@ -53,6 +53,7 @@ PACKAGES = [
     Package(name="git-lfs", program="git-lfs"),
     Package(name="git-newest", program="git", conda_version="2.56", newer_of="git"),
     Package(name="gitea", program="gitea", conda_version="1.25.5"),
+    Package(name="mariadb-server", program="mariadbd", directories="/usr/sbin"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
     Package(name="ntfy", program="ntfy", conda_version="2.21"),
@@ -61,6 +62,7 @@ PACKAGES = [
     Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
     Package(name="pre-commit", program="pre-commit"),
     Package(name="procps", program="ps"),
+    Package(name="redis-server", program="redis-server"),
     Package(name="tmux", program="tmux"),
 ]
 

@@ -1,6 +1,8 @@
 """A project's setup and checks as one value, for runs, the trial and the keys of stored results."""
 
-from collections.abc import Mapping, Sequence
+import re
+import shlex
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Self
 
@@ -11,6 +13,13 @@ from postroom.runners.workspaces.git import Git
 
 _THE_CHECK = {"check", "only", "checks", "unchecked"}
 """These belong together, so a runner that names its check takes none of them from the repository."""
+_THE_PROGRAMS = re.compile(
+    r"PATH|HOME|PWD|SHELL|TMPDIR|PYTHON(PATH|HOME)|NODE_(OPTIONS|EXTRA_CA_CERTS)|SSL_CERT_.*|.*_PROXY|(GH|GITHUB)_TOKEN"
+    r"|(POSTROOM|XDG|LD|DYLD|ANTHROPIC|CLAUDE|OPENAI|CODEX|GEMINI|GOOGLE|COPILOT|QWEN|OPENCODE|AWS|AZURE)_.*",
+    re.IGNORECASE,
+)
+"""Variables that decide how an agent program starts or finds its model, even by being set at all."""
+_OF_A_MODEL = re.compile(r".*(API_KEY|API_TOKEN|API_BASE|BASE_URL)")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,10 +91,20 @@ class Recipe:
         ]
         verb = "passes" if len(commands) == 1 else "pass"
         place = " That is checked in a clean checkout of your commit, without ignored files or what you have installed."
+        needs = self.needs
+        services = ", ".join(f"{each.name or each.command} on port {port_of(each)}" for each in needs.services)
+        prepared = "".join(f", then `{each}` runs" for each in dict.fromkeys(each.prepare for each in needs.prepare))
+        withheld = [
+            f"{name}={shlex.quote(each)}" for name, each in needs.environment.items() if _THE_PROGRAMS.fullmatch(name)
+        ]
         return [
             *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards.{place * is_clean}"]
             * bool(commands),
             *["The project's dependencies are installed."] * bool(self.setups),
+            *[f"You have these services on localhost: {services}. They start empty at each of your turns{prepared}."]
+            * bool(services),
+            *[f"The checks also get these variables, which you have to set yourself: {' '.join(withheld)}"]
+            * bool(withheld),
             *[f"The project is in {self.directory}/, where you start."] * bool(self.directory),
         ]
 
@@ -98,6 +117,20 @@ class Recipe:
 
 def setup_of(check: Check) -> Check:
     return Check(directory=check.directory, setup=check.setup, environment=check.environment, tools=check.tools)
+
+
+def needs_of(check: Check) -> Needs:
+    prepare = [check] * bool(check.prepare)
+    return Needs(environment=check.environment, tools=check.tools, services=check.services, prepare=prepare)
+
+
+def for_agent(environment: Mapping[str, str], own: Collection[str], configured: Collection[str]) -> dict[str, str]:
+    """Return those of the checks' variables that cannot disturb an agent program, which has its `own`."""
+    return {
+        name: value
+        for name, value in environment.items()
+        if not (_THE_PROGRAMS.fullmatch(name) or name in configured or (name in own and _OF_A_MODEL.fullmatch(name)))
+    }
 
 
 def covers(check: Check, path: str) -> bool:

@@ -24,7 +24,7 @@ class Seen:
         command = self.result.command
         if self.result.step == "setup":
             return f"setup failed ({command.failure})"
-        return str(command.failure) if command.was_cut_off else ""
+        return str(command.failure) if command.was_cut_off or self.result.is_unmet else ""
 
     @property
     def output(self) -> str:

@@ -95,9 +95,7 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         shell = replace(shell, log=log, area=area._replace(read_only=[*area.read_only, folder]))
         answer = thread.submit(_exchange, listener, orders)
         try:
-            said = shell.run(
-                script, step=step, directory=preview.directory, environment=verifier.recipe.needs.environment
-            )
+            said = shell.run(script, step=step, directory=preview.directory, needs=verifier.recipe.needs)
         finally:
             listener.shutdown(socket.SHUT_RDWR)  # the connection, if there is one, has ended with the sandbox
     if said.failure:

@@ -1,27 +1,38 @@
 """A runner's sandbox: what a command sees of the machine, its variables and its way out."""
 
+import json
 import marshal
 import os
 import re
 import socket
 import sys
 import threading
-from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
 from urllib.parse import urlsplit
 
+from postroom.core.checks import port_of
 from postroom.core.hosts import Host
 from postroom.runners.job import folders_of
 from postroom.runners.programs import Program
 from postroom.runners.programs.outfit import CREDENTIALS, PROXY_PORT, Outfit
-from postroom.runners.sandbox import bubblewrap, toolchains
-from postroom.runners.sandbox.isolation import Area, Isolation, Launch, Probe, activate
+from postroom.runners.recipe import Needs
+from postroom.runners.sandbox import bubblewrap, services, toolchains
+from postroom.runners.sandbox.isolation import MARK, NO_NEEDS, Area, Isolation, Launch, Probe, activate
 from postroom.runners.sandbox.network import Network
 from postroom.runners.sandbox.proxy import Proxy
 from postroom.runners.sandbox.wrapper import SHARED_SOCKET, own_folders
 
-_ENTRY = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("entry.py"))]
+_ENTRY, _HARNESS = (
+    [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name(each))]
+    for each in ("entry.py", "harness.py")
+)
+READY_LIMIT_S = 60
+_PLAN = "/run/postroom/plan.json"
+_HOSTS = Path("/etc/hosts")
 _FIRST_UNPRIVILEGED_PORT = 1024
 _SHORTEST_KEY = 8
 """A shorter one, such as `none` for a local model, may equal an unrelated variable."""
@@ -44,10 +55,10 @@ class Sandbox(Isolation):
     git_settings = "hidden"
     socket = SHARED_SOCKET
     contains_processes = True
+    has_services = True
 
     def __post_init__(self) -> None:
         config, self.data = self.config, Path(self.config.data)
-        self.private = [Path(each).resolve() for each in (config.data, config.repository, *config.private)]
         home, self.login = folders_of(self.data, config.runner)
         self._home = self.home or home
         self._tools = toolchains.find(self.variables, private=self.private)
@@ -70,27 +81,46 @@ class Sandbox(Isolation):
         is_missing = "/" not in program and probe(program) is not None
         return f"the sandbox lacks {program}: it is in the repository or the data folder" if is_missing else None
 
+    def require(self, needs: Needs) -> None:
+        super().require(needs)
+        for each in needs.services:
+            if not each.command:
+                services.find_program(each.name, self.variables)
+
     def lacks_login(self, program: Program, *, was_refused: bool) -> bool:
         return was_refused or not program.has_login(self.variables, self.login)
 
     @contextmanager
-    def enter(self, area: Area, folder: Path, program: Program | None = None) -> Iterator[Launch]:
+    def enter(
+        self, area: Area, folder: Path, program: Program | None = None, needs: Needs = NO_NEEDS, patience_s: float = 0
+    ) -> Iterator[Launch]:
         """Serve one command. Only an agent `program` gets its login and its model."""
         outfit = program.outfit(self.variables, self.login) if program else Outfit(given={}, is_logged_in=False)
         allowed = [*map(Host.parse, self.config.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
         if self.is_learning:
             allowed += self._tools.local_mirrors
             self.contacts.reached.update(map(str, self._tools.local_mirrors))
+        ports = {port_of(each) for each in needs.services}  # these must never lead to the user's own database
+        allowed = [each for each in allowed if not (each.is_loopback and each.port in ports)]
         local = [each for each in allowed if each.is_loopback and (each.port or 0) >= _FIRST_UNPRIVILEGED_PORT]
         forwarded = list({each.port: each for each in local}.values())
-        variables = self._variables(program or self.agent) | outfit.variables
+        hosts = [each.host for each in needs.services if each.host]
+        servers = [services.Servers(self.data, self.variables, self.private).plan(each) for each in needs.services]
+        common = self._variables(program or self.agent) | _proxy_variables(self.variables, self._home, hosts)
+        clients = [str(each.programs) for each in servers if each.programs]
+        path = common["PATH"].split(":")
+        common["PATH"] = ":".join([*(each for each in clients if each not in path), *path])
+        variables, read_only = self.with_tools(common, needs.tools)
+        read_only += [folder for each in servers for folder in each.read_only]
+        read_only += [folder for each in needs.prepare for folder in self.with_tools(common, each.tools)[1]]
+        variables = activate(variables, area, folder) | outfit.variables
         links = {}
         if program and (login := program.login):
             links[login.folder] = str(self.login / login.folder)
             variables |= {} if login.subfolder else {login.variable: str(self._home / login.folder)}
         elif program and program.conversations:
             links[program.conversations] = str(self.login / program.conversations)
-        read_only = [*self._files_of(program), *outfit.read_only, *area.read_only]
+        read_only += [*self._files_of(program), *outfit.read_only, *area.read_only]
         for each in (self._home, *map(Path, links.values())):
             each.mkdir(0o700, parents=True, exist_ok=True)
         prefix = bubblewrap.command(
@@ -111,8 +141,43 @@ class Sandbox(Isolation):
 
         server = threading.Thread(target=serve, daemon=True)
         server.start()
-        with inside:
-            yield Launch([*prefix, *_ENTRY, str(inside.fileno())], activate(variables, area, folder), [inside.fileno()])
+        with inside, ExitStack() as stack:
+            command = [*_ENTRY, str(inside.fileno())]
+            if servers:
+                scratch = Path(stack.enter_context(TemporaryDirectory(prefix="postroom-services-")))
+                (scratch / "plan").write_text(json.dumps(self._plan(area, needs, servers, common, patience_s)))
+                prefix += ["--ro-bind", str(scratch / "plan"), _PLAN]
+                command += [*_HARNESS, _PLAN]
+                if hosts:
+                    (scratch / "hosts").write_text(f"127.0.0.1 localhost {' '.join(hosts)}\n{_HOSTS.read_text()}")
+                    prefix += ["--ro-bind", str(scratch / "hosts"), str(_HOSTS.resolve())]
+            yield Launch([*prefix, *command], variables, [inside.fileno()])
+
+    def _plan(
+        self, area: Area, needs: Needs, servers: Sequence[services.Server], common: dict[str, str], patience_s: float
+    ) -> dict[str, Any]:
+        """Return the harness's orders. A service's own command starts in the root."""
+
+        def place(directory: str, tools: Mapping[str, str], environment: Mapping[str, str]) -> dict[str, Any]:
+            folder = area.folder(directory)
+            variables = activate(self.with_tools(common, tools)[0], area, folder)
+            return {"folder": str(folder), "variables": {**variables, **environment}}
+
+        return {
+            "mark": MARK,
+            "ready_limit_s": min(READY_LIMIT_S, self.config.command_limit_s / 2),
+            "agent_prepare_limit_s": patience_s,
+            "servers": [
+                place("", needs.tools, needs.environment)
+                | ({"folder": "/", "variables": services.own_variables(each.programs)} if each.programs else {})
+                | {"title": services.title_of(service), "port": port_of(service)}
+                | {"start": each.start, "furnish": each.furnish}
+                for service, each in zip(needs.services, servers, strict=True)
+            ],
+            "prepare": [
+                place(each.directory, each.tools, each.environment) | {"script": each.prepare} for each in needs.prepare
+            ],
+        }
 
     def _files_of(self, program: Program | None) -> list[Path]:
         """Return the files that the runner's `program` and `arguments` name, such as a script."""
@@ -133,17 +198,18 @@ class Sandbox(Isolation):
             if name in self.configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name))
             if name not in CREDENTIALS and not (len(value) >= _SHORTEST_KEY and value.strip() in keys)
         }
-        return variables | self._tools.variables | _proxy_variables(given, self._home)
+        return variables | self._tools.variables
 
 
-def _proxy_variables(given: Mapping[str, str], home: Path) -> dict[str, str]:
+def _proxy_variables(given: Mapping[str, str], home: Path, hosts: Sequence[str]) -> dict[str, str]:
     """Java reads neither HOME nor the proxy variables, and Yarn has its own.
 
     NODE_USE_ENV_PROXY is not set: with it, Node 22 warns at every start, which fails tests that read stderr.
     """
-    url, direct = f"http://127.0.0.1:{PROXY_PORT}", "localhost,127.0.0.1,::1"
+    url, direct = f"http://127.0.0.1:{PROXY_PORT}", ",".join(["localhost", "127.0.0.1", "::1", *hosts])
     java = [f"-D{kind}.proxyHost=127.0.0.1 -D{kind}.proxyPort={PROXY_PORT}" for kind in ("http", "https")]
     java += [f'-Duser.home="{home}"', "-Daether.connector.http.useSystemProperties=true"]
+    java += [f"-Dhttp.nonProxyHosts={'|'.join(['localhost', '127.*', '[::1]', *hosts])}"] * bool(hosts)
     return {
         **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), url),
         **dict.fromkeys(("NO_PROXY", "no_proxy"), direct),

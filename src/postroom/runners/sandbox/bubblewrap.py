@@ -11,6 +11,8 @@ from pathlib import Path
 from postroom.runners.sandbox.toolchains import SYSTEM, outermost
 
 PROBE_TIMEOUT_S = 10
+NOBODY = 65534
+"""The user that root is inside. Claude Code skips no permissions for root, and PostgreSQL does not start."""
 _REMEDIES = {
     "/proc/sys/kernel/apparmor_restrict_unprivileged_userns": (
         "1",
@@ -31,8 +33,8 @@ def command(
     """
     words = [shutil.which("bwrap") or "bwrap", "--unshare-all", "--unshare-user", "--die-with-parent"]
     words += ["--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp", "--tmpfs", "/var/tmp"]
-    if os.getuid() == 0:  # Claude Code skips no permissions for root
-        words += ["--uid", "65534", "--gid", "65534"]
+    if os.getuid() == 0:
+        words += ["--uid", str(NOBODY), "--gid", str(NOBODY)]
     read_only = [*SYSTEM, *read_only]
     hidden = outermost(each for each in hidden if each.exists() and any(map(each.is_relative_to, read_only)))
     mounts = [(each, ["--tmpfs"] if each.is_dir() else ["--ro-bind", os.devnull]) for each in hidden]

@@ -1,18 +1,33 @@
 """What keeps a run's commands apart from the machine. Each kind is a subclass."""
 
+import os
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import ClassVar, NamedTuple
 
+from postroom.runners import toolchain
 from postroom.runners.job import RunnerConfig
 from postroom.runners.programs import Program
+from postroom.runners.recipe import Needs
+from postroom.runners.sandbox import toolchains
 from postroom.runners.workspaces.clone import Settings
 
 Probe = Callable[[str], str | None]
 """Looks for a command inside. Returns None if it is there, or else the output of the attempt."""
+MARK = f"postroom-stage-{os.urandom(8).hex()}:"
+"""Begins the lines in which the harness announces its stages."""
+NO_NEEDS = Needs()
+NO_SANDBOX = (
+    "services need the sandbox, since commands would otherwise reach this machine's own database. "
+    "Turn it on with: postroom init --update --sandbox"
+)
+
+
+class Unavailable(OSError):
+    """A service cannot be started. The message says what to do."""
 
 
 class Area(NamedTuple):
@@ -21,6 +36,11 @@ class Area(NamedTuple):
     root: Path
     writable: Sequence[Path] = ()
     read_only: Sequence[Path] = ()
+
+    def folder(self, directory: str) -> Path:
+        """Return where a command starts. The root stands in if a branch has removed the folder, or made it a link."""
+        folder = self.root / directory
+        return folder if folder.is_dir() and folder.resolve().is_relative_to(self.root) else self.root
 
 
 class Launch(NamedTuple):
@@ -60,13 +80,42 @@ class Isolation(ABC):
     """The daemon's socket that commands can reach, in the data folder."""
     contains_processes: ClassVar[bool] = False
     """Whether nothing that a command starts outlives its process group."""
+    has_services: ClassVar[bool] = False
+    """Whether a command has a loopback of its own, on which services can start."""
 
     def __post_init__(self) -> None:  # noqa: B027
         """A subclass may derive more from the fields."""
 
     @abstractmethod
-    def enter(self, area: Area, folder: Path, program: Program | None = None) -> AbstractContextManager[Launch]:
-        """Serve one command that starts in `folder`. Name the `program` if the command is an agent."""
+    def enter(
+        self, area: Area, folder: Path, program: Program | None = None, needs: Needs = NO_NEEDS, patience_s: float = 0
+    ) -> AbstractContextManager[Launch]:
+        """Serve one command that starts in `folder`; raise MissingTool or Unavailable. The caller sets `environment`.
+
+        If the command is an agent, name the `program`, and with `patience_s` how long `prepare` may hold it up.
+        """
+
+    def require(self, needs: Needs) -> None:
+        """Raise MissingTool or Unavailable if the machine cannot meet the needs."""
+        if needs.services and not self.has_services:
+            raise Unavailable(NO_SANDBOX)
+        for name, version in needs.tools.items():
+            toolchain.provide(name, version, self.variables)
+
+    @property
+    def private(self) -> list[Path]:
+        """What no mount may show."""
+        return [Path(each).resolve() for each in (self.config.data, self.config.repository, *self.config.private)]
+
+    def with_tools(self, variables: dict[str, str], tools: Mapping[str, str]) -> tuple[dict[str, str], list[Path]]:
+        """Return the variables with the tools first on the PATH, and the folders to mount for them."""
+        if not tools:
+            return variables, []
+        scripts, more = toolchain.expose(tools, self.variables, Path(self.config.data).resolve())
+        programs = [toolchain.provide(name, version, self.variables).parent for name, version in tools.items()]
+        path = ":".join([*map(str, scripts), variables.get("PATH", os.defpath)])
+        folders = toolchains.around(programs, self.variables, private=self.private)
+        return variables | more | {"PATH": path}, [*scripts, *folders]
 
     @property
     def keeps_apart(self) -> bool:

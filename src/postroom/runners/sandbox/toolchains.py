@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -62,13 +63,7 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     managers = {name: Path(variables.get(name) or home / default) for name, default in MANAGERS.items()}
     managers = {name: folder for name, folder in managers.items() if folder.is_dir()}
     named = [Path(value) for name, value in variables.items() if _PLACES.fullmatch(name) and os.path.isabs(value)]
-    shared = {home, home / ".local", home / ".local/share", home / ".config"}
-
-    def may_show(place: Path) -> bool:
-        real = Path(os.path.realpath(place))
-        is_private = any(real.is_relative_to(each) or each.is_relative_to(real) for each in private)
-        return os.path.exists(place) and not (is_private or any(each.resolve().is_relative_to(real) for each in shared))
-
+    may_show = partial(_may_show, home=home, private=private)
     path = [each for each in dict.fromkeys(path) if may_show(each)]
     wanted = [*managers.values(), *named]
     for folder in path:
@@ -85,6 +80,19 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
         with suppress(ValueError):
             found.local_mirrors += [host for host in [Host.of(urlsplit(url))] if host.is_loopback]
     return found
+
+
+def around(folders: Iterable[Path], variables: Mapping[str, str], *, private: Sequence[Path]) -> list[Path]:
+    """Return what to mount for folders of programs that may not be on the PATH."""
+    home = Path(variables.get("HOME") or Path.home())
+    wanted = {each for folder in folders for each in _installations(folder)}
+    return outermost((each for each in wanted if _may_show(each, home=home, private=private)), beside=SYSTEM)
+
+
+def _may_show(place: Path, *, home: Path, private: Sequence[Path]) -> bool:
+    real, shared = Path(os.path.realpath(place)), (home, home / ".local", home / ".local/share", home / ".config")
+    is_private = any(real.is_relative_to(each) or each.is_relative_to(real) for each in private)
+    return os.path.exists(place) and not (is_private or any(each.resolve().is_relative_to(real) for each in shared))
 
 
 def outermost(places: Iterable[Path], *, beside: Sequence[Path] = ()) -> list[Path]:

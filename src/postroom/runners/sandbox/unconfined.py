@@ -6,7 +6,8 @@ from pathlib import Path
 
 from postroom.core.address import SOCKET
 from postroom.runners.programs import Program
-from postroom.runners.sandbox.isolation import Area, Isolation, Launch, activate
+from postroom.runners.recipe import Needs
+from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Launch, activate
 from postroom.runners.supervision import own_code
 
 
@@ -15,6 +16,9 @@ class Unconfined(Isolation):
     socket = SOCKET
 
     @contextmanager
-    def enter(self, area: Area, folder: Path, program: Program | None = None) -> Iterator[Launch]:
+    def enter(
+        self, area: Area, folder: Path, program: Program | None = None, needs: Needs = NO_NEEDS, patience_s: float = 0
+    ) -> Iterator[Launch]:
         variables = own_code.redirect(self.variables, clone=Path(self.config.repository), workspace=area.root)
+        variables, _ = self.with_tools(variables, needs.tools)
         yield Launch([], activate(variables, area, folder))

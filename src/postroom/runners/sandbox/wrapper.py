@@ -7,7 +7,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from postroom.runners.programs import Program
-from postroom.runners.sandbox.isolation import Area, Isolation, Launch, Probe
+from postroom.runners.recipe import Needs
+from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Launch, Probe
 
 RUNS_SOCKET = "runs.sock"
 """Unlike the daemon's main socket, this one grants nothing without a token."""
@@ -39,14 +40,18 @@ class Wrapper(Isolation):
     socket = SHARED_SOCKET
 
     @contextmanager
-    def enter(self, area: Area, folder: Path, program: Program | None = None) -> Iterator[Launch]:
+    def enter(
+        self, area: Area, folder: Path, program: Program | None = None, needs: Needs = NO_NEEDS, patience_s: float = 0
+    ) -> Iterator[Launch]:
         """The wrapper runs outside and may be a script, so the workspace's environment is not on its PATH."""
         state = self.home or Path(self.config.data, "homes", self.config.runner)
         state.mkdir(parents=True, exist_ok=True)
+        variables, folders = self.with_tools(self.variables, needs.tools)
+        area = area._replace(read_only=[*area.read_only, *folders])
         first, *rest = expand(self.config.wrapper, area=area, data=Path(self.config.data), state=state)
         move = ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(folder)] if folder != area.root else []
         first = shutil.which(first, path=self.variables.get("PATH")) or first
-        yield Launch([first, *rest, *move], self.variables | {"PWD": str(folder)})
+        yield Launch([first, *rest, *move], variables | {"PWD": str(folder)})
 
     def find_missing(self, program: str, probe: Probe) -> str | None:
         output = probe(program)

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from postroom.runners.job import Job
 from postroom.runners.programs import Parser, Program, Result, TroubleKind, Usage, program_for
+from postroom.runners.recipe import Recipe
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.shell import Log, Shell
@@ -27,17 +28,17 @@ class Conversation:
         self._usage = Usage()
         self._used_s = 0.0
 
-    def converse(self, shell: Shell, directory: str, *, resumed: str, fresh: str) -> Turn:
+    def converse(self, shell: Shell, recipe: Recipe, *, resumed: str, fresh: str) -> Turn:
         """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
         if self._journal.seen.rounds == 1:
             self._job.files.task.write_text(shell.redactor.text(resumed if self._session else fresh))
         if self._session:
-            turn = self._invoke(shell, directory, resumed)
+            turn = self._invoke(shell, recipe, resumed)
             if not turn.result.session_lost:
                 return turn
             self._journal.warn(["The earlier conversation is gone, so the agent started from a summary."])
         self._session, self._session_usage = None, Usage()
-        return self._invoke(shell, directory, fresh)
+        return self._invoke(shell, recipe, fresh)
 
     def consult(self, shell: Shell, directory: str, prompt: str) -> Turn:
         """Ask the reviewer in a new conversation. It has no token."""
@@ -55,7 +56,7 @@ class Conversation:
         self._observe(self._session, self._usage)
         return turn
 
-    def _invoke(self, shell: Shell, directory: str, prompt: str) -> Turn:
+    def _invoke(self, shell: Shell, recipe: Recipe, prompt: str) -> Turn:
         program, policy, started_at = self._program, self._job.policy, time.monotonic()
         proposals = self._heartbeat.directive.proposals
 
@@ -66,7 +67,8 @@ class Conversation:
             shell,
             program,
             prompt,
-            directory=directory,
+            directory=recipe.directory,
+            needs=recipe.needs,
             time_limit_s=policy.time_limit_s,
             used_s=self._used_s,
             silence_limit_s=policy.silence_limit_s or (SILENCE_LIMIT_S if program.is_known else None),

@@ -217,6 +217,8 @@ def _judge(state: State, spoken: Spoken) -> Verdict:
         return Verdict(outcome="done", note=spoken.summary)
     if spoken.has_proposed and said.outcome:
         return Verdict(outcome=said.outcome, note=said.note, retry=said.retry)
+    if turn.obstacle:
+        return obstructed(str(turn.obstacle.failure), output=turn.obstacle.tail)
     if result.trouble:
         return Verdict(outcome="released", note=result.trouble.reason)
     if turn.unanswered:

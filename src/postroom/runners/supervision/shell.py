@@ -2,18 +2,24 @@
 
 import shlex
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
+from postroom.core.checks import Check
+from postroom.runners import toolchain
 from postroom.runners.programs import Invocation, Program
+from postroom.runners.recipe import Needs, for_agent
 from postroom.runners.redaction import Redactor
-from postroom.runners.sandbox.isolation import Area, Isolation
+from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Unavailable
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
+from postroom.runners.supervision.stages import Stages
 from postroom.runners.testing.reports import plain
 
 MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
 MAX_TAIL = 6000
+MAX_PATIENCE_S = 300
+"""How long `prepare` may hold up an agent's turn."""
 
 
 class Interrupted(Exception):
@@ -29,6 +35,16 @@ class CommandResult(NamedTuple):
     was_cut_off: bool = False
     refusal: str = ""
     """Names the hosts that the sandbox refused it."""
+    stage: Literal["tool", "service", "prepare", "command"] = "command"
+    """The last one that was reached. For a tool or service, `failure` is a sentence that says what to do."""
+
+
+class Execution(NamedTuple):
+    exit: Exit
+    refused: list[str]
+    """The hosts that the sandbox has refused."""
+    obstacle: CommandResult | None
+    """The failure of a service."""
 
 
 class Log:
@@ -57,50 +73,81 @@ class Shell:
     """Returns why all commands must end now."""
 
     def folder(self, directory: str) -> Path:
-        """Return where a command starts. The root stands in if a branch has removed the folder, or made it a link."""
-        root = self.area.root
-        return (
-            root / directory
-            if (root / directory).is_dir() and (root / directory).resolve().is_relative_to(root)
-            else root
-        )
+        return self.area.folder(directory)
 
-    def run(
-        self, script: str, *, step: str = "", directory: str = "", environment: Mapping[str, str] | None = None
-    ) -> CommandResult:
-        """Run a shell command, such as setup or check. The log hears of it if it has the name of a `step`."""
-        tail = ""
+    def run(self, script: str, *, step: str = "", directory: str = "", needs: Needs = NO_NEEDS) -> CommandResult:
+        """Run a shell command, such as setup or check. The log hears of it if it has the name of a `step`.
+
+        With services, each `prepare` and the command share their sandbox and one time limit.
+        """
+        try:
+            self.isolation.require(needs)
+            for each in () if needs.services else needs.prepare:
+                own = Needs(environment=each.environment, tools=each.tools)
+                said = self.run(each.prepare, step=_preparing(step), directory=each.directory, needs=own)
+                if said.failure:
+                    return said._replace(stage="prepare") if said.stage == "command" else said
+            return self._run(script, step, directory, needs if needs.services else replace(needs, prepare=()))
+        except (toolchain.MissingTool, Unavailable) as error:
+            result = CommandResult(1, str(error), "", stage="service" if isinstance(error, Unavailable) else "tool")
+        if step:
+            self.log.begin(step, script)
+            self.log.end(step, result)
+        return result
+
+    def _run(self, script: str, step: str, directory: str, needs: Needs) -> CommandResult:
+        tail, shown, is_preparing = "", "", False
 
         def receive(text: str) -> None:
             nonlocal tail
             tail = (tail + text)[-4 * MAX_TAIL :]  # escape codes take room too
 
-        # The variables are set inside, or one like LD_PRELOAD would apply to the wrapper itself.
-        exports = "".join(f"export {name}={shlex.quote(value)}; " for name, value in (environment or {}).items())
+        def begin(name: str, text: str) -> None:
+            nonlocal tail, shown
+            if step and shown:
+                self.log.end(shown, CommandResult(0, None, ""))
+            if step:
+                self.log.begin(name, text)
+            tail, shown = "", name
+
+        def enter(check: Check | None) -> None:
+            nonlocal is_preparing
+            is_preparing = bool(check)
+            begin(_preparing(step) if check else step, check.prepare if check else script)
+
         limit_s = self.isolation.config.command_limit_s
         limits = Limits(time_s=limit_s, output_bytes=MAX_COMMAND_OUTPUT)
-        if step:
-            self.log.begin(step, script)
-        (code, cutoff), refused = self.execute(
-            lambda variables: Invocation(command=["/bin/sh", "-c", exports + script], environment=variables),
+        if needs.services:
+            begin("services", ", ".join(each.name or each.command for each in needs.services))
+        else:
+            enter(None)
+        (code, cutoff), refused, obstacle = self.execute(
+            lambda variables: Invocation(
+                command=["/bin/sh", "-c", _exports(needs.environment) + script], environment=variables
+            ),
             directory=directory,
             limits=limits,
             receive=receive,
+            needs=needs,
+            enter=enter,
         )
-        result = CommandResult(
+        result = obstacle or CommandResult(
             code=code or -bool(cutoff),  # a command may answer SIGTERM with exit code 0
             failure=describe_cutoff(cutoff, limits, limit_s) if cutoff else f"exit code {code}" if code else None,
-            tail=_last_lines(self.for_others(plain(tail))),
+            tail=self._tail(tail),
             was_cut_off=bool(cutoff),
             refusal=describe_refusal(self.isolation.config.runner, refused),
+            stage="prepare" if is_preparing else "command",
         )
         if step:
-            self.log.end(step, result)
+            self.log.end(shown, result)
         return result
 
-    def look_up(self, command: str, directory: str = "") -> str | None:
+    def look_up(self, command: str, directory: str = "", tools: Mapping[str, str] | None = None) -> str | None:
         """Return None if a command can be found, or else the output of the attempt."""
-        result = self.run(f"command -v {shlex.quote(command)} >/dev/null", directory=directory)
+        result = self.run(
+            f"command -v {shlex.quote(command)} >/dev/null", directory=directory, needs=Needs(tools=tools or {})
+        )
         return result.tail if result.failure else None
 
     def execute(
@@ -113,13 +160,19 @@ class Shell:
         must_end: Callable[[], bool] = lambda: False,
         stdin: str = "",
         program: Program | None = None,
-    ) -> tuple[Exit, list[str]]:
-        """Run what `build` makes of the variables. Also return the refused hosts; raise Interrupted."""
+        needs: Needs = NO_NEEDS,
+        enter: Callable[[Check | None], None] = lambda _: None,
+    ) -> Execution:
+        """Run what `build` makes of the variables; raise Interrupted, MissingTool or Unavailable.
+
+        With services, `enter` gets each check whose `prepare` begins, and None when the command does.
+        """
         folder, contacts, interruption = self.folder(directory), self.isolation.contacts, self.interruption()
 
         def log_and_receive(text: str) -> None:
-            self.log.write(text)
-            receive(text)
+            if stages.current == "command" or not program:
+                self.log.write(text)
+                receive(text)
 
         def is_interrupted() -> bool:
             nonlocal interruption
@@ -128,17 +181,31 @@ class Shell:
 
         if interruption:
             raise Interrupted(interruption)
-        with self.isolation.enter(self.area, folder, program) as (prefix, variables, descriptors):
-            invocation = build(variables)
+        self.isolation.require(needs)
+        prepare = {f"prepare {number}": each for number, each in enumerate(needs.prepare)}
+        stages = Stages(
+            has_services=bool(needs.services), receive=log_and_receive, enter=lambda stage: enter(prepare.get(stage))
+        )
+        patience_s = max(1, min(MAX_PATIENCE_S, limits.time_s / 2, (limits.silence_s or limits.time_s) / 2))
+        with self.isolation.enter(self.area, folder, program, needs, patience_s if program else 0) as launch:
+            invocation = build(launch.variables)
+            command, variables = list(invocation.command), dict(invocation.environment)
+            if program:
+                command = toolchain.keep_interpreter(command, needs.tools, self.isolation.variables)
+                shared = for_agent(needs.environment, variables, self.isolation.configured)
+                if shared and launch.prefix:
+                    command = ["/bin/sh", "-c", f'{_exports(shared)}exec "$@"', "sh", *command]
+                else:
+                    variables |= shared
             exit = execute(
-                [*prefix, *invocation.command],
+                [*launch.prefix, *command],
                 folder=str(folder),
-                environment=invocation.environment,
+                environment=variables,
                 stdin=stdin,
-                output=Output(self.redactor, log_and_receive),
+                output=Output(self.redactor, stages.write),
                 limits=limits,
                 is_interrupted=is_interrupted,
-                descriptors=descriptors,
+                descriptors=launch.descriptors,
                 is_contained=self.isolation.contains_processes,
             )
         refused, contacts.refused = sorted(contacts.refused), set()
@@ -146,7 +213,15 @@ class Shell:
             self.log.refuse(refused)
         if interruption:
             raise Interrupted(interruption)
-        return exit, refused
+        if stages.current != "service":
+            return Execution(exit, refused, None)
+        failure = f"the service {stages.failure}" if stages.failure else "the services did not start"
+        refusal = describe_refusal(self.isolation.config.runner, refused)
+        obstacle = CommandResult(exit.code or 1, failure, self._tail(stages.log), refusal=refusal, stage="service")
+        return Execution(exit, refused, obstacle)
+
+    def _tail(self, output: str) -> str:
+        return _last_lines(self.for_others(plain(output)))
 
     def for_others(self, text: str) -> str:
         """Return a text without secrets, and with paths that mean something on another machine."""
@@ -168,6 +243,16 @@ def describe_refusal(runner: str, hosts: Sequence[str]) -> str:
     """Name the hosts that the sandbox has refused, if any, with the command that allows them."""
     command = shlex.join(["postroom", "runner", "allow", runner, *hosts])
     return f"The sandbox refused {', '.join(hosts)}. To allow that: {command}" if hosts else ""
+
+
+def _exports(environment: Mapping[str, str]) -> str:
+    """The variables are set inside, or one like LD_PRELOAD would apply to the wrapper itself."""
+    return "".join(f"export {name}={shlex.quote(value)}; " for name, value in environment.items())
+
+
+def _preparing(step: str) -> str:
+    """Return the name for the `prepare` before a step such as `check backend on the base`."""
+    return step and " ".join(["prepare", *step.split(" ")[1:]])
 
 
 def _last_lines(text: str) -> str:

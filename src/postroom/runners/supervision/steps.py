@@ -10,7 +10,7 @@ from postroom.runners.evidence.target import Target
 from postroom.runners.job import TASK_FOLLOWS, Environment, Job
 from postroom.runners.programs import program_for
 from postroom.runners.project import BrokenProject, Project
-from postroom.runners.recipe import Recipe, combine
+from postroom.runners.recipe import Recipe, combine, needs_of
 from postroom.runners.sandbox import isolation_for
 from postroom.runners.sandbox.isolation import Area
 from postroom.runners.supervision import course
@@ -24,7 +24,7 @@ from postroom.runners.supervision.shell import Shell
 from postroom.runners.supervision.turn import Turn
 from postroom.runners.verification.in_place import InPlace, describe_unsaved
 from postroom.runners.verification.results import Results
-from postroom.runners.verification.verifier import Verifier
+from postroom.runners.verification.verifier import Verifier, versions_of
 from postroom.runners.workspaces import disk, remotes
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
@@ -136,6 +136,11 @@ class Steps:
         shell = self._open_shell()
         if obstacle := shell.isolation.find_obstacle(shell.look_up):
             return obstructed(obstacle)
+        try:
+            for each in recipe.entries:
+                shell.isolation.require(needs_of(each))
+        except OSError as error:
+            return obstructed(str(error))
         place = InPlace(self.workspace, self._git, area=shell.area, commit=prepared.commit, warn=self._journal.warn)
         results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
         own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
@@ -176,7 +181,7 @@ class Steps:
         """Return what the agent should know about a failure, unless that has nothing to do with its branch."""
         if not own.recipe.setups:
             return ""
-        key = disk.recipe(self.job, own.recipe)
+        key = disk.recipe(self.job, own.recipe, versions_of(own.recipe, own.shell.isolation))
         if self.workspace.is_set_up(key):
             self._journal.announce("setup: skipped, since nothing that it depends on has changed")
             return ""
@@ -197,8 +202,12 @@ class Steps:
             reason, _, output = missing.partition("\n")
             return obstructed(reason, output=output, holder=self.job.slot.own_holder)
         for each in recipe.checks:
-            name = None if each.prepare or each.environment.get("PATH") else _COMMAND_NAME.match(each.command)
-            if name and shell.look_up(name[1], each.directory) is not None:
+            name = (
+                None
+                if each.prepare or each.services or each.environment.get("PATH")
+                else _COMMAND_NAME.match(each.command)
+            )
+            if name and shell.look_up(name[1], each.directory, each.tools) is not None:
                 return obstructed(f"check `{each.name}` cannot run: there is no command {name[1]}")
         return None
 
@@ -247,7 +256,7 @@ class Steps:
         try:
             turn = self._conversation.converse(
                 stage.own.shell,
-                stage.own.recipe.directory,
+                stage.own.recipe,
                 resumed=feedback or stage.prompt,
                 fresh=f"{stage.prompt}{job.task.history}\n{feedback}",
             )
@@ -274,12 +283,14 @@ class Steps:
             missing=tuple(self.workspace.missing_from(saved.commit)),
         )
 
-    def _verify(self, *, keep_edits: bool) -> course.Edited | course.Verified:
+    def _verify(self, *, keep_edits: bool) -> course.Edited | course.Verified | Verdict:
         stage, commit = self._stage, str(self._seen.commit)
         self._seen.phase = "check"
         if stage.lookahead:
             stage.lookahead.wait(self._journal)
         found = stage.checking.run(commit, keep_edits=keep_edits)
+        if unmet := found.unmet:
+            return obstructed(unmet.reason, output=unmet.command.tail)
         if keep_edits and (found.edits or not self.job.policy.clean_check):
             stage.place.saved = (saved := self.save("Apply the changes made by the check")).commit
             if saved.commit != commit:

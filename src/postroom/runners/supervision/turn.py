@@ -6,8 +6,10 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from postroom.runners.programs import EntryKind, Parser, Program, Result, Usage
+from postroom.runners.recipe import Needs
+from postroom.runners.sandbox.isolation import NO_NEEDS
 from postroom.runners.supervision.processes import Limits
-from postroom.runners.supervision.shell import Shell, describe_cutoff
+from postroom.runners.supervision.shell import CommandResult, Shell, describe_cutoff
 
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
 MODEL_PATIENCE_S = 120.0
@@ -20,6 +22,8 @@ class Turn(NamedTuple):
     """The limit that ended the program, in words."""
     unanswered: bool = False
     """Whether the program was cut off while it waited for its model."""
+    obstacle: CommandResult | None = None
+    """The failure of a service, which has ended the turn or kept it from beginning."""
 
 
 def take_turn(
@@ -34,6 +38,7 @@ def take_turn(
     session: str | None = None,
     spent: Usage | None = None,
     variables: Mapping[str, str] | None = None,
+    needs: Needs = NO_NEEDS,
     observe: Callable[[Parser], None] = lambda _: None,
     must_end: Callable[[], bool] = lambda: False,
 ) -> Turn:
@@ -51,7 +56,7 @@ def take_turn(
         observe(parser)
 
     limits = Limits(time_s=time_limit_s - used_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_limit_s)
-    (code, cutoff), _ = shell.execute(
+    (code, cutoff), _, obstacle = shell.execute(
         lambda given: program.invocation(environment={**given, **(variables or {})}, session=session),
         directory=directory,
         limits=limits,
@@ -59,11 +64,15 @@ def take_turn(
         must_end=lambda: parser.trouble is not None or must_end(),
         stdin=prompt,
         program=program,
+        needs=needs,
     )
     result = parser.finish(code)
+    if obstacle:  # the program is not to blame
+        result = replace(result, trouble=None, session_lost=False, session=result.session or session)
     is_silent = cutoff == "silence" or (cutoff == "time" and time.monotonic() > heard_at + MODEL_PATIENCE_S)
     return Turn(
         result=replace(result, note=shell.for_others(result.note), last_message=shell.for_others(result.last_message)),
         cutoff=describe_cutoff(cutoff, limits, time_limit_s) if cutoff and not result.trouble else None,
         unanswered=is_silent and (parser.awaits_model or not has_answered),
+        obstacle=obstacle,
     )

@@ -19,7 +19,7 @@ from postroom.runners.verification import caches, inventory
 from postroom.runners.verification.inputs import Reads, affects_setup
 from postroom.runners.verification.inventory import Inventory
 from postroom.runners.verification.results import digest
-from postroom.runners.verification.verifier import conditions_of
+from postroom.runners.verification.verifier import conditions_of, versions_of
 from postroom.runners.workspaces import submodules
 from postroom.runners.workspaces.clone import SHARED_REFS, Clone, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
@@ -86,7 +86,7 @@ class CheckWorkspace:
         return self._list(self._state.commit)
 
     def show(self, commit: str, recipe: Recipe) -> bool:
-        setup = digest(recipe.setups, conditions_of(self._isolation))
+        setup = digest(recipe.setups, conditions_of(self._isolation), *versions_of(recipe, self._isolation))
         self._home.mkdir(0o700, parents=True, exist_ok=True)
         with suppress(OSError, ValueError):  # then nothing there can be relied on
             self._state = _State(**json.loads(self._state_file.read_text()))

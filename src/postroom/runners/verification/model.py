@@ -12,7 +12,7 @@ from postroom.runners.testing.model import Case, Report
 
 @dataclass(frozen=True, kw_only=True)
 class CheckResult:
-    step: Literal["setup", "prepare", "check"]
+    step: Literal["tool", "setup", "service", "prepare", "check"]
     """The last one that ran."""
     script: str
     command: CommandResult
@@ -29,7 +29,14 @@ class CheckResult:
         return not self.command.failure
 
     @property
+    def is_unmet(self) -> bool:
+        """Whether a tool or service has failed, which says nothing about the commit."""
+        return self.step in ("tool", "service")
+
+    @property
     def reason(self) -> str:
+        if self.is_unmet:
+            return str(self.command.failure)
         return f"{self.step} `{self.script}` failed ({self.command.failure})"
 
     @classmethod
@@ -52,6 +59,10 @@ class Verification:
     @property
     def failures(self) -> dict[str, CheckResult]:
         return {name: each for name, each in self.results.items() if not each.has_passed}
+
+    @property
+    def unmet(self) -> CheckResult | None:
+        return next((each for each in self.results.values() if each.is_unmet), None)
 
 
 class Place(Protocol):

@@ -35,6 +35,8 @@ class Results:
         return None
 
     def put(self, key: str, found: Verification) -> None:
+        if found.unmet:
+            return
         self._own[key] = found
         if self._is_shared:
             self._write(key, found)

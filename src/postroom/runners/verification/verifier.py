@@ -13,9 +13,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.core.checks import FILES, REPORT, Check
+from postroom.runners import toolchain
 from postroom.runners.job import MIN_FREE_BYTES
-from postroom.runners.recipe import Recipe, setup_of
-from postroom.runners.sandbox.isolation import Isolation
+from postroom.runners.recipe import Recipe, needs_of, setup_of
+from postroom.runners.sandbox.isolation import NO_SANDBOX, Isolation
 from postroom.runners.supervision.shell import CommandResult, Shell
 from postroom.runners.testing import reports
 from postroom.runners.testing.commands import is_runner_alone, without_report
@@ -77,9 +78,13 @@ class Verifier:
     ) -> Verification:
         """Run the recipe, without the store. A damaged place is made again, once. `around` encloses the checks."""
 
+        chosen = [each for each in self.recipe.checks if only is None or each.name in only]
+        if self.recipe.needs.services and not self.shell.isolation.has_services:  # even setup may reset a database
+            unmet = CheckResult(step="service", script="", command=CommandResult(1, NO_SANDBOX, "", stage="service"))
+            return Verification({each.name: unmet for each in chosen})
+
         def attempt() -> Verification:
             failed = [] if self.place.show(commit, self.recipe) else self.set_up(name)
-            chosen = [each for each in self.recipe.checks if only is None or each.name in only]
             self.place.begin_checks()
             with around():
                 results = {
@@ -87,9 +92,9 @@ class Verifier:
                     or self._check(each, name, (only or {}).get(each.name, ()))
                     for each in chosen
                 }
-            if failed and not any(each.step == "setup" for each in results.values()):  # no check has it as its own
+            if failed and not any(result in results.values() for _, result in failed):  # no check has it as its own
                 results = dict.fromkeys(results, failed[0][1])
-            is_whole = not any(each.command.was_cut_off for each in results.values())
+            is_whole = not any(each.command.was_cut_off or each.is_unmet for each in results.values())
             return Verification(results, self.place.end_checks(keep_edits=keep_edits and is_whole))
 
         try:
@@ -110,14 +115,14 @@ class Verifier:
         self.place.begin_setup()
         done = [(each, self._run("setup", each, each.setup, name)) for each in self.recipe.setups]
         failed = [
-            (each, CheckResult(step="setup", script=each.setup, command=said)) for each, said in done if said.failure
+            (each, CheckResult(step="tool" if said.stage == "tool" else "setup", script=each.setup, command=said))
+            for each, said in done
+            if said.failure
         ]
         self.place.end_setup(has_passed=not failed)
         return failed
 
     def _check(self, check: Check, name: str, files: Sequence[str]) -> CheckResult:
-        if check.prepare and (said := self._run("prepare", check, check.prepare, name)).failure:
-            return CheckResult(step="prepare", script=check.prepare, command=said)
         script, folder = check.only if files else check.command, self._shell.folder(check.directory)
         has_option, is_conventional = bool(REPORT.search(script)), reports.has_conventional(script)
         is_alone = (has_option or is_conventional) and is_runner_alone(script, folder)
@@ -128,6 +133,8 @@ class Verifier:
             filled = REPORT.sub(lambda _: shlex.quote(str(file)), script)
             filled = FILES.sub(lambda _: _words(files, check.directory), filled) if files else filled
             said = self._run("check", check, filled, name, file.parent)
+            if said.stage != "command":
+                return CheckResult(step=said.stage, script=check.prepare * (said.stage == "prepare"), command=said)
             result = CheckResult(step="check", script=without_report(script), command=said, is_runner_alone=is_alone)
             if said.was_cut_off or not (has_option or is_conventional):
                 return result
@@ -147,7 +154,7 @@ class Verifier:
         shell = self._shell
         shell = replace(shell, area=shell.area._replace(writable=[*shell.area.writable, *writable]))
         step += f" {check.name}" * bool(check.name and len(self.recipe.checks) > 1) + f" on {name}" * bool(name)
-        return shell.run(script, step=step, directory=check.directory, environment=check.environment)
+        return shell.run(script, step=step, directory=check.directory, needs=needs_of(check))
 
     @property
     def _shell(self) -> Shell:
@@ -161,7 +168,8 @@ class Verifier:
         if commit not in self._trees:
             self._trees[commit] = Git(self.shell.isolation.config.repository)("rev-parse", f"{commit}^{{tree}}")
         entries = [each if only else replace(each, only="") for each in self.recipe.entries]
-        return digest(self._trees[commit], entries, only, self.place.is_clean, self._conditions)
+        versions = versions_of(self.recipe, self.shell.isolation)
+        return digest(self._trees[commit], entries, only, self.place.is_clean, self._conditions, *versions)
 
     @cached_property
     def _conditions(self) -> str:
@@ -174,6 +182,11 @@ def conditions_of(isolation: Isolation) -> str:
     copied = {path: copies.digest(Path(config.repository, path)) for path in config.copy}
     variables = {name: isolation.variables.get(name) for name in isolation.configured}
     return digest(config.runner, config.repository, config.sandbox, config.wrapper, copied, variables)
+
+
+def versions_of(recipe: Recipe, isolation: Isolation) -> list[dict[str, str]]:
+    """Return the installations that a recipe's `tools` stand for."""
+    return [toolchain.resolve(each.tools, isolation.variables) for each in recipe.entries if each.tools]
 
 
 def _words(files: Sequence[str], directory: str) -> str:

@@ -7,7 +7,7 @@ import json
 import os
 import shutil
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
@@ -130,12 +130,14 @@ class CheckFolder:
                     delete(each)
 
 
-def recipe(job: Job, commands: Recipe) -> setups.Recipe:
+def recipe(job: Job, commands: Recipe, versions: Sequence[object] = ()) -> setups.Recipe:
     """Return all that the setup in a job's workspace depends on, besides the repository's files."""
     config, found = job.config, commands.setups
     caches = config.sandbox and Caches(Path(config.data), config.runner).generation
     context = [[each.directory, each.environment] for each in found]
-    return setups.Recipe("\n".join(each.setup for each in found), json.dumps([context, config.wrapper, caches]))
+    return setups.Recipe(
+        "\n".join(each.setup for each in found), json.dumps([context, config.wrapper, caches, *versions])
+    )
 
 
 def release(job: Job, workspace: Workspace, *, is_handed_over: bool = False) -> list[str]:

@@ -1,0 +1,205 @@
+"""How PostgreSQL, Redis and MySQL start empty inside a sandbox, from the machine's own installation.
+
+Their data is in the sandbox's memory. It starts as a copy of a template, which no project's command can write to.
+"""
+
+import hashlib
+import os
+import pwd
+import re
+import shutil
+import subprocess
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from glob import glob
+from pathlib import Path
+from shlex import join, quote
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from postroom.core.checks import SERVICE_PORTS, Service, port_of
+from postroom.runners.sandbox import bubblewrap, toolchains
+from postroom.runners.sandbox.isolation import Unavailable
+
+TEMPLATE_TIMEOUT_S = 120
+_PROGRAMS = {
+    "postgresql": (["initdb"], ["/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin", "/usr/local/pgsql/bin"], "postgresql"),
+    "redis": (["redis-server", "valkey-server"], [], "redis-server"),
+    "mysql": (["mariadbd", "mysqld"], ["/usr/sbin", "/usr/libexec", "/usr/local/mysql/bin"], "mariadb-server"),
+}
+"""The program that shows an installation, its folders beside the PATH, and Debian's package."""
+_LOCALES = ("--locale=en_US.UTF-8", "--locale=C.UTF-8 --locale-provider=icu --icu-locale=en-US", "--locale=C.UTF-8")
+"""The first is that of the Docker image, and decides how text is sorted. Small machines lack it."""
+_POSTGRESQL = """
+select format('create role %I superuser login', name) from (select :'user' union select :'login') as wanted (name)
+where name not in (select rolname from pg_roles) \\gexec
+select format('alter role %I password %L', :'user', :'password') where :'password' <> '' \\gexec
+select format('create database %I owner %I', name, :'user')
+from (select :'database' union select :'login') as wanted (name)
+where name not in (select datname from pg_database) \\gexec
+"""
+_INNODB = "--innodb-log-file-size=8M --innodb-flush-log-at-trx-commit=0 --innodb-use-native-aio=0"
+
+
+class Server(NamedTuple):
+    """Shell scripts for the harness, and what they need."""
+
+    start: str
+    furnish: str = ""
+    """Runs once the port is open, and creates the user and the database."""
+    read_only: Sequence[Path] = ()
+    programs: Path | None = None
+    """The folder with its clients."""
+
+
+def title_of(service: Service) -> str:
+    return f"{' '.join(service.name.split()) or 'on'} {'on ' * bool(service.name)}port {port_of(service)}"
+
+
+def find_program(name: str, variables: Mapping[str, str]) -> Path:
+    """Return the real path of a known service's program; raise Unavailable."""
+    programs, patterns, package = _PROGRAMS[name]
+    others = [each for pattern in patterns for each in glob(pattern)]
+    others.sort(key=lambda each: [*map(int, re.findall(r"\d+", each))], reverse=True)
+    path = ":".join([variables.get("PATH", os.defpath), *others])
+    for each in programs:
+        if found := shutil.which(each, path=path):
+            return Path(found).resolve().with_name(each) if name == "postgresql" else Path(found)
+    raise Unavailable(f"the service {name} is not installed. Install it, as with: sudo apt install {package}")
+
+
+@dataclass(frozen=True)
+class Servers:
+    data: Path
+    variables: Mapping[str, str]
+    private: Sequence[Path]
+
+    def plan(self, service: Service) -> Server:
+        """Raise Unavailable."""
+        if service.command:
+            return Server(service.command)
+        program = find_program(service.name, self.variables)
+        plan = {"postgresql": self._postgresql, "redis": self._redis, "mysql": self._mysql}[service.name]
+        server = plan(service, program, f"/run/postroom/{port_of(service)}")
+        return server._replace(
+            start=f"set -e; mkdir -p /run/postroom; ln -sfn /run /var/run 2>/dev/null || :\n{server.start}",
+            read_only=[*server.read_only, *self._installation(program)],
+            programs=program.parent,
+        )
+
+    def _postgresql(self, service: Service, initdb: Path, folder: str) -> Server:
+        """Any password is accepted. The sandbox's own user has a role and a database too, as plain `psql` expects."""
+        options = "-D data -U postgres -A trust -E UTF8 --no-sync --wal-segsize=1"
+        template = self._template(service, initdb, " || ".join(f"initdb {options} {each}" for each in _LOCALES))
+        port, user = port_of(service), service.user or "postgres"
+        start = f"""
+            mkdir -p /run/postgresql; cp -R {quote(str(template))} {folder}
+            exec postgres -D {folder} -p {port} -h '*' -k /run/postgresql,/tmp \\
+                -c fsync=off -c synchronous_commit=off -c full_page_writes=off -c max_wal_size=128MB
+        """
+        values = {"user": user, "password": service.password, "database": service.database or user}
+        values |= {"login": _login() or user, "ON_ERROR_STOP": "1"}
+        address = f"-h 127.0.0.1 -p {port} -U postgres"
+        furnish = f"""
+            until pg_isready -q {address}; do sleep 0.01; done
+            printf %s {quote(_POSTGRESQL)} | psql -Xq {address} {join(f"--set={a}={b}" for a, b in values.items())}
+        """
+        return Server(start, furnish, [template])
+
+    def _redis(self, service: Service, program: Path, folder: str) -> Server:
+        """Redis has no setting that accepts both any password and none."""
+        lines = [f"port {port_of(service)}", f"dir {folder}", 'save ""', "protected-mode no"]
+        if service.user not in ("", "default"):
+            lines.append(f"user {_redis_text(service.user)} on nopass allkeys allchannels allcommands")
+        elif service.password:
+            lines.append(f"requirepass {_redis_text(service.password)}")
+        return Server(
+            f"mkdir {folder}; printf '%s\\n' {join(lines)} > {folder}/conf; exec {program.name} {folder}/conf"
+        )
+
+    def _mysql(self, service: Service, program: Path, folder: str) -> Server:
+        """MariaDB can accept several passwords for one account. Accepting all would disable GRANT."""
+        is_mariadb, port = program.resolve().name == "mariadbd", port_of(service)
+        options = f'--no-defaults --datadir="$PWD/data" {_INNODB}'
+        install = f"mariadb-install-db {options} --auth-root-authentication-method=normal --skip-test-db"
+        template = self._template(
+            service,
+            program,
+            f"{install} --skip-name-resolve" if is_mariadb else f"mysqld {options} --initialize-insecure",
+        )
+        socket = "/run/mysqld/mysqld.sock" if port == SERVICE_PORTS["mysql"] else f"{folder}/socket"
+        start = f"""
+            mkdir -p /run/mysqld; cp -R {quote(str(template))} {folder}; ln -sf /run/mysqld/mysqld.sock /tmp/mysql.sock
+            exec {program.name} --no-defaults --datadir={folder} --port={port} --socket={socket} {_INNODB} \\
+                --pid-file={folder}/pid --character-set-server=utf8mb4 --skip-name-resolve --skip-log-bin \\
+                --loose-mysqlx=OFF
+        """
+        passwords = [*map(_mysql_text, dict.fromkeys([service.password, "", "root"]))]
+        methods = " or ".join(f"mysql_native_password using password({each})" for each in passwords)
+        login = f"identified via {methods}" if is_mariadb else f"identified by {passwords[0]}"
+        statements = [f"create database if not exists `{service.database.replace('`', '``')}`"] * bool(service.database)
+        for user in dict.fromkeys(["root", service.user or "root"]):
+            account = f"{_mysql_text(user)}@'%'"
+            statements += [f"create user {account} {login}", f"grant all on *.* to {account} with grant option"]
+        statements.append("drop user if exists root@localhost, root@'127.0.0.1', root@'::1'")
+        client = f"{'mariadb' if is_mariadb else 'mysql'} --no-defaults --binary-mode --default-character-set=utf8mb4"
+        furnish = f"""
+            until test -S {socket}; do sleep 0.01; done
+            printf '%s;\\n' {join(statements)} | {client} --user=root --socket={socket}
+        """
+        return Server(start, furnish, [template])
+
+    def _installation(self, program: Path) -> list[Path]:
+        return toolchains.around([program.parent], self.variables, private=self.private)
+
+    def _template(self, service: Service, program: Path, script: str) -> Path:
+        """Return the folder `data` that a script has made, once for each installation, in a sandbox of its own."""
+        key = hashlib.sha256(f"{program} {program.stat().st_mtime_ns} {script}".encode()).hexdigest()[:12]
+        template = self.data.resolve() / "services" / f"{service.name}-{key}"
+        if template.exists():
+            return template
+        template.parent.mkdir(parents=True, exist_ok=True)
+        with TemporaryDirectory(dir=template.parent) as scratch:
+            draft = Path(scratch)
+            prefix = bubblewrap.command(
+                folder=draft, read_only=self._installation(program), writable=[draft], hidden=self.private
+            )
+            try:
+                subprocess.run(
+                    [*prefix, "/bin/sh", "-c", script],
+                    env=own_variables(program.parent),
+                    stdin=subprocess.DEVNULL,
+                    stdout=subprocess.PIPE,
+                    stderr=subprocess.STDOUT,
+                    timeout=TEMPLATE_TIMEOUT_S,
+                    check=True,
+                )
+            except (subprocess.CalledProcessError, subprocess.TimeoutExpired) as error:
+                output = " ".join((error.output or b"").decode(errors="replace").split())[-500:]
+                raise Unavailable(f"the service {service.name} cannot create its data folder: {output}") from None
+            try:
+                (draft / "data").rename(template)
+            except OSError:
+                if not template.exists():  # or else another run was quicker
+                    raise
+        return template
+
+
+def own_variables(programs: Path) -> dict[str, str]:
+    """Return all that a known service gets. A project's PGHOST or MYSQL_PWD is meant for its clients."""
+    return {"PATH": f"{programs}:{programs.parent}/bin:/usr/local/bin:/usr/bin:/bin", "TZ": "UTC", "HOME": "/tmp"}
+
+
+def _login() -> str:
+    with suppress(KeyError):
+        return pwd.getpwuid(os.getuid() or bubblewrap.NOBODY).pw_name
+    return ""
+
+
+def _redis_text(text: str) -> str:
+    return '"' + "".join(f"\\x{byte:02x}" for byte in text.encode()) + '"'
+
+
+def _mysql_text(text: str) -> str:
+    return "'" + text.replace("\\", "\\\\").replace("'", "''") + "'"

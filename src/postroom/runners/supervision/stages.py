@@ -1,0 +1,37 @@
+"""Follow the stages that the sandbox's harness announces in a command's output."""
+
+from collections.abc import Callable
+
+from postroom.runners.sandbox.isolation import MARK
+
+
+class Stages:
+    """A command with services begins with `service`, goes through each `prepare`, and ends with `command`."""
+
+    def __init__(self, *, has_services: bool, receive: Callable[[str], None], enter: Callable[[str], None]) -> None:
+        """`receive` gets the output without the announcements. `enter` gets each of them, such as `prepare 0`."""
+        self._receive, self._enter = receive, enter
+        self.current = "service" if has_services else "command"
+        self.failure = ""
+        """What became of a service."""
+        self.log = ""
+        """The end of that service's output."""
+
+    def write(self, text: str) -> None:
+        """Take whole lines."""
+        output, *rest = text.split(MARK)
+        while rest:
+            self._pass_on(output[:-1] if f"\n{output}".endswith("\n\n") else output)
+            stage, _, output = rest.pop(0).partition("\n")
+            self.current, _, detail = stage.partition(" ")
+            if self.current == "service":
+                self.failure = detail
+            else:
+                self._enter(stage)
+        self._pass_on(output)
+
+    def _pass_on(self, text: str) -> None:
+        if self.current == "service":
+            self.log += text
+        elif text:
+            self._receive(text)

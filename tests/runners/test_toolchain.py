@@ -1,0 +1,90 @@
+"""The versions of Python and Node that a check names."""
+
+import os
+import sys
+from pathlib import Path
+
+import pytest
+
+from postroom.runners import toolchain
+from postroom.runners.recipe import Needs
+from requirements import require
+from runners.rig import on_sqlite
+from runners.test_services import open_shell
+
+PYTHON = "{}.{}".format(*sys.version_info)
+
+
+def write_script(file, text):
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(f"#!/bin/sh\n{text}\n")
+    file.chmod(0o755)
+    return file
+
+
+def install_node(home, version):
+    folder = home / f".nvm/versions/node/v{version}/bin"
+    (folder.parent / "lib").mkdir(parents=True)
+    write_script(folder / "npm", "echo npm with $(node)")
+    return write_script(folder / "node", f'test "$1" = -p && echo {version} "$0" || echo {version}')
+
+
+def test_the_newest_match_is_chosen_and_a_missing_one_is_named(tmp_path):
+    newest = [install_node(tmp_path, each) for each in ("97.9.0", "98.1.0", "97.10.1")][-1]
+    write_script(tmp_path / "bin/node", "echo no version is set >&2; exit 126")
+    variables = {"HOME": str(tmp_path), "PATH": f"{tmp_path}/bin"}
+    assert toolchain.provide("node", "97", variables) == newest
+    with pytest.raises(toolchain.MissingTool, match=r"Node 9 .*\(found: 97.9.0, 97.10.1, 98.1.0\).*nvm install 9`"):
+        toolchain.provide("node", "9", variables)
+
+
+def test_uv_provides_a_missing_python(tmp_path):
+    python = tmp_path / ".local/share/uv/python/cpython-3.98.1/bin/python3"
+    write_script(tmp_path / "download", 'echo 3.98.1 "$0"')
+    install = f"/bin/mkdir -p {python.parent}; /bin/cp {tmp_path}/download {python}"
+    write_script(tmp_path / "bin/uv", f'test "$*" = "python install 3.98" || {{ echo none >&2; exit 2; }}; {install}')
+    variables = {"HOME": str(tmp_path), "PATH": f"{tmp_path}/bin"}
+    assert toolchain.provide("python", "3.98", variables) == python
+    with pytest.raises(toolchain.MissingTool, match=r"uv could not install it \(none\)"):
+        toolchain.provide("python", "3.99", variables)
+
+
+def test_python_is_first_on_the_path_but_behind_the_virtual_environment(tmp_path):
+    write_script(tmp_path / "bin/python3", "echo another")
+    path = f"{tmp_path}/bin:{Path(sys.executable).parent}:{os.environ['PATH']}"
+    shell, needs = open_shell(tmp_path, {"PATH": path}), Needs(tools={"python": PYTHON})
+    (shell.area.root / ".python-version").write_text(f"{PYTHON}.99\n")
+    said = shell.run(f"python3 -V; python{PYTHON} -V; uv venv -q; .venv/bin/python -V", needs=needs)
+    assert [each.rpartition(".")[0] for each in said.tail.splitlines()] == [f"Python {PYTHON}"] * 3
+    assert shell.run("command -v python", needs=needs).tail == ".venv/bin/python"
+
+
+@on_sqlite
+@pytest.mark.parametrize("sandbox", [False, True])
+async def test_all_steps_get_the_version_and_a_newer_one_repeats_setup(rig, tmp_path_factory, sandbox):
+    require("bwrap")
+    home = tmp_path_factory.mktemp("home")
+    check = {"setup": "echo setup $(npm)", "prepare": "echo prepare $(node)", "command": "echo check $(node)"}
+    settings = {"checks": [check | {"tools": {"node": "97"}}], "environment": {"NVM_DIR": f"{home}/.nvm"}}
+    await rig.configure("echo turn $(node)", sandbox=sandbox, clean_check=True, reuse_workspace=True, **settings)
+    for version in ("97.1.0", "97.2.0"):
+        install_node(home, version)
+        _, run = await rig.finish(await rig.create(subject="cart"))
+        lines = (await rig.runners.read_log(run.id)).splitlines()
+        assert {f"{each} {version}" for each in ("setup npm with", "turn", "prepare", "check")} <= set(lines)
+
+
+@on_sqlite
+async def test_a_missing_tool_pauses_the_runner_and_uses_no_attempt(rig):
+    await rig.configure("touch a", checks=[{"command": "true", "tools": {"node": "97"}}])
+    todo, run = await rig.finish()
+    [problem] = [each for each in await rig.problems() if each["kind"] == "runner"]
+    assert (run.outcome, run.rounds, todo["attempt"]) == ("released", 0, 0)
+    assert "Node 97 is not installed" in problem["why"]
+
+
+def test_an_agent_program_keeps_its_own_node(tmp_path):
+    node, program = write_script(tmp_path / "node", ""), write_script(tmp_path / "agent", "")
+    program.write_text("#!/usr/bin/env -S node --no-warnings\n")
+    command = toolchain.keep_interpreter(["agent", "-p"], {"node": "12"}, {"PATH": str(tmp_path)})
+    assert command == [str(node), "--no-warnings", str(program), "-p"]
