@@ -1,34 +1,41 @@
 """`postroom runner try`, `allow` and `login`. They work on this machine's settings, with or without a daemon."""
 
-import asyncio
 import os
 import re
 import subprocess
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.cli import output
 from postroom.cli.serve import load_settings
+from postroom.cli.terminal import Terminal
 from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Invalid, NotFound
-from postroom.onboarding import document, plan, proof
-from postroom.onboarding.dialog import say
+from postroom.onboarding import document, proof, summary
+from postroom.onboarding.workplace import recipe_of
 from postroom.runners.job import folders_of
-from postroom.runners.lineup import name_of, program_of, tried_commands, variants
+from postroom.runners.lineup import name_of, program_of, variants
 from postroom.runners.programs.acp.rules import rules_for
 from postroom.runners.programs.outfit import CREDENTIALS
 from postroom.runners.sandbox.bubblewrap import find_obstacle
-from postroom.runners.trial.model import Failure
 
 
 def try_runner(name: str) -> int:
     settings, runner = _find(name)
     if runner.sandbox and (obstacle := find_obstacle()):
         raise Invalid(obstacle)
-    fetch_variables = asyncio.run(plan.fetch_variables(settings.config, runner))
-    outcome = proof.prove(runner, settings, proof.read_secrets(settings), fetch_variables=fetch_variables)
-    Failure(settings.data, runner.name).store(outcome, tried_commands(runner))
-    return int(not outcome.has_passed)
+    terminal = Terminal()
+    outcome = proof.prove_again(runner, settings, terminal)
+    notes = summary.describe_notes([*outcome.notes, proof.find_unused_file(runner)])
+    terminal.say()
+    terminal.show(f"The trial of {name}", [*summary.describe_checks(outcome, recipe_of(runner)), *notes])
+    if problems := summary.describe_problems(outcome, runner):
+        terminal.say()
+        terminal.show(summary.name_problems(outcome), problems)
+    if has_failed := not (outcome.has_passed and all(each.has_passed for each in outcome.results)):
+        output.next_steps(f"postroom init --update  # in {runner.repository}, to look for other commands")
+    return int(has_failed)
 
 
 def allow_tools(name: str, tools: tuple[str, ...]) -> None:
@@ -48,7 +55,7 @@ def allow_tools(name: str, tools: tuple[str, ...]) -> None:
     if not changes:
         raise Invalid(f"{runner.program} takes no list of commands", hint=f"edit its arguments in {settings.config}")
     document.store(settings.config, {"runner": {"name": runner.name, **changes}})
-    say(f"From its next run on, {runner.name} may run {', '.join(tools)}.")
+    Terminal().say(f"From its next run on, {runner.name} may run {', '.join(tools)}.")
 
 
 def allow(name: str, hosts: tuple[str, ...]) -> None:
@@ -60,7 +67,7 @@ def allow(name: str, hosts: tuple[str, ...]) -> None:
         raise Invalid(str(error), hint=f"postroom runner allow {name} example.com") from None
     allowed = list(dict.fromkeys([*runner.allow_hosts, *(each.strip().lower() for each in hosts)]))
     document.store(settings.config, {"runner": {"name": runner.name, "allow_hosts": allowed}})
-    say(f"From its next run on, the sandbox of {runner.name} admits {', '.join(allowed)}.")
+    Terminal().say(f"From its next run on, the sandbox of {runner.name} admits {', '.join(allowed)}.")
 
 
 def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> int:
@@ -92,7 +99,7 @@ def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> 
             raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {program.key}")
         for file in filter(Path.exists, files):
             file.replace(logins / login.folder / file.name)
-    say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")
+    Terminal().say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")
     return 0
 
 

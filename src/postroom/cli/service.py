@@ -4,9 +4,10 @@ import os
 import shlex
 import subprocess
 import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -46,21 +47,7 @@ def install(env: tuple[str, ...]) -> None:
     The service gets this shell's PATH, Postroom settings, API keys, proxy and PG* variables. The output names the
     variables that are left out. Run the command again after an upgrade, or after changing a variable.
     """
-    from postroom.core.settings import write
-
-    settings = load_settings({})
-    command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
-    environment = service_environment.select(settings, extra=env)
-    _confirm_keys(settings, environment.carried, named=env)
-    is_new = not SERVICE.exists()
-    write(SERVICE, _describe_service(command, environment.carried))
-    try:
-        _run(START)
-    except Unavailable as error:
-        if is_new:
-            SERVICE.unlink()
-        raise Unavailable(str(error), hint=f"let your system start this: {shlex.join(command)}") from None
-    call_until(lambda _: call("GET", "/health"), 20, bool)
+    environment = start(load_settings({}), env)
     carried = sorted(environment.carried)
     lines = [f"Installed {SERVICE}. Postroom is running and starts at each login.", f"Variables: {', '.join(carried)}"]
     if environment.dropped:
@@ -68,6 +55,28 @@ def install(env: tuple[str, ...]) -> None:
     output.answer({"file": str(SERVICE), "carried": carried, "dropped": environment.dropped}, "\n".join(lines))
     if sys.platform == "linux":
         output.next_steps("loginctl enable-linger  # to start it with the machine, before you log in")
+
+
+def start(
+    settings: "Settings", env: Sequence[str], waiting: Callable[[str], AbstractContextManager[Any]] = nullcontext
+) -> service_environment.Environment:
+    """Install the service and wait for its daemon; raise Unavailable."""
+    from postroom.core.settings import write
+
+    command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
+    environment = service_environment.select(settings, extra=env)
+    _confirm_keys(settings, environment.carried, named=env)
+    is_new = not SERVICE.exists()
+    write(SERVICE, _describe_service(command, environment.carried))
+    with waiting("starting the service"):
+        try:
+            _run(START)
+        except Unavailable as error:
+            if is_new:
+                SERVICE.unlink()
+            raise Unavailable(str(error), hint=f"let your system start this: {shlex.join(command)}") from None
+        call_until(lambda _: call("GET", "/health"), 20, bool)
+    return environment
 
 
 @service.command()
@@ -104,7 +113,8 @@ def _describe_service(command: list[str], environment: dict[str, str]) -> str:
 
 def _confirm_keys(settings: "Settings", carried: dict[str, str], *, named: Sequence[str]) -> None:
     """Leave out each API key that would replace a subscription, unless a person wants it."""
-    from postroom.onboarding import accounts, dialog
+    from postroom.cli.terminal import Terminal
+    from postroom.onboarding import accounts
 
     keys = {
         each.variable: (program, each)
@@ -113,6 +123,6 @@ def _confirm_keys(settings: "Settings", carried: dict[str, str], *, named: Seque
     }
     for variable in keys.keys() & carried.keys() - {*named, *settings.environment()}:
         output.warn(accounts.describe_replacement(*keys[variable]))
-        if not (sys.stdin.isatty() and dialog.confirm(f"Give the service {variable}?", default=False)):
+        if not (sys.stdin.isatty() and Terminal().confirm(f"Give the service {variable}?", default=False)):
             output.warn(f"{variable} is left out; --env {variable} carries it")
             del carried[variable]

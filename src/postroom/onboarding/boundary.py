@@ -5,33 +5,35 @@ from pathlib import Path
 from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.onboarding.accounts import variables_of
-from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.dialog import Dialog
 from postroom.runners.job import folders_of
 from postroom.runners.lineup import name_of, program_of, variants
 from postroom.runners.sandbox.bubblewrap import find_obstacle
 
 
-def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, may_ask: bool) -> bool:
+def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, dialog: Dialog) -> bool:
     """Without a flag or a person, it is on only where the program can reach its model from inside."""
     if wanted is False:
         return False
     if obstacle := find_obstacle():
         if wanted:
             raise Invalid(obstacle, hint="postroom init --no-sandbox")
-        say(f"There will be no sandbox: {obstacle}")
+        dialog.say(f"There will be no sandbox: {obstacle}")
         return False
     if wanted:
         return True
     first, program = variants(runner)[0], runner.program
     is_known, works = program_of(first).is_known, not needs_login(first, data)
-    if may_ask:
-        say("In a sandbox the agent may run anything, but sees none of your files, and reaches only listed hosts.")
+    if dialog.may_ask:
+        dialog.say(
+            "In a sandbox the agent may run anything, but sees none of your files, and reaches only listed hosts."
+        )
         if not works:
-            say(f"{program} needs a login of its own there, or an API key.")
-        return confirm("Use the sandbox?", default=is_known)
+            dialog.say(f"{program} needs a login of its own there, or an API key.")
+        return dialog.confirm("Use the sandbox?", default=is_known)
     if not (is_known and works):
         reason = f"{program} is not logged in there" if is_known else "a program of your own may need your files"
-        say(f"There will be no sandbox, since {reason}. --sandbox turns it on.")
+        dialog.say(f"There will be no sandbox, since {reason}. --sandbox turns it on.")
     return is_known and works
 
 

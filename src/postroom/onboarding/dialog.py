@@ -1,25 +1,35 @@
-"""What `init` says and asks."""
+"""How onboarding tells and asks. `cli/terminal.py` implements this."""
 
-import sys
-import textwrap
+from collections.abc import Sequence
+from contextlib import AbstractContextManager
+from typing import Protocol
 
-import click
-
-from postroom.cli import output
-from postroom.core.text import printable
-
-
-def say(text: str) -> None:
-    width = min(output.terminal_width(), 100)
-    click.echo(textwrap.fill(printable(text), width, break_long_words=False, break_on_hyphens=False))
+Rows = Sequence[tuple[str, str]]
+"""Labels with their texts. An empty label continues the row above."""
 
 
-def confirm(question: str, *, default: bool) -> bool:
-    """Ask a question. The end of a script's input means no."""
-    try:
-        return click.confirm(question, default=default)
-    except click.Abort:
-        if sys.stdin.isatty():
-            raise
-        click.echo()
-        return False
+class Dialog(Protocol):
+    yes: bool
+    """Whether the user has agreed in advance to what was asked for."""
+    may_ask: bool
+    """Whether a person answers. Otherwise nothing optional is offered."""
+
+    def say(self, text: str = "") -> None: ...
+
+    def warn(self, text: str) -> None: ...
+
+    def quote(self, text: str) -> None:
+        """Show settings, commands or output line by line."""
+
+    def show(self, title: str, rows: Rows) -> None: ...
+
+    def confirm(self, question: str, *, default: bool) -> bool: ...
+
+    def ask(self, question: str, *, default: str | None = None, choices: Sequence[str] = (), hide: bool = False) -> str:
+        """Return what the user types."""
+
+    def waiting(self, activity: str) -> AbstractContextManager[None]:
+        """Enclose what may take a while."""
+
+    def progress(self, kind: str, text: str) -> None:
+        """Take the progress of a trial, while `waiting`."""

@@ -1,6 +1,7 @@
 """Change the settings file, and keep the rest of it as it is."""
 
-from collections.abc import Mapping
+import tomllib
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -9,6 +10,7 @@ from tomlkit.items import AoT, Table
 
 from postroom.core import settings
 from postroom.core.files import read_text
+from postroom.errors import Invalid
 
 Tables = Mapping[str, Mapping[str, Any]]
 """Settings by the kind of their table, each with its `name`. A value of None removes a setting."""
@@ -16,49 +18,104 @@ SUGGESTED = (
     "at_once = 2  # how many issues are worked on at the same time; by default 1",
     "daily_budget_usd = 20  # no run starts beyond this; for a program that reports no cost, daily_budget_tokens",
 )
+SUBTABLES = "checks"
+"""The setting whose entries get headers, as `[[runner.checks]]`."""
 
 
-def render(tables: Tables, *, new: bool) -> str:
-    """Return tables as TOML."""
+def render(tables: Tables, *, before: Tables, new: bool) -> str:
+    """Return tables as TOML, and as comments the values `before` that they replace or remove."""
     document = tomlkit.document()
     for kind, values in tables.items():
         _append(document, kind, values, new=new)
-    removed = [f"# without {key}" for values in tables.values() for key, value in values.items() if value is None]
-    return "\n".join([tomlkit.dumps(document).strip(), *removed])
+    lines = tomlkit.dumps(document).strip().splitlines()
+    for kind, values in before.items():
+        if old := {key: values[key] for key in tables.get(kind, {}) if key in values and key != "name"}:
+            _append(former := tomlkit.document(), kind, old, new=False)
+            lines += ["", f"# Instead of, in [[{kind}]]:"]
+            lines += [f"#   {each}" for each in tomlkit.dumps(former).splitlines()[1:] if each]
+    return "\n".join(lines)
 
 
 def store(file: Path, tables: Tables) -> None:
     """Update the tables of these names, or append them, in one step."""
-    document = tomlkit.parse(read_text(file) if file.exists() else "")
+    document, expected = _read(file)
     for kind, values in tables.items():
-        table = next((each for each in document.get(kind, ()) if each.get("name") == values["name"]), None)
-        if table is None:
+        names = [each.get("name") for each in expected.setdefault(kind, [])]
+        if values["name"] in names:
+            position = names.index(values["name"])
+            changes = {key: value for key, value in values.items() if expected[kind][position].get(key) != value}
+            _update(document[kind][position], changes)
+            expected[kind][position] = _present(expected[kind][position] | changes)
+        else:
             _append(document, kind, values, new=True)
-            continue
-        for key, value in values.items():
-            if value is None:
-                table.pop(key, None)
-            elif table.get(key) != value:
-                if isinstance(table.get(key), AoT | Table):
-                    del table[key]
-                table[key] = _inline(value)
-    settings.write(file, tomlkit.dumps(document))
+            expected[kind].append(_present(values))
+    _write(file, document, expected)
+
+
+def remove(file: Path, names: Mapping[str, Collection[str]]) -> None:
+    """Remove the tables of these kinds and names, in one step."""
+    document, expected = _read(file)
+    for kind in names.keys() & expected.keys():
+        for position in reversed(range(len(expected[kind]))):
+            if expected[kind][position]["name"] in names[kind]:
+                del document[kind][position], expected[kind][position]
+    _write(file, document, expected)
+
+
+def _read(file: Path) -> tuple[Any, dict[str, Any]]:
+    text = read_text(file) if file.exists() else ""
+    return tomlkit.parse(text), tomllib.loads(text)
+
+
+def _write(file: Path, document: tomlkit.TOMLDocument, expected: dict[str, Any]) -> None:
+    """TOML can spread a table over a file in ways that the editing library loses track of."""
+    text = tomlkit.dumps(document)
+    try:
+        found = tomllib.loads(text)
+    except ValueError:
+        found = {"": None}
+    if any(found.get(key, []) != expected.get(key, []) for key in found | expected):
+        hint = "put each table's subtables, such as [[runner.checks]], right below it"
+        raise Invalid(f"{file} cannot be edited safely, so it was not changed", hint=hint)
+    settings.write(file, text)
+
+
+def _present(values: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in values.items() if value is not None}
+
+
+def _update(table: Any, changes: Mapping[str, Any]) -> None:
+    for key, value in changes.items():
+        if value is None or key == SUBTABLES or isinstance(table.get(key), AoT | Table):
+            table.pop(key, None)
+        if value is not None:
+            table[key] = _subtables(value) if key == SUBTABLES and isinstance(table, Table) else _inline(value)
 
 
 def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any], *, new: bool) -> None:
-    present = {key: value for key, value in values.items() if value is not None}
     if not document.get(kind):
         document.pop(kind, None)
         document[kind] = tomlkit.aot()
-    table = tomlkit.table()
-    table.update({key: _inline(value) for key, value in present.items()})
+    tables, present = document[kind], _present(values)
+    if not isinstance(tables, AoT):  # the user has written a list of inline tables
+        tables.append(_inline(present))
+        return
+    table, checks = tomlkit.table(), present.pop(SUBTABLES, None)
+    _update(table, present)
     for line in SUGGESTED if new and kind == "runner" else ():
         table.add(tomlkit.comment(line))
-    tables = document[kind]
-    if isinstance(tables, AoT):
-        table.add(tomlkit.nl())
-        table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
-    tables.append(table if isinstance(tables, AoT) else present)
+    table.add(tomlkit.nl())
+    _update(table, {SUBTABLES: checks})
+    table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
+    tables.append(table)
+
+
+def _subtables(entries: list[dict[str, Any]]) -> AoT:
+    tables = tomlkit.aot()
+    for each in entries:
+        _update(table := tomlkit.table(), each)
+        tables.append(table.add(tomlkit.nl()))
+    return tables
 
 
 def _inline(value: Any) -> Any:
@@ -71,4 +128,7 @@ def _inline(value: Any) -> Any:
         array = tomlkit.array()
         array.extend(map(_inline, value))
         return array.multiline(len(value) > 1)
+    if isinstance(value, str) and "\n" in value and all(each.isprintable() for each in value.split("\n")):
+        escaped = value.replace("\\", "\\\\").replace('"""', '""\\"')
+        return tomlkit.value(f'"""\n{escaped}"""')
     return value

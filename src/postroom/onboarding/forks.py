@@ -5,8 +5,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from urllib.parse import urlsplit
 
-import click
-
 from postroom.errors import Conflict, PostroomError
 from postroom.forges.connect import connect, locate, parse_remote
 from postroom.forges.errors import Denied, ForgeError, Missing, Moved, UnknownForge
@@ -14,18 +12,13 @@ from postroom.forges.forge import Forge
 from postroom.forges.model import Access, Location, Repository
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.credentials import Credential
+from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.plan import Plan
 from postroom.runners.workspaces import git, remotes
 
 
 def choose(
-    checkout: Checkout,
-    plan: Plan,
-    find_credential: Callable[[], Credential],
-    *,
-    is_named: bool,
-    yes: bool,
-    say: Callable[[str], None],
+    checkout: Checkout, plan: Plan, find_credential: Callable[[], Credential], *, is_named: bool, dialog: Dialog
 ) -> tuple[Checkout, Location]:
     """Return the checkout and the location of the remote that has the issues. `is_named` means that it was given.
 
@@ -48,9 +41,10 @@ def choose(
     try:
         credential = find_credential()
         question = f"Ask {plan.location.url} whether a remote is a fork, with the token from {credential.origin}?"
-        if not (yes or click.confirm(question, default=True)):
+        if not (dialog.yes or dialog.confirm(question, default=True)):
             raise Conflict("not confirmed, so nothing was changed", hint="postroom init --yes")
-        account, found = asyncio.run(_ask_forge(locations, credential.token))
+        with dialog.waiting("asking the forge"):
+            account, found = asyncio.run(_ask_forge(locations, credential.token))
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
     own = checkout.remote
@@ -58,13 +52,13 @@ def choose(
     fork = own if parent != own else _own_fork(clone, found, parent=parent, account=account)
     if not fork:
         return checkout, plan.location
-    say(f"{found[fork].name} ({fork}) is a fork of {found[parent].name} ({parent}).")
+    dialog.say(f"{found[fork].name} ({fork}) is a fork of {found[parent].name} ({parent}).")
     chosen = parent if is_named or _expects_parent(clone, found, parent=parent, fork=fork) else fork
-    if not (yes or is_named):
-        chosen = click.prompt("Which remote has the issues?", default=chosen, type=click.Choice([parent, fork]))
+    if not (dialog.yes or is_named):
+        chosen = dialog.ask("Which remote has the issues?", default=chosen, choices=[parent, fork])
     other = "" if is_named else f" For the issues of {fork if chosen == parent else parent}, use --remote."
-    say(f"Issues and pull requests are in {found[chosen].name}, and branches go to {found[fork].name}.{other}")
-    click.echo()
+    dialog.say(f"Issues and pull requests are in {found[chosen].name}, and branches go to {found[fork].name}.{other}")
+    dialog.say()
     return result(chosen, found[fork].name if chosen == parent else "")
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from postroom.core import settings
+from postroom.core.checks import as_table
 from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
 from postroom.forges.connect import connect, locate
@@ -19,9 +20,10 @@ from postroom.onboarding import document
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.commands import Commands
 from postroom.onboarding.credentials import Credential, resolve
-from postroom.runners.lineup import program_of, variants
+from postroom.runners.lineup import commands_of, program_of, variants
 from postroom.runners.programs import KNOWN, Program, program_for
-from postroom.runners.testing.commands import without_report
+from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import find_upstream
 from postroom.sources.settings import SettingsFile, load_settings_file
@@ -44,10 +46,7 @@ class Plan:
     """What the settings already have for a repository, and what is to be added."""
 
     def __init__(self, *, file: Path, data: Path, location: Location) -> None:
-        try:
-            known = load_settings_file(file, resolve_secrets=False)
-        except ValueError as error:
-            raise Invalid(str(error), hint=f"correct {file}") from None
+        known = read_settings(file)
         self.file = file
         self.location = location
         self.neighbours = [source for source in known.sources.values() if source.base_url == location.url]
@@ -97,19 +96,17 @@ class Plan:
 
     def set_runner(self, **values: Any) -> None:
         """Plan settings of the runner, as far as they are changes."""
-        before = self.runner.model_dump(exclude_unset=True) if self.runner else {}
+        before = _written(self.runner)
         table = self.tables["runner"] | values
         self.tables["runner"] = {
             key: value for key, value in table.items() if key == "name" or value != before.get(key)
         }
 
-    def set_permissions(self, check: str, setup: str) -> None:
+    def set_permissions(self, recipe: Recipe) -> None:
         """Allow what these commands need, unless the user has chosen the arguments."""
         runner, before = self.planned_runner, self.runner
-        programs, old = (
-            [program_of(each) for each in variants(runner)],
-            (without_report(before.check), before.setup) if before else ("", ""),
-        )
+        programs, (check, setup) = [program_of(each) for each in variants(runner)], _commands(recipe)
+        old = _commands(Recipe.of(Project.of(commands_of(before) if before else {})))
 
         def suggest(program: Program) -> list[str]:
             is_chosen = (
@@ -159,8 +156,8 @@ class Plan:
 
     @property
     def text(self) -> str:
-        """The changes as TOML."""
-        return document.render(self.changes, new=not self.has_runner)
+        """The changes as TOML, with the values that they replace."""
+        return document.render(self.changes, before={"runner": _written(self.runner)}, new=not self.has_runner)
 
     def write(self, credential: Credential) -> None:
         """Save the token, then the tables."""
@@ -168,6 +165,27 @@ class Plan:
         if not credential.reference:
             settings.write(self.token_file, f"{credential.token}\n")
         document.store(self.file, self.changes)
+
+
+def read_settings(file: Path) -> SettingsFile:
+    try:
+        return load_settings_file(file, resolve_secrets=False)
+    except ValueError as error:
+        raise Invalid(str(error), hint=f"correct {file}") from None
+
+
+def _written(runner: Runner | None) -> dict[str, Any]:
+    """Return a runner's settings as a person would write them."""
+    values = runner.model_dump(exclude_unset=True) if runner else {}
+    if runner and runner.checks:
+        values["checks"] = [as_table(each) for each in runner.checks]
+    if runner and runner.preview:
+        values["preview"] = as_table(runner.preview)
+    return values
+
+
+def _commands(recipe: Recipe) -> tuple[str, str]:
+    return recipe.summary, "; ".join(each.setup for each in recipe.setups)
 
 
 def find_program(names: Sequence[str], flag: str = "--program") -> str:
@@ -191,9 +209,16 @@ async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:
     return {}
 
 
-def _free_name(repository: str, known: SettingsFile) -> str:
+def name_for(repository: str) -> str:
     """Return `acme-shop` for `acme/shop`. An interactive agent in that folder is already called `shop`."""
+    return re.sub(r"[^a-z0-9]+", "-", repository.lower())[-50:].strip("-") or "repository"
+
+
+def list_names(known: SettingsFile) -> set[str]:
     taken = {name for source in known.sources.values() for name in (source.name, source.queue)}
-    taken |= {name for runner in known.runner for name in (runner.name, *runner.queues)}
-    name = re.sub(r"[^a-z0-9]+", "-", repository.lower())[-50:].strip("-") or "repository"
+    return taken | {name for runner in known.runner for name in (runner.name, *runner.queues)}
+
+
+def _free_name(repository: str, known: SettingsFile) -> str:
+    name, taken = name_for(repository), list_names(known)
     return next(each for each in chain([name], (f"{name}{number}" for number in count(2))) if each not in taken)

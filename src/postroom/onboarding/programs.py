@@ -6,13 +6,13 @@ from pathlib import Path
 
 from postroom.core.settings import Fallback
 from postroom.onboarding import accounts
-from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.plan import Plan, find_program
 from postroom.runners.lineup import name_of, variants
 from postroom.runners.programs import KNOWN
 
 
-def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, may_ask: bool) -> None:
+def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, dialog: Dialog) -> None:
     """Each program costs money or quota, so none is added without a flag or an answer."""
     runner = plan.planned_runner
     present = [name_of(each.program) for each in variants(runner)]
@@ -23,21 +23,21 @@ def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, may_ask: bo
         if not (account := accounts.account_of(variants(outside)[1], data)).is_found:
             continue
         offer = f"{name} could go on when {present[0]} is at its limit. It would use {account.description}."
-        say(offer if may_ask else f"{offer} To add it: postroom init --update --fallback {name}")
-        if may_ask and confirm(f"Add {name} as a fallback?", default=False):
+        dialog.say(offer if dialog.may_ask else f"{offer} To add it: postroom init --update --fallback {name}")
+        if dialog.may_ask and dialog.confirm(f"Add {name} as a fallback?", default=False):
             added.append(name)
     if added:
         before = [each.model_dump(exclude_unset=True) for each in runner.fallback]
         plan.set_runner(fallback=[*before, *({"program": each} for each in added)])
 
 
-def protect_subscriptions(plan: Plan, *, data: Path, may_ask: bool) -> None:
+def protect_subscriptions(plan: Plan, *, data: Path, dialog: Dialog) -> None:
     """Write down whether an exported key may replace a subscription. Without an answer it may not."""
     while keys := accounts.list_unasked_keys(plan.planned_runner, data):
         program, account = keys[0]
-        say(f"{accounts.describe_replacement(program, account)}.")
-        is_wanted = may_ask and confirm(f"Let runs use {account.variable}?", default=False)
+        dialog.say(f"{accounts.describe_replacement(program, account)}.")
+        is_wanted = dialog.may_ask and dialog.confirm(f"Let runs use {account.variable}?", default=False)
         if not is_wanted:
-            say(f"The runner's `environment` will withhold {account.variable}.")
+            dialog.say(f"The runner's `environment` will withhold {account.variable}.")
         value = f"env:{account.variable}" if is_wanted else ""
         plan.set_runner(environment=plan.planned_runner.environment | {account.variable: value})

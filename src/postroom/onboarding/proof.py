@@ -1,30 +1,31 @@
-"""Run a runner's trial on the terminal, and say what it has found."""
+"""Run a runner's trial, and keep its record."""
 
-import sys
+import asyncio
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Literal
 
-import click
-
-from postroom.cli import output
 from postroom.core.settings import Runner, Settings, read
-from postroom.onboarding.dialog import say
+from postroom.onboarding import plan
+from postroom.onboarding.dialog import Dialog
 from postroom.runners.environment import Secrets
-from postroom.runners.lineup import config_of, variants
-from postroom.runners.supervision.shell import describe_refusal
-from postroom.runners.testing.commands import without_report
-from postroom.runners.trial.model import Outcome, Request
+from postroom.runners.lineup import config_of, tried_commands, variants
+from postroom.runners.project import FILE
+from postroom.runners.trial.model import Failure, Outcome, Request, Result
 from postroom.runners.trial.process import run_trial
+from postroom.runners.workspaces.git import Git
 
-SHOWN_LINES = 25
-SHOWN_TESTS = 5
+SHOWN_LINES, LEAST_SHOWN_LINES = 25, 10
+"""Of the output of all failed parts, and of each."""
 
 
 def prove(
     runner: Runner,
     settings: Settings,
     secrets: Secrets,
+    dialog: Dialog,
     *,
     fetch_variables: Mapping[str, str],
     search: Literal["none", "files", "agent"] = "none",
@@ -36,24 +37,40 @@ def prove(
     config = config_of(variants(runner)[0], settings.data.resolve(), private=secrets.files)
     request = Request(config=config, search=search, learns_hosts=learns_hosts, adds_report=adds_report)
     environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
-    say(f"Trying {runner.base} in a fresh workspace{', inside the sandbox' if runner.sandbox else ''}:")
-    outcome = run_trial(request, environment, tell=_show_progress, failed=failed)
-    if outcome.verdict == "proved":
-        check = f"`{without_report(outcome.check)}`" if outcome.check else "The list of checks"
-        say(f"{check} passes on the base{_describe_old_failures(outcome)}, and fails on broken code.")
-    elif outcome.output:
-        click.echo(f"\n{output.indent(chr(10).join(outcome.output.splitlines()[-SHOWN_LINES:]))}\n")
-    if outcome.reason:
-        say(f"{outcome.reason[0].upper()}{outcome.reason[1:]}.")
-    if outcome.refused:
-        click.echo(describe_refusal(runner.name, outcome.refused))
+    task = {"none": "Trying the commands", "files": "Looking for checks", "agent": "Letting the agent look for checks"}
+    dialog.say(f"{task[search]} in a fresh checkout of {runner.base}{', inside the sandbox' * runner.sandbox}:")
+    with dialog.waiting("preparing or cleaning up the workspace"):
+        outcome = run_trial(request, environment, tell=dialog.progress, ask=partial(_allow, dialog), failed=failed)
+    if not outcome.results and outcome.verdict != "impossible":  # TEMPORARY
+        from postroom.runners.testing.commands import without_report
+
+        result = Result(
+            name="",
+            verdict=outcome.verdict,
+            command=without_report(outcome.check),
+            reason=outcome.reason,
+            output=outcome.output,
+            old_failures=outcome.old_failures,
+        )
+        outcome = replace(outcome, results=[result])
+    _show_output([each for each in outcome.results if each.output and each.verdict != "proved"], dialog)
     return outcome
 
 
-def _describe_old_failures(outcome: Outcome) -> str:
-    shown, rest = outcome.old_failures[:SHOWN_TESTS], len(outcome.old_failures[SHOWN_TESTS:])
-    names = output.clean(", ".join(shown)) + f" and {rest} more" * bool(rest)
-    return f" except for {names}, which pull requests will name" if shown else ""
+def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> Outcome:
+    """Try a runner as it is written."""
+    with dialog.waiting("asking the forge"):
+        fetch_variables = asyncio.run(plan.fetch_variables(settings.config, runner))
+    outcome = prove(runner, settings, read_secrets(settings), dialog, fetch_variables=fetch_variables)
+    record(runner, outcome, settings)
+    return outcome
+
+
+def record(runner: Runner, outcome: Outcome, settings: Settings) -> None:
+    """That the written checks pass says nothing about the parts that were left out."""
+    failure, commands = Failure(settings.data, runner.name), tried_commands(runner)
+    if not (outcome.verdict in ("proved", "unproved") and runner.unchecked and failure.is_partial(commands)):
+        failure.store(outcome, commands)
 
 
 def read_secrets(settings: Settings) -> Secrets:
@@ -64,17 +81,33 @@ def read_secrets(settings: Settings) -> Secrets:
     return secrets
 
 
-def _show_progress(kind: str, text: str) -> None:
-    """On a terminal, a command's latest line of output stands below its step."""
-    is_live = sys.stdout.isatty()
-    click.echo("\r\x1b[K" * is_live, nl=False)
-    if kind == "warning":
-        output.warn(text)
-    elif kind != "output":
-        click.echo(f"{'  ' if kind == 'step' else '    '}{output.clean(text)}")
-    elif is_live:
-        click.secho(
-            f"    {output.clean(text).encode('ascii', 'replace').decode()}"[: output.terminal_width() - 1],
-            dim=True,
-            nl=False,
-        )
+def find_unused_file(runner: Runner) -> str:
+    """Say why the clone's `.postroom.toml` has no effect, if it is ahead of the base's."""
+    git = Git(runner.repository)
+    with suppress(OSError):  # the trial names a missing base
+        if git.query("hash-object", "--", FILE) == git.query(
+            "rev-parse", "--verify", "--quiet", f"{runner.base}:{FILE}"
+        ):
+            return ""
+        if git("--no-optional-locks", "status", "--porcelain", "--ignored", "--", FILE):
+            return f"Your {FILE} is not committed, so it has no effect. Postroom reads it from {runner.base}."
+        if git("rev-list", "-1", f"{runner.base}..HEAD", "--", FILE):
+            return f"Your {FILE} has no effect until it is pushed to {runner.base}, or merged there."
+    return ""
+
+
+def _allow(dialog: Dialog, commands: str) -> bool:
+    """`--yes` was given before these commands were known, so it does not cover them."""
+    if not dialog.may_ask:
+        return False
+    dialog.say("The project's CI has these commands. Without the sandbox, they would run with all your rights:")
+    dialog.quote(commands)
+    return dialog.confirm("Run them?", default=False)
+
+
+def _show_output(results: list[Result], dialog: Dialog) -> None:
+    for each in results:
+        lines = each.output.splitlines()[-max(SHOWN_LINES // len(results), LEAST_SHOWN_LINES) :]
+        dialog.say()
+        dialog.say(f"The output{f' of {each.name}' * bool(each.name)} ends with:")
+        dialog.quote("\n".join(lines))

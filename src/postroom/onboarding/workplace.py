@@ -2,20 +2,21 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from shutil import which
+from typing import get_args
 
 from postroom.core.checks import REPORT
-from postroom.core.settings import Settings
+from postroom.core.settings import Runner, Settings
 from postroom.onboarding import boundary, commands, proof
-from postroom.onboarding.dialog import confirm, say
+from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.plan import Plan
-from postroom.runners.lineup import commands_of, variants
+from postroom.runners.lineup import commands_of, tried_commands, variants
 from postroom.runners.project import Project
 from postroom.runners.recipe import Recipe, combine
 from postroom.runners.testing.commands import with_report
-from postroom.runners.trial.model import Commands, Outcome
+from postroom.runners.trial.model import Commands, Failure, Outcome, Verdict
 from postroom.runners.workspaces.git import Git
 
 
@@ -27,15 +28,15 @@ class Workplace:
     settings: Settings
     setup: str | None
     check: str | None
-    may_ask: bool
+    dialog: Dialog
 
     def propose(self, sandbox: bool | None) -> None:
         """Plan what can be said without running anything."""
         plan, runner = self.plan, self.plan.planned_runner
         if sandbox is not None or not (runner.wrapper or "sandbox" in runner.model_fields_set):
-            is_on = boundary.choose_sandbox(sandbox, runner=runner, data=self.settings.data, may_ask=self.may_ask)
+            is_on = boundary.choose_sandbox(sandbox, runner=runner, data=self.settings.data, dialog=self.dialog)
             plan.set_runner(sandbox=is_on or sandbox, **{"wrapper": None} if is_on else {})
-        project = self._project
+        project = _read_project(runner)
         guessed = commands.guess(runner.repository, runner.directory or project.directory or "", is_installed=which)
         if self.check is not None:
             plan.set_runner(only=None)
@@ -50,68 +51,115 @@ class Workplace:
         """Without a trial, give the check its report option unproved."""
         runner = self.plan.planned_runner
         if "check" in self.plan.tables["runner"] and not REPORT.search(runner.check):
-            check, only = with_report(runner.check, runner.repository / self.recipe.directory)
+            check, only = with_report(runner.check, runner.repository / recipe_of(runner).directory)
             self.plan.set_runner(check=check, only=only or None)
 
     def prove(self, fetch_variables: Mapping[str, str], *, token: str) -> Outcome:
         """Replace the proposal by what a trial finds. An existing runner's commands are tried first."""
-        plan, secrets = self.plan, proof.read_secrets(self.settings)
+        secrets = proof.read_secrets(self.settings)
         secrets.learn({"token": token})
         prove = partial(
             proof.prove,
             settings=self.settings,
             secrets=secrets,
+            dialog=self.dialog,
             fetch_variables=fetch_variables,
             learns_hosts=True,
             adds_report=True,
         )
-        runner = plan.planned_runner
-        open_names = [name for name in Commands._fields if getattr(self, name) is None and not runner.checks]
-        outcome = prove(runner) if plan.has_runner else None
-        left_open = {*open_names, *["only"] * ("check" in open_names)}
-        unset = type(runner)(**runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open))
-        if not outcome or (open_names and not outcome.has_passed and outcome.verdict != "impossible"):
+        runner, left_open = self.plan.planned_runner, self._left_open
+        unset = Runner(**runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open))
+        written = prove(runner) if self.plan.has_runner else None
+        outcome = written or prove(unset, search="files")
+        is_found = not written
+        if written and left_open and written.verdict != "impossible" and not self._is_complete(written):
             found = prove(unset, search="files")
-            outcome = found if found.has_passed or not outcome else outcome
-        is_open = "check" in open_names and "check" not in outcome.from_project and outcome.verdict != "impossible"
-        if is_open and not outcome.has_passed and self._may_ask_agent():
+            outcome, is_found = (found, True) if self._is_better(found, written) else (_keep(written, found), False)
+        is_open = "check" in left_open and "check" not in outcome.from_project and outcome.verdict != "impossible"
+        if is_open and not _is_whole(outcome) and self._may_ask_agent(outcome):
             found = prove(unset, search="agent", failed=outcome)
-            outcome = found if found.has_passed else outcome
+            outcome, is_found = (found, True) if self._is_better(found, outcome) else (_keep(outcome, found), is_found)
         if outcome.verdict != "impossible":
-            self._adopt(outcome, open_names)
+            if is_found:
+                self.plan.set_runner(**dict.fromkeys(left_open - {*Commands._fields}))
+            self._adopt(outcome, left_open)
         return outcome
 
-    def _may_ask_agent(self) -> bool:
-        runner = self.plan.planned_runner
-        if runner.sandbox and boundary.needs_login(variants(runner)[0], self.settings.data):
-            say("After `postroom runner login`, `postroom init --update` can let the agent find the commands.")
-            return False
-        return self.may_ask and confirm(f"Let {runner.program} find the commands? That uses its model.", default=True)
+    @property
+    def _left_open(self) -> set[str]:
+        """The settings that a search may replace. A flag cannot stand in for one part of a list of checks."""
+        names = {name for name in Commands._fields if getattr(self, name) is None}
+        if self.plan.planned_runner.checks and len(names) < len(Commands._fields):
+            return set()
+        return names | ({"only", "checks", "unchecked"} if "check" in names else set())
 
-    def _adopt(self, outcome: Outcome, open_names: list[str]) -> None:
+    def _is_complete(self, written: Outcome) -> bool:
+        """Commands that pass may still leave a part out."""
+        runner = self.plan.planned_runner
+        return _is_whole(written) and not Failure(self.settings.data, runner.name).is_partial(tried_commands(runner))
+
+    def _is_better(self, found: Outcome, known: Outcome) -> bool:
+        if _is_whole(known):  # the written commands pass, so only more coverage counts
+            unchecked = set(self.plan.planned_runner.unchecked)
+            return _is_whole(found) or (found.has_passed and set(found.unchecked) < unchecked)
+        return found.has_passed and _rank(found) < _rank(known)
+
+    def _may_ask_agent(self, outcome: Outcome) -> bool:
+        runner, dialog = self.plan.planned_runner, self.dialog
+        if runner.sandbox and boundary.needs_login(variants(runner)[0], self.settings.data):
+            dialog.say("After `postroom runner login`, `postroom init --update` can let the agent find the commands.")
+            return False
+        if not dialog.may_ask:
+            return False
+        dialog.say(f"So far, {outcome.reason}.")
+        return dialog.confirm(f"Let {runner.program} find the commands? That uses its model.", default=True)
+
+    def _adopt(self, outcome: Outcome, left_open: set[str]) -> None:
         plan, runner = self.plan, self.plan.planned_runner
-        for name in open_names:
-            if getattr(outcome, name) != getattr(runner, name) or name in outcome.from_project:
-                plan.set_runner(**{name: None if name in outcome.from_project else getattr(outcome, name) or None})
-        if outcome.check and "check" not in outcome.from_project:
-            plan.set_runner(check=outcome.check, only=outcome.only or None)
+        if outcome.checks:
+            plan.set_runner(setup=None, check=None, only=None, checks=outcome.checks)
+        else:
+            for name in left_open & {*Commands._fields}:
+                if getattr(outcome, name) != getattr(runner, name) or name in outcome.from_project:
+                    plan.set_runner(**{name: None if name in outcome.from_project else getattr(outcome, name) or None})
+            if outcome.check and "check" not in outcome.from_project:
+                plan.set_runner(check=outcome.check, only=outcome.only or None)
+        if outcome.unchecked:
+            plan.set_runner(unchecked=outcome.unchecked)
+        if outcome.preview and not recipe_of(runner).preview:
+            plan.set_runner(preview=outcome.preview)
         if learned := [each for each in outcome.reached if each not in runner.allow_hosts]:
-            say(f"Setup and check contacted {', '.join(learned)}. The sandbox will admit these.")
             plan.set_runner(allow_hosts=[*runner.allow_hosts, *learned])
         self._allow()
 
     def _allow(self) -> None:
         """Let the agent run the planned commands."""
-        recipe = self.recipe
-        self.plan.set_permissions(check=recipe.summary, setup="; ".join(each.setup for each in recipe.setups))
+        self.plan.set_permissions(recipe_of(self.plan.planned_runner))
 
-    @property
-    def recipe(self) -> Recipe:
-        return Recipe.of(combine(commands_of(self.plan.planned_runner), self._project)[0])
 
-    @property
-    def _project(self) -> Project:
-        runner = self.plan.planned_runner
-        with suppress(OSError):  # the trial names the mistake
-            return Project.read(Git(runner.repository), runner.base)
-        return Project()
+def recipe_of(runner: Runner) -> Recipe:
+    return Recipe.of(combine(commands_of(runner), _read_project(runner))[0])
+
+
+def _read_project(runner: Runner) -> Project:
+    with suppress(OSError):  # the trial names the mistake
+        return Project.read(Git(runner.repository), runner.base)
+    return Project()
+
+
+def _is_whole(outcome: Outcome) -> bool:
+    return outcome.has_passed and outcome.verdict != "partial"
+
+
+def _rank(outcome: Outcome) -> tuple[int, int]:
+    return get_args(Verdict).index(outcome.verdict), sum(not each.has_passed for each in outcome.results)
+
+
+def _keep(known: Outcome, found: Outcome) -> Outcome:
+    """A search has done no better. The parts that it could not prove are still named, and so are its notes."""
+    kept = replace(known, notes=[*known.notes, *found.notes])
+    if _is_whole(known) and found.verdict == "partial":
+        failed = [each for each in found.results if not each.has_passed]
+        return replace(kept, verdict="partial", reason=found.reason, results=[*known.results, *failed])
+    is_news = found.reason not in ("", known.reason)
+    return replace(kept, notes=kept.notes + [f"The search found nothing better: {found.reason}."] * is_news)

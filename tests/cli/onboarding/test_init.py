@@ -18,7 +18,7 @@ async def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp
     token = {VARIABLES[hosted.kind][0]: hosted.tokens["owner"] + "\r"}
     code, said = init(hosted.clone(tmp_path / "shop"), "--yes", "--program", "../bin/fixer", **token)
     assert code == 0, said
-    assert "next: postroom serve" in said
+    assert "`postroom serve` starts it" in said
     assert hosted.tokens["owner"] not in said + (tmp_path / "d/postroom.toml").read_text()
     assert [file.stat().st_mode & 0o777 for file in tmp_path.glob("d/tokens/*")] == [0o600]
     assert "postroom" in hosted.labels()
@@ -109,9 +109,8 @@ async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_toke
 
 async def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, tmp_path):
     (tmp_path / "bin/systemctl").write_text('#!/bin/sh\ntouch "$HOME/$2"\n')
-    asking = asyncio.create_task(
-        asyncio.to_thread(init, github.clone(tmp_path / "shop"), "--yes", GH_ENTERPRISE_TOKEN=github.tokens["bot"])
-    )
+    shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["bot"]}
+    asking = asyncio.create_task(asyncio.to_thread(init, shop, "--yes", "--no-trial", "--check", "make test", **token))
     await until((tmp_path / "restart").exists, 60)
 
     def doctor():

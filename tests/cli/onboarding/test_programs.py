@@ -3,6 +3,7 @@
 import json
 import os
 import tomllib
+from unittest.mock import Mock
 
 import pytest
 
@@ -49,12 +50,12 @@ def test_init_proposes_programs_and_keeps_the_subscription(github, init, subscri
 def test_a_person_decides(subscriber, tmp_path, monkeypatch, answer):
     for name, value in {"HOME": tmp_path, "PATH": tmp_path / "bin", "ANTHROPIC_API_KEY": "s3cret"}.items():
         monkeypatch.setenv(name, str(value))
-    monkeypatch.setattr(programs, "confirm", lambda question, default: answer or default)
+    dialog = Mock(may_ask=True, confirm=lambda question, default: answer or default)
     location = Location(kind="github", url="https://github.com", repository="acme/shop")
     plan = Plan(file=tmp_path / "postroom.toml", data=tmp_path, location=location)
     plan.tables["runner"] = {"name": "fixer", "queues": ["a"], "program": "claude", "repository": str(tmp_path)}
-    programs.offer_fallbacks(plan, (), data=tmp_path, may_ask=True)
-    programs.protect_subscriptions(plan, data=tmp_path, may_ask=True)
+    programs.offer_fallbacks(plan, (), data=tmp_path, dialog=dialog)
+    programs.protect_subscriptions(plan, data=tmp_path, dialog=dialog)
     assert [each.program for each in plan.planned_runner.fallback] == ["codex"] * answer
     assert plan.planned_runner.environment == {"ANTHROPIC_API_KEY": "env:ANTHROPIC_API_KEY" * answer}
 

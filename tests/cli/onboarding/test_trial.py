@@ -40,18 +40,18 @@ def begin(github, init, tmp_path):
 def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     files = {f"apps/web/{name}": text for name, text in SHOP.items()} | {"apps/web/src/notes": ""}
     said, runner = begin(files, folder="apps/web/src", COLUMNS="0")
-    assert "passes on the base, and fails on broken code" in said
+    assert "passes, and fails on broken code: make test" in said
     assert (runner["directory"], runner["check"], runner["reuse_workspace"]) == ("apps/web", "make test", True)
     text = (tmp_path / "d/postroom.toml").read_text()
     assert all(each in text for each in ("\n\n[[source]]\n", "# at_once = ", "# daily_budget_usd = ")), text
-    assert not (tmp_path / "d/trials").exists()
+    assert ("[[runner]]" in said, "Add the label" in said) == (False, True), said
 
 
 def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(begin, tmp_path):
     tests = "import cart\ndef test_total(): pass\ndef test_printer(): assert False\n"
     files = SHOP | {"Makefile": f"test:\n\t{sys.executable} -m pytest\n", "test_cart.py": tests}
     said, runner = begin(files, "--setup", "", "--check", "make test", PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
-    assert "`make test` passes on the base except for test_printer" in " ".join(said.split())
+    assert "failing on the base, as pull requests will say: test_printer" in said
     assert (runner["clean_check"], "{report}" in runner["check"], "{files}" in runner["only"]) == (True, True, True)
     assert any(tmp_path.glob("d/results/*"))
 
@@ -66,19 +66,21 @@ def test_a_trial_names_an_only_that_does_not_work(begin):
 
 def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
     said, _ = begin(SHOP, "--check", "! grep raise cart.py")
-    assert ("was not seen to run it" in said, "passes on the base, and fails" in said) == (True, False), said
+    assert ("was not seen to run it" in said, "✓" in said) == (True, False), said
 
 
 async def test_a_check_that_cannot_fail_is_a_problem_until_a_trial_passes(begin, github, init, tmp_path):
     said, runner = begin(SHOP | {"Makefile": "test:\n\ttrue\n"}, "--check", "make test")
-    assert "THE TRIAL FAILED: check `make test` passes although" in said
+    assert "passes although" in said.partition("The trial failed")[2]
+    assert ("Add the label" in said, "init --update" in said) == (False, True), said
+    assert init(tmp_path / "shop", "--yes", "--no-service", "--strict")[0] == 1
     with serve(tmp_path / "d", PATH=f"{tmp_path}/bin:{os.environ['PATH']}"):
         async with client(tmp_path / "d", "anna") as anna:
             problems = (await anna.request("GET", "/v1/status"))["problems"]
     assert f"postroom runner try {runner['name']}" in [each["fix"] for each in problems], problems
     github.commit("main", SHOP)
     assert init(tmp_path, "try", runner["name"], name="runner")[0] == 0
-    assert list(tmp_path.glob("d/trials/*")) == []
+    await until(lambda: not any(tmp_path.glob("d/trials/*")), 60)
 
 
 def test_the_sandbox_learns_a_local_mirror_and_doctor_proves_the_boundary(begin, init, tmp_path):
@@ -126,7 +128,7 @@ def start(github, tmp_path):
 
 @pytest.mark.parametrize("ending", [signal.SIGINT, signal.SIGKILL])
 async def test_an_interrupted_trial_leaves_nothing_behind(start, github, tmp_path, ending):
-    with start("--yes", "--setup", f"read answer; sleep 600 & echo $! > {tmp_path}/pid; wait") as process:
+    with start("--yes", "--setup", f"trap '' TERM; read answer; sleep 600 & echo $! > {tmp_path}/pid; wait") as process:
         await until(lambda: (tmp_path / "pid").exists() and (tmp_path / "pid").read_text(), 60)
         process.send_signal(ending)
     await until(lambda: not (tmp_path / "d").exists(), 60)
@@ -137,7 +139,7 @@ async def test_an_interrupted_trial_leaves_nothing_behind(start, github, tmp_pat
 def test_on_a_terminal_the_agent_may_find_the_commands(start, tmp_path):
     keyboard, terminal = pty.openpty()
     with open(keyboard, "wb", buffering=0) as typed, open(terminal) as stdin:
-        typed.write(b"y\ny\ny\n\n")
+        typed.write(b"y\ny\n\n")
         program = f'echo "check = \\"{TESTS}\\"" > .postroom.toml'
         said, _ = start(program=program, stdin=stdin, stdout=subprocess.PIPE, text=True).communicate(timeout=120)
     [runner] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"]

@@ -114,6 +114,9 @@ class Failure:
         commands, _, reason = self._read()
         return reason if commands == written else None
 
+    def is_partial(self, written: Commands) -> bool:
+        return self._read()[:2] == (written, "partial")
+
     def settle(self) -> None:
         """A run has passed the check. That mends neither a check that cannot fail, nor a part without one."""
         if self._read()[1] not in (None, "blind", "partial"):

@@ -1,0 +1,131 @@
+"""Word what a trial has found and what `init` has set up."""
+
+import shlex
+from collections.abc import Sequence
+from pathlib import Path
+
+from postroom.core.settings import Runner
+from postroom.onboarding import accounts
+from postroom.onboarding.dialog import Rows
+from postroom.runners.recipe import Recipe
+from postroom.runners.testing.commands import without_report
+from postroom.runners.trial.model import Outcome, Result, Verdict
+
+SHOWN_TESTS = 5
+MAX_COMMAND = 120
+VERDICTS: dict[Verdict, str] = {
+    "proved": "✓ passes, and fails on broken code",
+    "unproved": "! passes, but is not proved",
+    "red": "✗ fails on the base",
+    "blind": "✗ passes even on broken code",
+    "no_setup": "✗ setup fails",
+    "no_check": "✗ no check",
+}
+REMEDIES: dict[Verdict, str] = {
+    "unproved": "See for yourself that it runs the tests.",
+    "red": "Mend the tests on the base, or name a check that leaves out those that cannot pass here.",
+    "blind": "Name a check that runs the tests on the workspace's files, not on an installed copy or an old build.",
+    "no_setup": "Install what its output asks for, or name another setup.",
+    "no_check": "Name the command that runs the tests. Until then, pull requests are unchecked.",
+}
+"""For a result that knows no better one."""
+
+
+def describe_checks(outcome: Outcome | None, recipe: Recipe) -> Rows:
+    """Without results, the recipe's checks are listed."""
+    rows = [row for each in outcome.results for row in _describe_result(each)] if outcome else []
+    if not rows:
+        rows = [("check", f"! not tried: {_shorten(without_report(each.command))}") for each in recipe.checks]
+    rows = rows or [("check", "✗ none")]
+    if recipe.unchecked:
+        rows.append(("unchecked", f"{', '.join(recipe.unchecked)}: a pull request that changes this says so"))
+    if preview := recipe.preview:
+        place = f" in {preview.directory}" * bool(preview.directory)
+        rows.append(("preview", f"{_shorten(preview.command)}{place}, on port {preview.port}, for screenshots"))
+    return rows
+
+
+def describe_runner(runner: Runner, data: Path) -> Rows:
+    hosts = ", ".join(["the agent's model", *runner.allow_hosts])
+    other = f"{runner.wrapper[0]}, your wrapper" if runner.wrapper else "off: the agent's code has all your rights"
+    return [
+        ("sandbox", f"on; it reaches only {hosts}" if runner.sandbox else other),
+        ("who pays", " ".join(accounts.describe(runner, data))),
+    ]
+
+
+def describe_notes(notes: Sequence[str]) -> Rows:
+    return [("note", each) for each in dict.fromkeys(notes) if each]
+
+
+def describe_problems(outcome: Outcome, runner: Runner) -> Rows:
+    """Say what is wrong with each part that is not proved, and how to mend it."""
+    rows = []
+    for each in outcome.results:
+        if each.verdict != "proved":
+            rows += [(each.name or "problem", _sentence(each.reason))]
+            rows += [("" if each.name else "remedy", each.remedy or REMEDIES.get(each.verdict, ""))]
+    if not rows and outcome.verdict != "proved":
+        rows.append(("problem", _sentence(outcome.reason)))
+    if outcome.refused:
+        command = shlex.join(["postroom", "runner", "allow", runner.name, *outcome.refused])
+        rows.append(("sandbox", f"It refused {', '.join(outcome.refused)}. To allow that: {command}"))
+    return rows
+
+
+def name_problems(outcome: Outcome) -> str:
+    titles = {
+        "proved": "Some requests were refused",
+        "unproved": "Not everything is proved",
+        "partial": "Not every part has a working check",
+        "no_check": "There is no check",
+        "impossible": "The trial could not be run",
+    }
+    return titles.get(outcome.verdict, "The trial failed")
+
+
+def advise(outcome: Outcome) -> str:
+    """Return the command that follows the remedy."""
+    if outcome.verdict == "no_check":
+        return "postroom init --update --check COMMAND"
+    return "postroom init --update  # once that is mended" + ", or with --setup and --check" * (not outcome.has_passed)
+
+
+def judge_untried(recipe: Recipe) -> Outcome | None:
+    """A missing check is known without a trial."""
+    missing = Result(name="", verdict="no_check", reason="no check was found")
+    return None if recipe.checks else Outcome(verdict=missing.verdict, reason=missing.reason, results=[missing])
+
+
+def is_proved(outcome: Outcome) -> bool:
+    verdicts = {outcome.verdict, *(each.verdict for each in outcome.results)}
+    return verdicts == {"proved"} and not outcome.unchecked
+
+
+def _describe_result(result: Result) -> Rows:
+    verdict, command = VERDICTS.get(result.verdict, f"✗ {result.verdict}"), _shorten(result.command)
+    facts = [
+        result.tests and f"{result.tests:,} {'test' if result.tests == 1 else 'tests'}",
+        result.uses and f"with {', '.join(result.uses)}",
+        result.origin and f"from {result.origin}",
+    ]
+    shown, rest = result.old_failures[:SHOWN_TESTS], len(result.old_failures[SHOWN_TESTS:])
+    details = [
+        "; ".join(str(each) for each in facts if each),
+        f"also passing: {'; '.join(map(_shorten, result.linters))}" * bool(result.linters),
+        f"failing on the base, as pull requests will say: {', '.join(shown)}{f' and {rest} more' * bool(rest)}"
+        * bool(shown),
+    ]
+    first = f"{verdict}: {command}" if command else verdict
+    return [(result.name or "check", first), *(("", each) for each in details if each)]
+
+
+def _shorten(command: str) -> str:
+    """The settings have the whole command."""
+    line = "; ".join(" ".join(each.split()) for each in command.replace("\\\n", " ").splitlines() if each.strip())
+    return line if len(line) <= MAX_COMMAND else f"{line[: MAX_COMMAND - 1]}…"
+
+
+def _sentence(clause: str) -> str:
+    """A clause may begin with the name of a file or a command, so its case stays."""
+    return clause if clause.endswith(".") else f"{clause}."

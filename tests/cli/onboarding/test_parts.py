@@ -1,0 +1,112 @@
+"""What `init` writes and says for a project with several parts. The trial's outcomes are given."""
+
+import tomllib
+from dataclasses import replace
+from unittest.mock import MagicMock
+
+import pytest
+
+from postroom.core import settings
+from postroom.errors import Invalid
+from postroom.forges.model import Location
+from postroom.onboarding import document, proof, summary
+from postroom.onboarding.credentials import Credential
+from postroom.onboarding.plan import Plan
+from postroom.onboarding.workplace import Workplace, recipe_of
+from postroom.runners.trial.model import Outcome, Result
+from standins.forges.driver import git
+
+BACKEND = {
+    "name": "backend",
+    "setup": '\nuv sync \\\n  --locked\necho """\'$HOME\'"',
+    "command": "pytest",
+    "environment": {"DATABASE_URL": "postgres://db/test"},
+    "tools": {"python": "3.12"},
+    "services": ["redis", {"name": "postgresql", "host": "db"}],
+}
+FRONTEND = {"name": "frontend", "command": "npm test"}
+PASSED = Result(name="backend", verdict="proved", command="pytest", tests=412, uses=["redis"], linters=["mypy"])
+FAILED = Result(name="frontend", verdict="no_setup", reason="it needs Node 22", remedy="Install Node 22.")
+PARTIAL = Outcome(
+    verdict="partial", reason=FAILED.reason, checks=[BACKEND], unchecked=["frontend"], results=[PASSED, FAILED]
+)
+WHOLE = Outcome(verdict="proved", checks=[BACKEND, FRONTEND], preview={"command": "npm run dev", "port": 5173})
+AS_WRITTEN = Outcome(verdict="proved", results=[PASSED])
+
+
+@pytest.fixture
+def file(tmp_path):
+    git(tmp_path, "init", "--quiet")
+    source = 'name = "shop"\nprovider = "github"\nrepositories = ["acme/shop"]\npoll = true\ntoken = "gh"\nqueue = "q"'
+    runner = f'name = "shop"\nqueues = ["q"]\nprogram = "claude"\nrepository = "{tmp_path}"\ncheck = "mine"  # old'
+    (file := tmp_path / "postroom.toml").write_text(f"[[runner]]\n{runner}\n\n[[source]]\n{source}\n")
+    return file
+
+
+@pytest.fixture
+def update(file, monkeypatch):
+    """Update the runner with the outcomes of its trials. Return the outcome, the text shown, and what is written."""
+
+    def run(*outcomes, may_ask=False):
+        left = list(outcomes)
+        monkeypatch.setattr(proof, "run_trial", lambda *_, **__: left.pop(0))
+        loaded = settings.load({"data": file.parent}, {})
+        location = Location(kind="github", url="https://github.com", repository="acme/shop")
+        plan = Plan(file=file, data=file.parent, location=location)
+        plan.offer_newer_settings()
+        workplace = Workplace(plan=plan, settings=loaded, setup=None, check=None, dialog=MagicMock(may_ask=may_ask))
+        outcome = workplace.prove({}, token="token")
+        assert left == []
+        plan.write(Credential(token="token", origin="gh", reference="gh"))
+        proof.record(plan.planned_runner, outcome, loaded)
+        return outcome, plan.text, tomllib.loads(file.read_text())["runner"][0]
+
+    return run
+
+
+def test_a_part_is_searched_for_until_it_is_proved(update):
+    _, shown, runner = update(Outcome(verdict="red", check="mine"), PARTIAL)
+    assert (runner["checks"], runner["unchecked"], "check" in runner) == ([BACKEND], ["frontend"], False)
+    assert ("[[runner.checks]]" in shown, '#   check = "mine"' in shown) == (True, True), shown
+
+    outcome, _, runner = update(AS_WRITTEN, replace(PARTIAL, checks=[BACKEND | {"command": "other"}]))
+    assert (outcome.verdict, outcome.results, runner["checks"]) == ("partial", [PASSED, FAILED], [BACKEND])
+
+    _, _, runner = update(AS_WRITTEN, PARTIAL, WHOLE, may_ask=True)  # the agent does better
+    assert (runner["checks"], runner["preview"], "unchecked" in runner) == (WHOLE.checks, WHOLE.preview, False)
+    assert "Bash(npm *)" in runner["arguments"]
+    assert update(AS_WRITTEN)[2] == runner
+
+    _, _, runner = update(Outcome(verdict="red"), Outcome(verdict="proved", check="make test"))
+    assert (runner["check"], "checks" in runner) == ("make test", False)
+
+
+def test_the_summary_has_each_part_and_its_remedy(update, file):
+    outcome, _, _ = update(Outcome(verdict="red"), PARTIAL)
+    [runner] = settings.load({"data": file.parent}, {}).runner
+    said = str(summary.describe_checks(outcome, recipe_of(runner)))
+    assert all(each in said for each in ("412 tests; with redis", "mypy", "✗ setup fails", "unchecked")), said
+    assert summary.describe_problems(outcome, runner) == [("frontend", "it needs Node 22."), ("", "Install Node 22.")]
+    assert not summary.is_proved(outcome)
+
+
+def test_settings_with_checks_stay_editable(file):
+    document.store(file, {"runner": {"name": "shop", "checks": [BACKEND, FRONTEND]}})
+    document.store(file, {"runner": {"name": "blog", "checks": [FRONTEND], "base": "main"}, "source": {"name": "blog"}})
+    for name in ("shop", "blog"):
+        document.store(file, {"runner": {"name": name, "allow_hosts": ["pypi.org"], "preview": WHOLE.preview}})
+    shop, blog = tomllib.loads(file.read_text())["runner"]
+    assert (shop["checks"], shop["allow_hosts"], blog["checks"]) == ([BACKEND, FRONTEND], ["pypi.org"], [FRONTEND])
+    assert ('check = "mine"  # old' in file.read_text(), file.read_text().count("[[runner.checks]]")) == (True, 3)
+    document.remove(file, {"runner": ["shop"], "source": ["shop"]})
+    assert tomllib.loads(file.read_text()) == {"runner": [blog], "source": [{"name": "blog"}]}
+
+
+def test_a_runner_that_is_spread_over_the_file_is_never_damaged(file):
+    file.write_text(text := f'{file.read_text()}\n[[runner.checks]]\ncommand = "lint"\n')
+    try:
+        document.store(file, {"runner": {"name": "shop", "base": "main"}})
+    except Invalid:
+        assert file.read_text() == text
+    else:
+        assert tomllib.loads(file.read_text())["runner"] == [tomllib.loads(text)["runner"][0] | {"base": "main"}]
