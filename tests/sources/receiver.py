@@ -10,4 +10,6 @@ from postroom.queue.outbox.service import Outbox
 def build_receiver(todos, file, port=0):
     outbox, sources = Outbox(todos, "another daemon"), OldSources(todos.db, file)
     notifications = Notifications(outbox, Settings(data=file.parent, config=file))
-    return OldWebhooks(todos, sources, Issues(sources=sources, outbox=outbox, notifications=notifications), port)
+    return OldWebhooks(
+        todos, sources, Issues(sources=sources, outbox=outbox, notifications=notifications), port, file.parent
+    )

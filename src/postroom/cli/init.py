@@ -5,7 +5,7 @@ from typing import Any
 
 import click
 
-from postroom.cli import output, service, service_environment
+from postroom.cli import init_remove, output, service, service_environment
 from postroom.cli.command import WrongUsage
 from postroom.cli.serve import load_settings
 from postroom.cli.terminal import Terminal
@@ -28,6 +28,7 @@ from postroom.onboarding.workplace import recipe_of
 @click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every part is proved.")
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
 @click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
+@click.option("--remove", is_flag=True, help="Undo init for this repository. Unpushed work is kept.")
 @click.option("--show-settings", is_flag=True, help="Print the settings as TOML before they are written.")
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")
 @click.option("--app-id", metavar="ID", help="Log in as this GitHub App, instead of with a token.")
@@ -38,13 +39,18 @@ from postroom.onboarding.workplace import recipe_of
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
 @click.option("--no-service", is_flag=True, help="Do not install and start the service.")
 @click.option("--env", metavar="NAME", multiple=True, help="Also give the service this exported variable.")
-def init(yes: bool, no_service: bool, env: tuple[str, ...], **flags: Any) -> int:
+def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flags: Any) -> int:
     """Connect this repository: labelled issues become pull requests.
 
     Says what it will do and what the agent may do, and asks before it changes anything. Idempotent.
     On a terminal without --yes, the exit code is 1 if the trial finds no working check.
     """
     settings, options, terminal = load_settings({}), Options(**flags), Terminal(yes=yes)
+    if remove:
+        if options != Options(remote=options.remote) or env or no_service:
+            raise WrongUsage("--remove takes only --yes and --remote", hint="postroom init --remove")
+        init_remove.disconnect(settings, terminal, remote=options.remote)
+        return 0
     if options.strict and options.no_trial:
         raise WrongUsage("--strict needs the trial", hint="postroom init --strict")
     service_environment.select(settings, extra=env)  # a wrong name is refused before any change

@@ -122,7 +122,10 @@ def rotate(name: str, **new: Any) -> None:
 @source.command()
 @name_argument
 def remove(name: str) -> None:
-    """Remove a source; keep its events and todos."""
+    """Remove a source, and the token that init has saved for it alone.
+
+    Its events and todos stay, and so does its runner; `postroom init --remove` removes that too.
+    """
     call("DELETE", f"/v1/sources/{name}")
     output.answer({"removed": name}, f"Removed {name}. Its events and todos stay.")
 

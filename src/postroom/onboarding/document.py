@@ -59,6 +59,8 @@ def remove(file: Path, names: Mapping[str, Collection[str]]) -> None:
         for position in reversed(range(len(expected[kind]))):
             if expected[kind][position]["name"] in names[kind]:
                 del document[kind][position], expected[kind][position]
+        if not expected[kind]:
+            del document[kind]
     _write(file, document, expected)
 
 

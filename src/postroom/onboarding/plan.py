@@ -26,6 +26,7 @@ from postroom.runners.project import Project
 from postroom.runners.recipe import Recipe
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import find_upstream
+from postroom.sources import saved_tokens
 from postroom.sources.settings import SettingsFile, load_settings_file
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
@@ -58,7 +59,7 @@ class Plan:
         self.runner = next((runner for runner in known.runner if self.queue in runner.queues), None)
         self.notifies = bool(known.notify)
         self.has_runner = self.runner is not None
-        self.token_file = data.absolute() / "tokens" / self.name
+        self.token_file = saved_tokens.file_for(data, self.name)
         self.tables: dict[str, dict[str, Any]] = {}
         """The new tables, or the changes to those that exist. A value of None removes a setting."""
         self._suggested: list[list[str]] = []

@@ -74,7 +74,7 @@ class Services(CoreServices):
         self.sources = OldSources(database, settings.config)
         self.forges = self.sources.forges
         self.issues = Issues(sources=self.sources, outbox=self.outbox, notifications=self.notifications)
-        self.webhooks = OldWebhooks(self.todos, self.sources, self.issues, settings.hooks_port)
+        self.webhooks = OldWebhooks(self.todos, self.sources, self.issues, settings.hooks_port, settings.data)
         self.polling = Polling(todos=self.todos, sources=self.sources, issues=self.issues, daemon=name)
         self.runners = Runners(
             auth=self.auth, blocking=self.blocking, settings=settings, before_start=self.issues.before_start

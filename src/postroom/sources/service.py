@@ -20,6 +20,7 @@ from postroom.core.text import clean
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources import saved_tokens
 from postroom.sources.arrival import Arrival
 from postroom.sources.bodies import is_quick, parse
 from postroom.sources.hidden import remove_comments_in
@@ -59,7 +60,7 @@ SAMPLE_ACCOUNT = "shop-bot"
 class Webhooks:
     """Receives webhooks from the sources in the settings file."""
 
-    def __init__(self, todos: Todos, registry: Sources, issues: IssueOwner, port: int) -> None:
+    def __init__(self, todos: Todos, registry: Sources, issues: IssueOwner, port: int, data: Path) -> None:
         self.db = todos.db
         self.store = WebhookStore(todos.db)
         self.todos = todos
@@ -68,6 +69,7 @@ class Webhooks:
         self.forges = registry.forges
         self.file = registry.file
         self.port = port
+        self.data = data
         self.large_body = asyncio.Lock()
         """Held while a large incoming body is in memory."""
         self.stored_body = asyncio.Lock()
@@ -228,11 +230,13 @@ class Webhooks:
         return self._show(name, secret=new)
 
     def remove_source(self, caller: Caller, name: str) -> None:
-        """Remove a source from the settings file. Its events stay."""
+        """Remove a source from the settings file, and the token that `init` has saved for it. Its events stay."""
         caller.check_admin()
-        name = self.source(name).name
+        name, tokens = self.source(name).name, saved_tokens.list_files([self.source(name)], self.data)
         left = edit_sources(self.file, lambda found: found.pop([table["name"] for table in found].index(name)))
         self.registry.configure(left)
+        for file in tokens - saved_tokens.list_files(left.values(), self.data):
+            file.unlink(missing_ok=True)
 
     async def send_sample(self, caller: Caller, name: str) -> Received | str:
         """Receive a request as the provider would send it now, signed with the source's newest secret."""

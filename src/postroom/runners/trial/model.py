@@ -100,15 +100,15 @@ class Failure:
     """A runner's last trial, if it has failed. It counts until the commands are changed."""
 
     def __init__(self, data: Path, runner: str) -> None:
-        self._file = data / "trials" / f"{runner}.json"
+        self.file = data / "trials" / f"{runner}.json"
 
     def store(self, outcome: Outcome, written: Commands) -> None:
         """`written` are the commands in the runner's settings."""
         if outcome.verdict in ("proved", "unproved", "no_check"):
-            self._file.unlink(missing_ok=True)
+            self.file.unlink(missing_ok=True)
         else:
-            self._file.parent.mkdir(parents=True, exist_ok=True)
-            self._file.write_text(json.dumps([written, outcome.verdict, outcome.reason]))
+            self.file.parent.mkdir(parents=True, exist_ok=True)
+            self.file.write_text(json.dumps([written, outcome.verdict, outcome.reason]))
 
     def reason(self, written: Commands) -> str | None:
         commands, _, reason = self._read()
@@ -120,10 +120,10 @@ class Failure:
     def settle(self) -> None:
         """A run has passed the check. That mends neither a check that cannot fail, nor a part without one."""
         if self._read()[1] not in (None, "blind", "partial"):
-            self._file.unlink(missing_ok=True)
+            self.file.unlink(missing_ok=True)
 
     def _read(self) -> tuple[Commands | None, Verdict | None, str | None]:
         with suppress(OSError, ValueError):
-            commands, verdict, reason = json.loads(self._file.read_text())
+            commands, verdict, reason = json.loads(self.file.read_text())
             return Commands(*commands), verdict, reason
         return None, None, None

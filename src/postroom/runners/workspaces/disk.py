@@ -192,6 +192,24 @@ def remove_idle(data: Path, branch: str) -> list[str]:
     return [warning for workspace in found for warning in workspace.remove(if_idle=True)]
 
 
+def remove_runner(data: Path, runner: str) -> list[str]:
+    """Remove all that is kept for a runner that no longer exists, and return warnings."""
+    found = [idle.workspace for idle in _list_idle(data) if idle.runner == runner]
+    warnings = [warning for workspace in found for warning in workspace.remove(if_idle=True)]
+    checks = {each.folder.parent for each in CheckFolder.find(data, runner)}
+    for each in (*checks, folders_of(data.resolve(), runner).home.parent, *_find(data, f"*{TRASH}")):
+        try:
+            delete(each)
+        except OSError as error:
+            warnings.append(f"{each} could not be deleted: {error}")
+    return warnings
+
+
+def list_kept(data: Path) -> list[Path]:
+    """Return the folders of all runners with files that could not be saved."""
+    return sorted(each for each in _find(data, "*.kept-*") if each.suffix != TRASH)
+
+
 def usage(data: Path, runner: str) -> Usage:
     sizes = [idle.bytes for idle in _list_idle(data) if idle.runner == runner]
     checks = sum(each.bytes for each in CheckFolder.find(data, runner))
