@@ -12,7 +12,7 @@ from postroom.cli.terminal import Terminal
 from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
-from postroom.onboarding import boundary, summary
+from postroom.onboarding import boundary, proof, summary
 from postroom.onboarding.course import Connected, Options, connect_repository
 from postroom.onboarding.plan import KINDS
 from postroom.onboarding.workplace import recipe_of
@@ -59,7 +59,7 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
     _summarize(connected, settings, terminal, daemon=daemon)
     has_failed = _conclude(connected, settings, terminal, is_running=is_running)
     is_proved = connected.outcome and summary.is_proved(connected.outcome)
-    return int((has_failed and terminal.may_ask) or (options.strict and not is_proved))
+    return int((has_failed and terminal.may_ask and bool(connected.outcome)) or (options.strict and not is_proved))
 
 
 def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, daemon: str) -> None:
@@ -67,8 +67,10 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
     changed = [key for table in plan.changes.values() for key in table if key != "name"]
     change = f"; changed: {', '.join(changed) or 'nothing'}" * bool(plan.source and plan.has_runner)
     notes = connected.notes
-    if "runner" in plan.tables and not outcome and runner.sandbox and not runner.allow_hosts:
-        notes = [*notes, f"Without a trial the sandbox knows no hosts: postroom runner allow {runner.name} HOST"]
+    if "runner" in plan.tables and not outcome:
+        notes = [*notes, f"The commands were not tried. To do that: postroom runner try {runner.name}"]
+        if runner.sandbox and not runner.allow_hosts:
+            notes.append(f"So the sandbox knows no hosts. To add one: postroom runner allow {runner.name} HOST")
     rows = [
         *summary.describe_checks(outcome, recipe_of(runner)),
         *summary.describe_runner(runner, settings.data),
@@ -84,7 +86,7 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
 def _conclude(connected: Connected, settings: Settings, terminal: Terminal, *, is_running: bool) -> bool:
     """End with the next step. Return whether that is to mend the check."""
     plan, runner = connected.plan, connected.plan.planned_runner
-    outcome = connected.outcome or ("runner" in plan.tables and summary.judge_untried(recipe_of(runner)))
+    outcome = connected.outcome or proof.recall(runner, recipe_of(runner), settings)
     logins = [
         f"{each}  # the sandbox cannot use your own login" for each in boundary.list_logins(runner, settings.data)
     ]

@@ -33,9 +33,9 @@ def try_runner(name: str) -> int:
     if problems := summary.describe_problems(outcome, runner):
         terminal.say()
         terminal.show(summary.name_problems(outcome), problems)
-    if has_failed := not (outcome.has_passed and all(each.has_passed for each in outcome.results)):
+    if outcome.verdict not in ("proved", "unproved"):
         output.next_steps(f"postroom init --update  # in {runner.repository}, to look for other commands")
-    return int(has_failed)
+    return int(not outcome.has_passed)
 
 
 def allow_tools(name: str, tools: tuple[str, ...]) -> None:

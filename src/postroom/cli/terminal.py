@@ -1,5 +1,6 @@
 """The dialog of `init` and its relatives, on a terminal or in a pipe."""
 
+import re
 import sys
 import textwrap
 import time
@@ -13,6 +14,7 @@ import click
 from postroom.cli import output
 from postroom.core.text import printable
 from postroom.onboarding.dialog import Rows
+from postroom.onboarding.summary import one_line
 from postroom.runners.testing.reports import plain
 
 MAX_WIDTH = 100
@@ -22,6 +24,7 @@ FIRST_REPORT_S, MAX_REPORT_PAUSE_S = 5, 20
 """In a pipe, when a long step is first mentioned, and the longest pause after that."""
 SILENCE_S = 10
 COLOURS = {"✓": "green", "✗": "red", "!": "yellow"}
+_REPORT_FILE = re.compile(r"[^\s=]*/postroom-report-\w+/report\.xml")
 
 
 @dataclass
@@ -119,7 +122,7 @@ class Terminal:
             else:
                 self._end_step(text if kind == "result" else "")
                 if kind == "step":
-                    self._step = _Activity(output.clean(text))
+                    self._step = _Activity(output.clean(one_line(_REPORT_FILE.sub("{report}", text))))
                 elif kind == "part":
                     self._print(click.style(output.clean(text), bold=True))
 

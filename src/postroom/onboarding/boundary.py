@@ -30,7 +30,9 @@ def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, dialog: D
         )
         if not works:
             dialog.say(f"{program} needs a login of its own there, or an API key.")
-        return dialog.confirm("Use the sandbox?", default=is_known)
+        is_wanted = dialog.confirm("Use the sandbox?", default=is_known)
+        dialog.say()
+        return is_wanted
     if not (is_known and works):
         reason = f"{program} is not logged in there" if is_known else "a program of your own may need your files"
         dialog.say(f"There will be no sandbox, since {reason}. --sandbox turns it on.")

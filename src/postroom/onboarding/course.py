@@ -138,6 +138,8 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
         rows += _describe_rights(runner)
         rows += [("who pays", " ".join(accounts.describe(runner, settings.data)))] * (not dialog.yes)
         rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
+    if not (dialog.yes or plan.source):
+        rows.append(("settings", f"are added to {plan.file}; --show-settings prints them first"))
     dialog.show(f"{'Updating' if plan.source else 'Connecting'} {location.repository} on {location.url}", rows)
     dialog.say()
 

@@ -13,6 +13,7 @@ from postroom.onboarding.dialog import Dialog
 from postroom.runners.environment import Secrets
 from postroom.runners.lineup import config_of, tried_commands, variants
 from postroom.runners.project import FILE
+from postroom.runners.recipe import Recipe
 from postroom.runners.trial.model import Failure, Outcome, Request, Result
 from postroom.runners.trial.process import run_trial
 from postroom.runners.workspaces.git import Git
@@ -71,6 +72,15 @@ def record(runner: Runner, outcome: Outcome, settings: Settings) -> None:
     failure, commands = Failure(settings.data, runner.name), tried_commands(runner)
     if not (outcome.verdict in ("proved", "unproved") and runner.unchecked and failure.is_partial(commands)):
         failure.store(outcome, commands)
+
+
+def recall(runner: Runner, recipe: Recipe, settings: Settings) -> Outcome | None:
+    """Return what is known to be wrong without a new trial."""
+    failure, commands = Failure(settings.data, runner.name), tried_commands(runner)
+    if reason := failure.reason(commands):
+        return Outcome(verdict="partial" if failure.is_partial(commands) else "red", reason=reason)
+    missing = Result(name="", verdict="no_check", reason="neither the settings nor the repository name one")
+    return None if recipe.checks else Outcome(verdict="no_check", reason=missing.reason, results=[missing])
 
 
 def read_secrets(settings: Settings) -> Secrets:

@@ -35,7 +35,7 @@ def describe_checks(outcome: Outcome | None, recipe: Recipe) -> Rows:
     """Without results, the recipe's checks are listed."""
     rows = [row for each in outcome.results for row in _describe_result(each)] if outcome else []
     if not rows:
-        rows = [("check", f"! not tried: {_shorten(without_report(each.command))}") for each in recipe.checks]
+        rows = [("check", _shorten(each.command)) for each in recipe.checks]
     rows = rows or [("check", "✗ none")]
     if recipe.unchecked:
         rows.append(("unchecked", f"{', '.join(recipe.unchecked)}: a pull request that changes this says so"))
@@ -77,7 +77,7 @@ def name_problems(outcome: Outcome) -> str:
     titles = {
         "proved": "Some requests were refused",
         "unproved": "Not everything is proved",
-        "partial": "Not every part has a working check",
+        "partial": "Not every part is proved",
         "no_check": "There is no check",
         "impossible": "The trial could not be run",
     }
@@ -91,15 +91,15 @@ def advise(outcome: Outcome) -> str:
     return "postroom init --update  # once that is mended" + ", or with --setup and --check" * (not outcome.has_passed)
 
 
-def judge_untried(recipe: Recipe) -> Outcome | None:
-    """A missing check is known without a trial."""
-    missing = Result(name="", verdict="no_check", reason="no check was found")
-    return None if recipe.checks else Outcome(verdict=missing.verdict, reason=missing.reason, results=[missing])
-
-
 def is_proved(outcome: Outcome) -> bool:
     verdicts = {outcome.verdict, *(each.verdict for each in outcome.results)}
     return verdicts == {"proved"} and not outcome.unchecked
+
+
+def one_line(command: str) -> str:
+    """Return a script in one line, without the option for a test report."""
+    lines = without_report(command).replace("\\\n", " ").splitlines()
+    return "; ".join(" ".join(each.split()) for each in lines if each.strip())
 
 
 def _describe_result(result: Result) -> Rows:
@@ -122,7 +122,7 @@ def _describe_result(result: Result) -> Rows:
 
 def _shorten(command: str) -> str:
     """The settings have the whole command."""
-    line = "; ".join(" ".join(each.split()) for each in command.replace("\\\n", " ").splitlines() if each.strip())
+    line = one_line(command)
     return line if len(line) <= MAX_COMMAND else f"{line[: MAX_COMMAND - 1]}…"
 
 

@@ -152,7 +152,7 @@ def _is_whole(outcome: Outcome) -> bool:
 
 
 def _rank(outcome: Outcome) -> tuple[int, int]:
-    return get_args(Verdict).index(outcome.verdict), sum(not each.has_passed for each in outcome.results)
+    return get_args(Verdict).index(outcome.verdict), sum(each.verdict != "proved" for each in outcome.results)
 
 
 def _keep(known: Outcome, found: Outcome) -> Outcome:
