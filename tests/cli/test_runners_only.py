@@ -1,10 +1,13 @@
 """`status` and `doctor` for a user who has a runner and no interactive agent."""
 
+import os
 import shutil
 import subprocess
 import sys
 
+from postroom.runners.trial.model import Commands, Failure, Outcome
 from processes import serve
+from standins.forges.driver import git
 
 
 def test_nobody_is_asked_to_connect_an_agent_or_install_tmux(tmp_path):
@@ -21,3 +24,40 @@ def test_nobody_is_asked_to_connect_an_agent_or_install_tmux(tmp_path):
     assert ("waits for work" in status.stdout, "No agent yet" in status.stdout) == (True, False)
     assert "✓ agents" in doctor.stdout
     assert "✓ tmux" in doctor.stdout
+
+
+def run(home, *words):
+    environment = {"PATH": f"{home}:{os.environ['PATH']}", "HOME": str(home), "POSTROOM_DATA": str(home)}
+    command = [sys.executable, "-m", "postroom", *words]
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60)
+    return done.stdout + done.stderr
+
+
+def test_a_new_user_is_sent_to_init(tmp_path):
+    (tmp_path / "claude").symlink_to(shutil.which("true"))
+    for name in ("doctor", "status", "issues"):
+        said = run(tmp_path, name)
+        assert ("fix: postroom init" in said, "postroom setup" in said) == (True, False), said
+    (tmp_path / "postroom.toml").write_text("prot = 1")
+    assert "fix: postroom serve" in run(tmp_path, "status")
+    said = run(tmp_path, "config")
+    assert ("did you mean port?" in said, "--help" in said) == (True, False), said
+
+
+def test_work_that_no_check_tests_is_named(tmp_path):
+    git(tmp_path, "init", "--quiet")
+    git(tmp_path, "commit", "--allow-empty", "-m", "Begin")
+    git(tmp_path, "branch", "empty")
+    (tmp_path / ".postroom.toml").write_text("chekc = 1")
+    git(tmp_path, "add", ".postroom.toml")
+    git(tmp_path, "commit", "-m", "Name the check")
+    own = {"bare": 'base = "empty"', "half": 'base = "empty"\ncheck = "true"', "typo": ""}
+    shared = f'queues = ["q"]\nprogram = "true"\nrepository = "{tmp_path}"'
+    tables = [f'[[runner]]\nname = "{name}"\n{shared}\n{text}\n' for name, text in own.items()]
+    (tmp_path / "postroom.toml").write_text("".join(tables))
+    Failure(tmp_path, "half").store(Outcome(verdict="partial", reason="web: no Node"), Commands(check="true"))
+    with serve(tmp_path):
+        screens = run(tmp_path, "status"), run(tmp_path, "doctor")
+    expected = ("bare has no check", "half has a part that is not proved: web: no Node", "typo cannot read .postroom")
+    for said in screens:
+        assert [each in said for each in (*expected, "failed its trial")] == [True, True, True, False], said

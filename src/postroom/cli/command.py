@@ -108,6 +108,12 @@ class WrongUsage(Invalid):
     """A command was typed in a way that it does not have."""
 
 
+class BadSettings(click.UsageError):
+    """The settings have a mistake. Release 0.1's command of the same name may still accept them."""
+
+    hint = "correct that; `postroom doctor` then checks all settings"
+
+
 class UnknownCommand(WrongUsage):
     """A group has no command of that name."""
 

@@ -16,6 +16,7 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Command
+from postroom.cli.first_steps import advising_init, is_first_use
 from postroom.cli.polls import summarize
 from postroom.cli.runner import list_visible_runners
 from postroom.cli.setup import GONE, PROGRAMS, describe, server
@@ -39,12 +40,15 @@ class Finding(NamedTuple):
     ok: bool
     what: str
     fix: str = ""
-    """A command that helps if it is not ok."""
+    """A command that helps if it is not ok, or has a warning."""
+    warns: bool = False
+    """Whether it works, but deserves attention. That does not change the exit code."""
 
 
 def daemon() -> Iterator[Finding]:
     """Ask whether the daemon runs. Any caller may."""
-    call("GET", "/health")
+    with advising_init():
+        call("GET", "/health")
     yield Finding("daemon", True, f"it answers at {find_daemon().url}")
 
 
@@ -144,8 +148,18 @@ def _configured_runners() -> list["Runner"]:
     return []
 
 
-def _has_runners() -> bool:
-    return bool(list_visible_runners() or _configured_runners())
+def _needs_no_interactive_agent() -> bool:
+    """A new user is sent to `init`, whose runners need neither `postroom setup` nor tmux."""
+    return bool(is_first_use() or list_visible_runners() or _configured_runners())
+
+
+def checks() -> Iterator[Finding]:
+    """Look for work that no check would test, and read each base's `.postroom.toml`."""
+    for runner in _configured_runners():
+        from postroom.runners.gaps import find_gap
+
+        if gap := find_gap(runner, data_folder()):
+            yield Finding("checks", not gap.stops_runs, gap.what, gap.fix, warns=not gap.stops_runs)
 
 
 def sandbox() -> Iterator[Finding]:
@@ -171,10 +185,11 @@ def agents() -> Iterator[Finding]:
     """Look for agent programs that start a postroom which is gone, or that could be connected if none is."""
     known = {name: describe(program) for name, program in PROGRAMS.items()}
     connected = [name for name, status in known.items() if status == "connected"]
-    is_enough = connected or _has_runners()  # runners need no `postroom setup`
+    is_enough = connected or _needs_no_interactive_agent()
     wrong = [name for name, status in known.items() if status == GONE or (status == "not connected" and not is_enough)]
     for name in wrong[:1]:
-        yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}")
+        other = " # or, for labelled issues: postroom init" * (known[name] != GONE)
+        yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}{other}")
     if not wrong:
         none = "none, which runners do not need" if is_enough else "none, and none is installed"
         yield Finding("agents", True, f"connected: {', '.join(connected) or none}")
@@ -199,7 +214,10 @@ def tmux() -> Iterator[Finding]:
     ok = shutil.which("tmux") is not None
     what = "it is installed" if ok else "it is not installed, so agents get messages only when they ask"
     yield Finding(
-        "tmux", ok or _has_runners(), what, f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux"
+        "tmux",
+        ok or _needs_no_interactive_agent(),
+        what,
+        f"{'brew' if sys.platform == 'darwin' else 'sudo apt'} install tmux",
     )
 
 
@@ -258,7 +276,7 @@ def doctor() -> int:
     The exit code is 1 if a check fails, and 3 if the daemon is unreachable.
     """
     findings, code = diagnose()
-    rows = [finding._asdict() | {"fix": "" if finding.ok else finding.fix} for finding in findings]
+    rows = [finding._asdict() | {"fix": finding.fix * (finding.warns or not finding.ok)} for finding in findings]
     output.answer(rows, "\n".join(map(_describe, findings)))
     return code
 
@@ -267,9 +285,9 @@ def diagnose() -> tuple[list[Finding], int]:
     """Run all checks, and return their findings and the exit code."""
     findings = examine(daemon)
     is_up = findings[0].ok
-    checks = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
-    checks += [disk, privacy] * data_folder().exists()
-    findings += examine(*checks, agents, tmux, sandbox)
+    chosen = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
+    chosen += [disk, privacy] * data_folder().exists()
+    findings += examine(*chosen, agents, tmux, sandbox, checks)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
     wrong = sum(not finding.ok for finding in findings)
@@ -278,5 +296,6 @@ def diagnose() -> tuple[list[Finding], int]:
 
 def _describe(finding: Finding) -> str:
     mark = click.style("✓", fg="green") if finding.ok else click.style("✗", fg="red", bold=True)
-    fix = "" if finding.ok or not finding.fix else f"\n{'fix: ':>17}{output.clean(finding.fix)}"
+    mark = click.style("!", fg="yellow", bold=True) if finding.warns else mark
+    fix = f"\n{'fix: ':>17}{output.clean(finding.fix)}" if finding.fix and (finding.warns or not finding.ok) else ""
     return f"{mark} {finding.check:9} {output.clean(finding.what)}{fix}"

@@ -8,6 +8,7 @@ import click
 
 from postroom.cli import output
 from postroom.cli.command import Group
+from postroom.cli.first_steps import advising_init
 from postroom.cli.output import Column, short
 from postroom.core.money import dollars
 from postroom.core.request import call
@@ -56,7 +57,8 @@ def issues(context: click.Context) -> None:
 @click.option("--cursor", help="Continue an earlier page.")
 def list_issues(repository: str | None, limit: int | None, cursor: str | None) -> None:
     """List issues, latest activity first, below the totals of merged work."""
-    page = call("GET", "/v1/issues", repository=repository, limit=limit, cursor=cursor)
+    with advising_init():
+        page = call("GET", "/v1/issues", repository=repository, limit=limit, cursor=cursor)
     tables = [
         output.draw(page[name], columns) for name, columns in (("totals", TOTALS), ("issues", ISSUES)) if page[name]
     ]

@@ -9,6 +9,7 @@ import click
 from postroom.cli import output
 from postroom.cli.agent import AGENTS
 from postroom.cli.command import Command, Duration
+from postroom.cli.first_steps import advising_init
 from postroom.cli.polls import summarize
 from postroom.cli.queue import QUEUES
 from postroom.cli.runner import RUNNERS, list_visible_runners
@@ -20,7 +21,8 @@ from postroom.errors import Unavailable
 @click.command(cls=Command)
 def status() -> None:
     """Show health, queues, agents, and what needs you."""
-    found, agents = call("GET", "/v1/status"), call("GET", "/v1/agents")
+    with advising_init():
+        found, agents = call("GET", "/v1/status"), call("GET", "/v1/agents")
     output.answer({**found, "agents": agents}, "\n\n".join(_describe(found, agents)))
 
 
@@ -30,7 +32,10 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     if not found["fault"] and (halted := [each["what"] for each in found["problems"] if each["kind"] == "runner"]):
         health = click.style(f"running, but {' and '.join(halted)}", fg="yellow")
     blocks = [f"Postroom {found['version']} is {health}{': ' if found['fault'] else ''}{found['fault'] or ''}"]
-    todo = 'No queue yet. Create a todo: postroom todo create inbox "Fix the login test"'
+    todo = (
+        "No queue yet. To turn labelled issues into pull requests, run in your repository: postroom init\n"
+        'Or create a todo: postroom todo create inbox "Fix the login test"'
+    )
     blocks.append(
         output.draw(found["queues"], QUEUES) if found["queues"] else "No work yet." if found.get("polls") else todo
     )
@@ -41,10 +46,9 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     if found.get("polls"):
         blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)
-    problems = [
-        f"{mark} {output.clean(each['what'])}: {output.clean(each['why'])}\n  fix: {output.clean(each['fix'])}"
-        for each in found["problems"]
-    ]
+    fixes = [(f"{each['what']}: {output.clean(each['why'])}", each["fix"]) for each in found["problems"]]
+    fixes += dict.fromkeys((gap["what"], gap["fix"]) for each in runners if (gap := each.get("gap")))
+    problems = [f"{mark} {output.clean(what)}\n  fix: {output.clean(fix)}" for what, fix in fixes]
     return [*blocks, *(["\n".join(problems)] if problems else [])]
 
 

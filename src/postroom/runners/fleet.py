@@ -15,6 +15,7 @@ from postroom.core.machine import machine_id
 from postroom.core.settings import Runner
 from postroom.runners import sandbox
 from postroom.runners.environment import Secrets, find_unset
+from postroom.runners.gaps import Gap, find_gap
 from postroom.runners.job import MIN_FREE_BYTES
 from postroom.runners.lineup import find_account, name_of, tried_commands, variants
 from postroom.runners.model import Pause
@@ -26,7 +27,7 @@ from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import list_remotes
 from postroom.runners.workspaces.workspace import check_copy_paths
 
-ACCOUNTS_EVERY_S = 60.0
+ACCOUNTS_EVERY_S = GAPS_EVERY_S = 60.0
 _HOST = re.compile(r"^(\w+://[^/]+/|[\w.-]+@[\w.-]+:)")
 _REPOSITORY = re.compile(r"[\w.~-]+(/[\w.~-]+)+")
 
@@ -68,11 +69,14 @@ class Member:
     fault: str | None = None
     """Why no run can start."""
     failed_trial: str | None = None
+    gap: Gap | None = None
     remotes: list[str] = field(default_factory=list)
     kept: disk.Usage = field(default_factory=disk.Usage)
     choices: list[Choice] = field(default_factory=list)
     """Empty until the first inspection."""
     _accounts_due_at: float = 0.0
+    _gap_due_at: float = 0.0
+    _trial_reason: str | None = None
     _git_config: tuple[Path, int] | None = None
     """The file that `remotes` came from, and its modification time."""
 
@@ -107,14 +111,22 @@ class Member:
 
     def inspect(self, data: Path, secrets: Secrets) -> None:
         """Update what is found out. This blocks."""
-        runner = self.settings
-        self.failed_trial = Failure(data, runner.name).reason(tried_commands(runner))
+        self._inspect_checks(data)
         try:
             self._inspect_programs(data, secrets)
             self.kept = disk.usage(data, self.settings.name)
             self.fault = self._find_fault(data)
         except OSError as error:
             self.fault = str(error)
+
+    def _inspect_checks(self, data: Path) -> None:
+        """Looking for a gap starts git, so it is done less often, and after a trial."""
+        failure, commands = Failure(data, self.settings.name), tried_commands(self.settings)
+        reason = failure.reason(commands)
+        self.failed_trial = None if failure.is_partial(commands) else reason
+        if reason != self._trial_reason or time.monotonic() >= self._gap_due_at:
+            self.gap = find_gap(self.settings, data)
+            self._trial_reason, self._gap_due_at = reason, time.monotonic() + GAPS_EVERY_S
 
     def _inspect_programs(self, data: Path, secrets: Secrets) -> None:
         """Accounts are read less often, since a program's state file can have megabytes."""

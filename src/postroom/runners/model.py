@@ -12,6 +12,7 @@ from pydantic import Field
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
 from postroom.runners.evidence.model import Finding, fails_check
+from postroom.runners.gaps import Gap
 
 Phase = Literal["prepare", "setup", "agent", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -153,6 +154,7 @@ class RunnerView:
     """What a broken runner lacks, such as its program."""
     failed_trial: str | None = None
     """Why the last trial of its setup and check failed."""
+    gap: Gap | None = None
     daily_budget_usd: float | None = None
     daily_budget_tokens: int | None = None
     idle_workspaces: int = 0
