@@ -5,7 +5,7 @@ from typing import Any
 import click
 
 from postroom.cli import serve as current
-from postroom.cli.command import Command
+from postroom.cli.command import BadSettings, Command
 from postroom.cli.v0_1.output import emit, table
 from postroom.errors import Misconfigured
 
@@ -61,5 +61,5 @@ def _pairs(values: dict[str, Any]) -> str:
 def _load(flags: dict[str, Any]) -> Any:
     try:
         return current.load_settings(flags)
-    except click.UsageError as error:
-        raise Misconfigured(error.message) from None
+    except BadSettings as error:
+        raise Misconfigured(error.message, hint=error.hint) from None
