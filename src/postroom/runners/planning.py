@@ -15,6 +15,7 @@ from postroom.runners.lineup import config_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
 from postroom.runners.prompt import summarize, write_prompt
+from postroom.runners.workspaces import places
 
 
 def build_job(
@@ -31,9 +32,7 @@ def build_job(
     """Return the job. `earlier` has the subject's runs, oldest first."""
     runner = choice.settings
     repository, name = str(runner.repository.resolve()), _name(todo.thread)
-    workspace = data / "worktrees" / name  # where release 0.2 may have left unsaved work
-    if not workspace.exists():
-        workspace = data / "worktrees" / _digest(repository) / name
+    workspace = _choose_workspace(data, Path(_digest(repository), name), earlier)
     runs = [run for run in _since_handover(earlier, runner.program) if run.workspace == str(workspace)]
     session = _choose_session(runs)
     assert todo.lease_s
@@ -67,6 +66,17 @@ def build_job(
             account_holder=choice.account_holder,
             own_holder=choice.own_holder,
         ),
+    )
+
+
+def _choose_workspace(data: Path, name: Path, earlier: Sequence[Run]) -> Path:
+    """A subject keeps its path, by which agent programs find their conversations."""
+    if (flat := data / "worktrees" / name.name).exists():  # release 0.2 may have left unsaved work there
+        return flat
+    used = {run.workspace for run in earlier}
+    kept = (folder / name for folder in places.search(data, "worktrees"))
+    return next((each for each in kept if str(each) in used or each.exists()), None) or (
+        places.choose(data, "worktrees") / name
     )
 
 

@@ -25,6 +25,7 @@ from postroom.runners.trial.model import Outcome, Request
 from postroom.runners.trial.search import search
 from postroom.runners.trial.steps import Progress, TrialSteps
 from postroom.runners.verification.results import Results
+from postroom.runners.workspaces import places
 from postroom.runners.workspaces.files import delete, locked
 
 GRACE_S = 1.0
@@ -108,10 +109,10 @@ def main() -> None:
     values, environment, failed = json.loads(line)
     request, caller = Request(**values | {"config": RunnerConfig(**values["config"])}), _Caller()
     data = Path(request.config.data)
-    trials, shared = data / "trials", (data / SHARED_SOCKET).parent  # a wrapper mounts the second
-    made = [each for each in (shared, trials, *trials.parents) if not each.exists()]
+    trials, shared = places.choose(data, "trials"), (data / SHARED_SOCKET).parent  # a wrapper mounts the second
+    made = [each for each in (shared, data / "trials", data, *data.parents) if not each.exists()]
     data.mkdir(0o700, parents=True, exist_ok=True)
-    for each in (trials, shared):
+    for each in (trials, data / "trials", shared):
         each.mkdir(exist_ok=True)
     scratch, outcome = Path(mkdtemp(prefix="trial-", dir=trials)), None
     cleaner = Thread(target=_clean_up, args=[scratch.resolve()])
@@ -125,6 +126,7 @@ def main() -> None:
         cleaner.join(CLEANUP_WAIT_S)
     else:
         cleaner.join()
+    places.prune(data)
     with suppress(OSError):
         for each in made:
             each.rmdir()

@@ -64,7 +64,7 @@ class CheckWorkspace:
         self._folder, self._isolation, self._base = folder, isolation, base
         self._credentials, self._edits_to = credentials, edits_to
         self._source = Repository(isolation.config.repository)
-        self._root = folder / "checkout" / self._source.folder.name
+        self._root = folder / "checkout" / (self._source.folder.name.lstrip(".") or "project")
         self._home, self._state_file = folder / HOME, folder / "state.json"
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git, self._index = self._clone.indexed, self._clone.index

@@ -15,11 +15,10 @@ from typing import NamedTuple
 
 from postroom.runners.job import MIN_FREE_BYTES, Job, folders_of
 from postroom.runners.recipe import Recipe
-from postroom.runners.workspaces import setups
+from postroom.runners.workspaces import places, setups
 from postroom.runners.workspaces.files import Busy, delete, locked, size
 from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspace
 
-CHECKS = "checks"
 MAX_IDLE_S = 30 * 86_400
 """Also ends the workspaces of runners that were renamed or removed."""
 HANDOVER_S = 3600
@@ -100,11 +99,13 @@ class CheckFolder:
 
     @classmethod
     def of(cls, job: Job) -> "CheckFolder":
-        return cls(Path(job.config.data).resolve() / CHECKS / job.config.runner / job.agent)
+        return cls(places.choose(Path(job.config.data), "checks").resolve() / job.config.runner / job.agent)
 
     @classmethod
     def find(cls, data: Path, runner: str = "*") -> list["CheckFolder"]:
-        return [cls(each) for each in sorted(data.resolve().glob(f"{CHECKS}/{runner}/*"))]
+        return [
+            cls(each) for root in places.search(data, "checks") for each in sorted(root.resolve().glob(f"{runner}/*"))
+        ]
 
     @contextmanager
     def in_use(self) -> Iterator[Path]:
@@ -227,8 +228,8 @@ def _list_idle(data: Path) -> list[Idle]:
 
 def _find(data: Path, pattern: str) -> list[Path]:
     """Search beside the workspaces, never inside one. Release 0.2 had no folder for each repository."""
-    root = data / "worktrees"
-    return [path for parent in (root, *root.glob("[0-9a-f]" * 8)) for path in parent.resolve().glob(pattern)]
+    parents = [each for root in places.search(data, "worktrees") for each in (root, *root.glob("[0-9a-f]" * 8))]
+    return [path for parent in parents for path in parent.resolve().glob(pattern)]
 
 
 def _measure(idle: Idle) -> None:
