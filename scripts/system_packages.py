@@ -22,6 +22,8 @@ class Package:
     program: str
     directories: str = ""
     """A glob pattern of where Debian puts the program, if that is not on a user's PATH."""
+    daemon: str = ""
+    """The system service that Debian starts at the installation. Tests start servers of their own."""
     conda_version: str = ""
     """For a program that Debian lacks: the version to install from conda-forge, under CONDA_ROOT."""
     newer_of: str = ""
@@ -53,7 +55,7 @@ PACKAGES = [
     Package(name="git-lfs", program="git-lfs"),
     Package(name="git-newest", program="git", conda_version="2.56", newer_of="git"),
     Package(name="gitea", program="gitea", conda_version="1.25.5"),
-    Package(name="mariadb-server", program="mariadbd", directories="/usr/sbin"),
+    Package(name="mariadb-server", program="mariadbd", directories="/usr/sbin", daemon="mariadb"),
     Package(name="nodejs", program="node"),
     Package(name="npm", program="npm"),
     Package(name="ntfy", program="ntfy", conda_version="2.21"),
@@ -62,7 +64,7 @@ PACKAGES = [
     Package(name="postgresql", program="initdb", directories="/usr/lib/postgresql/*/bin"),
     Package(name="pre-commit", program="pre-commit"),
     Package(name="procps", program="ps"),
-    Package(name="redis-server", program="redis-server"),
+    Package(name="redis-server", program="redis-server", daemon="redis-server"),
     Package(name="tmux", program="tmux"),
 ]
 
@@ -120,6 +122,9 @@ def _install_debian(names: list[str]) -> None:
     if not _succeeds([*command, *names]) and len(names) > 1:
         for name in names:  # one unavailable package makes apt-get install none
             _succeeds([*command, name])
+    for daemon in (package.daemon for package in PACKAGES if package.daemon and package.name in names):
+        if not _succeeds([*sudo, "systemctl", "disable", "--now", daemon], quiet=True):
+            _succeeds([*sudo, "service", daemon, "stop"], quiet=True)
 
 
 def _succeeds(command: list[str], *, quiet: bool = False) -> bool:
