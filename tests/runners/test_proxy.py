@@ -51,9 +51,9 @@ def start_server(stack, answer=b"", context=None):
 
 
 @contextmanager
-def asking(request, *allowed, relays=None, **variables):
+def asking(request, *allowed, relays=None, spare="", **variables):
     """Yield a connection on which a request was sent to the proxy."""
-    proxy = Proxy(Network(map(Host.parse, allowed), variables), relays or {}, Contacts())
+    proxy = Proxy(Network(map(Host.parse, allowed), variables, spare_proxy=spare), relays or {}, Contacts())
     outside, inside = socket.socketpair()
     server = threading.Thread(target=proxy.serve, args=(outside, []))
     server.start()
@@ -114,6 +114,13 @@ def test_a_listed_address_admits_its_name(stack):
 )
 def test_a_malformed_request_gets_an_answer(request_line):
     assert status(request_line) == 400
+
+
+def test_a_tools_proxy_is_used_for_a_listed_host_that_cannot_be_reached(stack):
+    port, head = start_server(stack, b"HTTP/1.1 204 Fine\r\n\r\n")
+    assert status("GET http://other.example/a HTTP/1.1", "far.example", spare=f"127.0.0.1:{port}") == 403
+    assert status("GET http://far.example/a HTTP/1.1", "far.example", spare=f"127.0.0.1:{port}") == 204
+    assert head[0] == "GET http://far.example:80/a HTTP/1.1"
 
 
 def test_the_users_own_proxy_is_used_for_listed_hosts_only(stack):

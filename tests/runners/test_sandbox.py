@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 import pytest
 import tomlkit
 
+from postroom.runners.sandbox import toolchains
 from processes import serve, until
 from requirements import require
 from runners.repositories import make_repository, sh
@@ -103,6 +104,24 @@ async def test_only_listed_hosts_are_reached_and_a_refusal_names_its_remedy(rig,
     assert git(rig.shop, "show", f"{run.branch}:statuses").split() == ["200", "200", "none", "403"], log
     assert ([each.path for each in served], leaked) == (["/a", "/b"], [])
     assert f"postroom runner allow fixer {urlsplit(unlisted).netloc}" in " ".join(run.warnings)
+
+
+@on_sqlite
+async def test_a_proxy_that_only_a_tools_settings_name_is_not_dialed_from_inside(
+    rig, mock, tmp_path_factory, monkeypatch
+):
+    (proxy, _), home = mock(), tmp_path_factory.mktemp("home")
+    sh(home, "mkdir -p .m2 .pip .cargo")
+    (home / ".npmrc").write_text(f"https-proxy={proxy}\nproxy = {proxy}\nregistry=https://proxy.example\n")
+    (home / ".pip/pip.conf").write_text(f"[global]\nproxy = {proxy}\n")
+    (home / ".cargo/config.toml").write_text(f'[http]\nproxy = "{proxy}"\n')
+    (home / ".m2/settings.xml").write_text("<settings><proxies>\n<host>127.0.0.1</host>\n</proxies></settings>")
+    monkeypatch.setenv("HOME", str(home))
+    script = "cat ~/.npmrc ~/.pip/* ~/.cargo/* ~/.m2/* > seen; echo $NODE_USE_ENV_PROXY >> seen"
+    run, log = await run_with(rig, script, setup='test "$NODE_USE_ENV_PROXY"')
+    seen = git(rig.shop, "show", f"{run.branch}:seen").split()
+    assert seen == ["registry=https://proxy.example", "[global]", "[http]", "<settings></settings>"], log
+    assert toolchains.find({"HOME": str(home)}, private=[]).proxy == proxy
 
 
 @on_sqlite

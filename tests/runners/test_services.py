@@ -13,6 +13,7 @@ from postroom.runners.job import RunnerConfig
 from postroom.runners.recipe import Needs
 from postroom.runners.redaction import Redactor
 from postroom.runners.sandbox import isolation_for, services
+from postroom.runners.sandbox.closed_ports import ClosedPorts
 from postroom.runners.sandbox.isolation import Area
 from postroom.runners.supervision.shell import Shell
 from requirements import require
@@ -96,6 +97,36 @@ def test_a_failing_service_is_named_and_leaves_no_process(tmp_path, command, scr
     assert said.tail.startswith("starting")
     environments = [each.info["environ"] or {} for each in psutil.process_iter(["environ"])]
     assert not [each for each in environments if each.get("SIGN") == str(tmp_path)]
+
+
+@pytest.mark.parametrize(
+    ("output", "remedy"),
+    [
+        ("Error 111 connecting to localhost:6379. Connection refused.", '`services = ["redis"]`'),
+        ("Can't connect to MySQL server on '127.0.0.1' (111)", '`services = ["mysql"]`'),
+        ("Error: connect ECONNREFUSED ::1:27017", "runner allow fixer 127.0.0.1:27017"),
+        ("Connect call failed ('127.0.0.1', 9200)", "port = 9200 }"),
+        ("ConnectionRefusedError: [Errno 111] Connection refused", "runner allow fixer 127.0.0.1:PORT"),
+        ("dial tcp 127.0.0.1:8123: connect: connection refused", ""),
+        ("expected http://localhost:3000", ""),
+    ],
+)
+def test_a_refused_connection_has_a_remedy_unless_the_port_is_a_services(output, remedy):
+    closed = ClosedPorts([8123])
+    closed.read(f"see localhost:1111\n{output}\n")
+    said = closed.describe("fixer")
+    assert (remedy in said, bool(said), "1111" in said) == (True, bool(remedy), False)
+
+
+@on_sqlite
+async def test_a_check_that_misses_a_database_names_the_service(rig):
+    require("bwrap"), require("initdb")
+    await rig.configure("touch a", sandbox=True, evidence=True, check="psql -h 127.0.0.1 -p 5432; seq 9999; false")
+    _, run = await rig.finish()
+    [failure] = [each for each in run.evidence if each.kind == "check_fails"]
+    for text in (run.note, failure.output, " ".join(run.warnings)):
+        assert '`services = ["postgresql"]`' in text
+        assert "postroom runner allow fixer 127.0.0.1:5432" in text
 
 
 def test_a_missing_service_says_what_to_install(tmp_path):

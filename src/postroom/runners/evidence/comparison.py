@@ -30,7 +30,7 @@ class Seen:
     def output(self) -> str:
         """The messages of the failed tests or, without any, the end of the output."""
         messages = self.tally and self.tally.messages(self.tally.failing, with_unloaded=True)
-        return messages or _end_of(self.result.command.tail)
+        return "\n".join(filter(None, [messages or _end_of(self.result.command.tail), self.result.command.refusal]))
 
 
 @dataclass(frozen=True, kw_only=True)

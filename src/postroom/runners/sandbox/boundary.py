@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
+from typing import Any, ClassVar
 from urllib.parse import urlsplit
 
 from postroom.core.checks import port_of
@@ -40,8 +40,8 @@ _SECRET = re.compile(
     r"(?!POSTROOM_).*(TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS?|_KEY|_KEY_ID|_PAT)(_.*)?", re.IGNORECASE
 )
 _OUTSIDE = re.compile(
-    r"(HTTPS?|ALL|NO|FTP|NPM_CONFIG(_HTTPS)?)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY|DBUS_.*"
-    r"|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX|GEMINI_CLI|COPILOT|QWEN)_HOME"
+    r"((.*_)?HTTPS?|ALL|NO|FTP|P?NPM_CONFIG|PIP|YARN)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY"
+    r"|DBUS_.*|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM|COREPACK|CODEX|GEMINI_CLI|COPILOT|QWEN)_HOME"
     r"|CLAUDE_CONFIG_DIR|OPENCODE_CONFIG(_DIR)?"
     r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR|UV_PROJECT_ENVIRONMENT|CONDA_PREFIX",
     re.IGNORECASE,
@@ -56,12 +56,15 @@ class Sandbox(Isolation):
     socket = SHARED_SOCKET
     contains_processes = True
     has_services = True
+    setup_variables: ClassVar[Mapping[str, str]] = {"NODE_USE_ENV_PROXY": "1"}
+    """Corepack needs it. With it, Node 22 warns at every start, which fails tests that read stderr."""
 
     def __post_init__(self) -> None:
         config, self.data = self.config, Path(self.config.data)
         home, self.login = folders_of(self.data, config.runner)
         self._home = self.home or home
         self._tools = toolchains.find(self.variables, private=self.private)
+        self._tools.copy_from_caches(self._home)
 
     @property
     def keeps_apart(self) -> bool:
@@ -83,9 +86,7 @@ class Sandbox(Isolation):
 
     def require(self, needs: Needs) -> None:
         super().require(needs)
-        for each in needs.services:
-            if not each.command:
-                services.find_program(each.name, self.variables)
+        self._servers(needs)
 
     def lacks_login(self, program: Program, *, was_refused: bool) -> bool:
         return was_refused or not program.has_login(self.variables, self.login)
@@ -105,7 +106,7 @@ class Sandbox(Isolation):
         local = [each for each in allowed if each.is_loopback and (each.port or 0) >= _FIRST_UNPRIVILEGED_PORT]
         forwarded = list({each.port: each for each in local}.values())
         hosts = [each.host for each in needs.services if each.host]
-        servers = [services.Servers(self.data, self.variables, self.private).plan(each) for each in needs.services]
+        servers = self._servers(needs)
         common = self._variables(program or self.agent) | _proxy_variables(self.variables, self._home, hosts)
         clients = [str(each.programs) for each in servers if each.programs]
         path = common["PATH"].split(":")
@@ -129,7 +130,8 @@ class Sandbox(Isolation):
             writable=[self._home, *map(Path, links.values()), *area.writable],
             hidden=self.private,
         )
-        proxy = Proxy(Network(allowed, self.variables, is_open=self.is_learning), outfit.relays, self.contacts)
+        network = Network(allowed, self.variables, is_open=self.is_learning, spare_proxy=self._tools.proxy)
+        proxy = Proxy(network, outfit.relays, self.contacts)
         files = self._tools.settings | {name: text.encode() for name, text in outfit.files.items()}
         orders = marshal.dumps(([PROXY_PORT, *(each.port for each in forwarded)], files, links))
         outside, inside = socket.socketpair()
@@ -152,6 +154,9 @@ class Sandbox(Isolation):
                     (scratch / "hosts").write_text(f"127.0.0.1 localhost {' '.join(hosts)}\n{_HOSTS.read_text()}")
                     prefix += ["--ro-bind", str(scratch / "hosts"), str(_HOSTS.resolve())]
             yield Launch([*prefix, *command], variables, [inside.fileno()])
+
+    def _servers(self, needs: Needs) -> list[services.Server]:
+        return [services.Servers(self.data, self.variables, self.private).plan(each) for each in needs.services]
 
     def _plan(
         self, area: Area, needs: Needs, servers: Sequence[services.Server], common: dict[str, str], patience_s: float
@@ -202,13 +207,11 @@ class Sandbox(Isolation):
 
 
 def _proxy_variables(given: Mapping[str, str], home: Path, hosts: Sequence[str]) -> dict[str, str]:
-    """Java reads neither HOME nor the proxy variables, and Yarn has its own.
-
-    NODE_USE_ENV_PROXY is not set: with it, Node 22 warns at every start, which fails tests that read stderr.
-    """
+    """Java reads neither HOME nor the proxy variables, and Yarn has its own. Maven has renamed its switch."""
     url, direct = f"http://127.0.0.1:{PROXY_PORT}", ",".join(["localhost", "127.0.0.1", "::1", *hosts])
     java = [f"-D{kind}.proxyHost=127.0.0.1 -D{kind}.proxyPort={PROXY_PORT}" for kind in ("http", "https")]
-    java += [f'-Duser.home="{home}"', "-Daether.connector.http.useSystemProperties=true"]
+    java += [f'-Duser.home="{home}"']
+    java += [f"-Daether.{each}.useSystemProperties=true" for each in ("connector.http", "transport.apache")]
     java += [f"-Dhttp.nonProxyHosts={'|'.join(['localhost', '127.*', '[::1]', *hosts])}"] * bool(hosts)
     return {
         **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), url),

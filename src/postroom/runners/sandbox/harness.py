@@ -143,6 +143,15 @@ def _tail(log: IO[bytes]) -> bytes:
     return (text.partition(b"\n")[2] if start else text).decode(errors="replace").encode()
 
 
-if __name__ == "__main__":
+def main() -> None:
+    """An agent that ends its own server with `pkill python` must not end its turn."""
+    signal.signal(signal.SIGTERM, lambda *_: None)
+    with suppress(OSError), open("/proc/self/comm", "w") as name:
+        name.write("postroom")
     with open(sys.argv[1]) as file:
-        sys.exit(Harness(json.load(file)).run(sys.argv[2:]))
+        plan = json.load(file)
+    sys.exit(Harness(plan).run(sys.argv[2:]))
+
+
+if __name__ == "__main__":
+    main()

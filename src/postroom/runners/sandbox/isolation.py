@@ -13,6 +13,7 @@ from postroom.runners.job import RunnerConfig
 from postroom.runners.programs import Program
 from postroom.runners.recipe import Needs
 from postroom.runners.sandbox import toolchains
+from postroom.runners.workspaces import places
 from postroom.runners.workspaces.clone import Settings
 
 Probe = Callable[[str], str | None]
@@ -82,6 +83,8 @@ class Isolation(ABC):
     """Whether nothing that a command starts outlives its process group."""
     has_services: ClassVar[bool] = False
     """Whether a command has a loopback of its own, on which services can start."""
+    setup_variables: ClassVar[Mapping[str, str]] = {}
+    """What downloads need, and tests should not get."""
 
     def __post_init__(self) -> None:  # noqa: B027
         """A subclass may derive more from the fields."""
@@ -105,7 +108,9 @@ class Isolation(ABC):
     @property
     def private(self) -> list[Path]:
         """What no mount may show."""
-        return [Path(each).resolve() for each in (self.config.data, self.config.repository, *self.config.private)]
+        config = self.config
+        paths = (config.data, str(places.outside(Path(config.data)).parent), config.repository, *config.private)
+        return [Path(each).resolve() for each in paths]
 
     def with_tools(self, variables: dict[str, str], tools: Mapping[str, str]) -> tuple[dict[str, str], list[Path]]:
         """Return the variables with the tools first on the PATH, and the folders to mount for them."""

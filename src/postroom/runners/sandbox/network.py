@@ -27,12 +27,17 @@ class Refused(OSError):
 class Network:
     """The way out. `variables` may name the user's own proxy. `is_open` admits every name, for a trial."""
 
-    def __init__(self, allowed: Iterable[Host], variables: Mapping[str, str], *, is_open: bool = False) -> None:
+    def __init__(
+        self, allowed: Iterable[Host], variables: Mapping[str, str], *, is_open: bool = False, spare_proxy: str = ""
+    ) -> None:
         self.allowed = list(allowed)
         self._is_open = is_open
         lower = {name.lower(): value for name, value in sorted(variables.items())}  # lower case wins, as in curl
         self._proxies = {kind: lower.get(f"{kind}_proxy") or lower.get("all_proxy", "") for kind in ("http", "https")}
         self._bypass = {"no": lower.get("no_proxy", "")}
+        is_spare = spare_proxy and not any(self._proxies.values())
+        self.spare = Network(self.allowed, {**variables, "all_proxy": spare_proxy}) if is_spare else None
+        """The way for a host that cannot be reached directly: a proxy that only one tool's settings name."""
 
     def admit(self, host: Host) -> None:
         if not (self._is_open or any(each.covers(host) for each in self.allowed)):

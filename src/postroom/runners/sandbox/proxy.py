@@ -6,7 +6,7 @@ import ssl
 import threading
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, suppress
-from urllib.parse import urlsplit
+from urllib.parse import SplitResult, urlsplit
 
 from postroom.core.hosts import Host
 from postroom.runners.programs.outfit import Relay
@@ -80,14 +80,15 @@ class Proxy:
         if url.scheme not in ("http", "https"):
             raise ValueError("only HTTP and CONNECT are supported")
         network.admit(host := Host.of(url))
-        path, extra = url._replace(scheme="", netloc="").geturl() or "/", []
-        if url.scheme == "https":
-            server = stack.enter_context(network.tunnel(host))
-        elif proxy := network.proxy_for(host, "http"):
-            server = stack.enter_context(network.connect_proxy(proxy, host))
-            path, extra = f"http://{host.authority}{path}", credentials(proxy)
-        else:
-            server = stack.enter_context(network.connect(host))
+        try:
+            server, proxy = _reach(network, host, url.scheme)
+        except OSError as error:
+            if isinstance(error, Refused) or not network.spare:
+                raise
+            server, proxy = _reach(network.spare, host, url.scheme)
+        stack.enter_context(server)
+        path = f"http://{host.authority}" * bool(proxy) + (url._replace(scheme="", netloc="").geturl() or "/")
+        extra = credentials(proxy) if proxy else []
         _note(self._contacts.reached, str(host))
         if method == "CONNECT":
             client.sendall(encode_head(["HTTP/1.1 200 Connection established"]))
@@ -111,6 +112,14 @@ class Proxy:
         first = f"{method} {url.path.rstrip('/')}{slash}{rest} HTTP/1.1"
         server.sendall(encode_head([first, *_for_one_request(headers, host)]))
         return server
+
+
+def _reach(network: Network, host: Host, scheme: str) -> tuple[socket.socket, SplitResult | None]:
+    """Return a connection, and the user's proxy if the request has to be addressed to that."""
+    if scheme == "https":
+        return network.tunnel(host), None
+    proxy = network.proxy_for(host, "http")
+    return network.connect_proxy(proxy, host) if proxy else network.connect(host), proxy
 
 
 def _for_one_request(headers: Sequence[str], host: Host) -> list[str]:

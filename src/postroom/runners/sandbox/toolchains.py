@@ -40,6 +40,10 @@ _MIRRORS = re.compile(r"(PIP|UV)_.*INDEX.*|.*_REGISTRY(_SERVER)?|GOPROXY", re.IG
 _CREDENTIAL = re.compile(
     rb"(?i)^(?!.*\$\{).*(auth\w*|token|passw\w*|passphrase|secret|key|BUNDLE_\w*__\w*)\W?\s*[=:>].*"
 )
+_PROXY = re.compile(rb"(?im)^[ \t:]*(?:http\.)?(?:https?[-_]?)?proxy\b[ \t=:\"']+([^\s\"']*).*\n?")
+_MAVEN_PROXIES = re.compile(rb"(?s)<proxies>.*?</proxies>")
+"""Tools prefer these settings to the variables, and would dial a proxy that the sandbox does not reach."""
+_MAVEN_PROXY = re.compile(rb"(?s)<host>([\w.-]+)</host>.*?<port>(\d+)</port>")
 _INSTALLATION = ("pyvenv.cfg", "conda-meta", "libexec", "release", "VERSION", "lib", "codex-resources")
 """What shows that the parent of a `bin` is one tool's installation."""
 
@@ -52,6 +56,14 @@ class Toolchains:
     settings: dict[str, bytes] = field(default_factory=dict)
     """Files for the sandbox's home, without credentials."""
     local_mirrors: list[Host] = field(default_factory=list)
+    proxy: str = ""
+    """The first that those files had."""
+
+    def copy_from_caches(self, home: Path) -> None:
+        """No hard link leads from the home to a workspace. uv would warn, and pnpm put its store in the project."""
+        store, file = home / ".local/share/pnpm/store", ".config/pnpm/rc"
+        self.variables |= {"UV_LINK_MODE": "copy", "pnpm_config_store_dir": str(store)}
+        self.settings[file] = self.settings.get(file, b"") + os.fsencode(f"\nstore-dir={store}\n")  # before pnpm 11
 
 
 def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains:
@@ -73,13 +85,21 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     found.variables = {name: str(folder) for name, folder in managers.items()} | {"PATH": ":".join(map(str, path))}
     for name in SETTINGS:
         with suppress(OSError):
-            lines = (home / name).read_bytes().splitlines(keepends=True)
+            text = (home / name).read_bytes()
+            found.proxy = found.proxy or _find_proxy(text)
+            lines = _MAVEN_PROXIES.sub(b"", _PROXY.sub(b"", text)).splitlines(keepends=True)
             found.settings[name] = b"".join(line for line in lines if not _CREDENTIAL.match(line))
     texts = [value for name, value in variables.items() if _MIRRORS.fullmatch(name)]
     for url in re.findall(r"https?://[^\s\"'<,|]+", " ".join([*texts, *map(os.fsdecode, found.settings.values())])):
         with suppress(ValueError):
             found.local_mirrors += [host for host in [Host.of(urlsplit(url))] if host.is_loopback]
     return found
+
+
+def _find_proxy(settings: bytes) -> str:
+    urls = [each for each in _PROXY.findall(settings) if b":" in each]
+    urls += [b":".join(each) for block in _MAVEN_PROXIES.findall(settings) for each in _MAVEN_PROXY.findall(block)]
+    return os.fsdecode(urls[0]) if urls else ""
 
 
 def around(folders: Iterable[Path], variables: Mapping[str, str], *, private: Sequence[Path]) -> list[Path]:

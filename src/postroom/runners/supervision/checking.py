@@ -117,6 +117,8 @@ class Checking:
         seen.phase = "evidence"
         trees = self._trees_of(commit, found)
         failed = [each for name, each in trees.comparisons.items() if name in failures and not each.is_excused]
+        for each in trees.comparisons.values():  # on the base, the agent's work is not the cause
+            self._journal.warn(each.base.result.command.refusal.splitlines() if each.base else [])
         verdicts = trees.judge()
         self._record(self._evidence.get(commit) or [*verdicts, *(trees.describe() if failed else [])])
         if not failed:

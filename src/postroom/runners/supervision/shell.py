@@ -6,11 +6,12 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-from postroom.core.checks import Check
+from postroom.core.checks import Check, port_of
 from postroom.runners import toolchain
 from postroom.runners.programs import Invocation, Program
 from postroom.runners.recipe import Needs, for_agent
 from postroom.runners.redaction import Redactor
+from postroom.runners.sandbox.closed_ports import ClosedPorts
 from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Unavailable
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
 from postroom.runners.supervision.stages import Stages
@@ -34,7 +35,7 @@ class CommandResult(NamedTuple):
     """The end of its output, as plain text."""
     was_cut_off: bool = False
     refusal: str = ""
-    """Names the hosts that the sandbox refused it."""
+    """Names the hosts that the sandbox refused it, and the ports that a failed command has missed there."""
     stage: Literal["tool", "service", "prepare", "command"] = "command"
     """The last one that was reached. For a tool or service, `failure` is a sentence that says what to do."""
 
@@ -97,10 +98,13 @@ class Shell:
 
     def _run(self, script: str, step: str, directory: str, needs: Needs) -> CommandResult:
         tail, shown, is_preparing = "", "", False
+        config, closed = self.isolation.config, ClosedPorts([*map(port_of, needs.services)])
 
         def receive(text: str) -> None:
             nonlocal tail
             tail = (tail + text)[-4 * MAX_TAIL :]  # escape codes take room too
+            if config.sandbox:
+                closed.read(text)
 
         def begin(name: str, text: str) -> None:
             nonlocal tail, shown
@@ -115,7 +119,7 @@ class Shell:
             is_preparing = bool(check)
             begin(_preparing(step) if check else step, check.prepare if check else script)
 
-        limit_s = self.isolation.config.command_limit_s
+        limit_s = config.command_limit_s
         limits = Limits(time_s=limit_s, output_bytes=MAX_COMMAND_OUTPUT)
         if needs.services:
             begin("services", ", ".join(each.name or each.command for each in needs.services))
@@ -131,12 +135,13 @@ class Shell:
             needs=needs,
             enter=enter,
         )
+        refusals = [describe_refusal(config.runner, refused), closed.describe(config.runner) * bool(code or cutoff)]
         result = obstacle or CommandResult(
             code=code or -bool(cutoff),  # a command may answer SIGTERM with exit code 0
             failure=describe_cutoff(cutoff, limits, limit_s) if cutoff else f"exit code {code}" if code else None,
             tail=self._tail(tail),
             was_cut_off=bool(cutoff),
-            refusal=describe_refusal(self.isolation.config.runner, refused),
+            refusal="\n".join(filter(None, refusals)),
             stage="prepare" if is_preparing else "command",
         )
         if step:

@@ -113,7 +113,11 @@ class Verifier:
     def set_up(self, name: str = "") -> list[tuple[Check, CheckResult]]:
         """Run every setup in the place as it is, and return those that fail."""
         self.place.begin_setup()
-        done = [(each, self._run("setup", each, each.setup, name)) for each in self.recipe.setups]
+        common = self.shell.isolation.setup_variables
+        done = [
+            (each, self._run("setup", replace(each, environment={**common, **each.environment}), each.setup, name))
+            for each in self.recipe.setups
+        ]
         failed = [
             (each, CheckResult(step="tool" if said.stage == "tool" else "setup", script=each.setup, command=said))
             for each, said in done
