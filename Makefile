@@ -65,6 +65,9 @@ bench-logs: .venv/ready ## Measure the daemon's memory while it serves a 64 MiB 
 bench-workspaces: .venv/ready postgresql ## Measure a run's overhead in a repository of 40,000 files (1 minute)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/workspace_speed.py $(ARGS)
 
+bench-services: .venv/ready postgresql ## Measure how soon an empty database answers in the sandbox (1 minute)
+	@PYTHONPATH=tests $(BIN)/python -W ignore bench/service_speed.py $(ARGS)
+
 bench-sandbox: .venv/ready npm postgresql ## Measure what the sandbox adds to a step and to `npm ci` (2 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/sandbox_speed.py $(ARGS)
 
@@ -152,4 +155,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	bench-verdict issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	bench-services bench-verdict issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

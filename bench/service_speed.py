@@ -1,0 +1,87 @@
+"""Measure how soon an empty database answers a check, beside a well-tuned start of the same server by hand."""
+
+import argparse
+import asyncio
+import os
+import subprocess
+from pathlib import Path
+from statistics import median
+from tempfile import TemporaryDirectory
+
+import tomlkit
+
+import report
+from postroom.runners.sandbox import bubblewrap, services
+from processes import client, serve
+from sandbox_speed import NOW, time_check
+
+QUERIES = {
+    "postgresql": "psql -h 127.0.0.1 -U postgres -c 'select 1'",
+    "redis": "redis-cli ping",
+    "mysql": "mariadb --no-defaults -h 127.0.0.1 -u root -e 'select 1'",
+}
+INNODB = "--no-defaults --datadir=/tmp/data --innodb-log-file-size=8M --innodb-flush-log-at-trx-commit=0"
+BY_HAND = {
+    "postgresql": "initdb -D data -U postgres -A trust -E UTF8 --no-sync --wal-segsize=1; postgres -D data -F -k /tmp",
+    "redis": "redis-server --save ''",
+    "mysql": f"mariadb-install-db {INNODB} --auth-root-authentication-method=normal --skip-test-db; "
+    f"mariadbd {INNODB} --socket=/tmp/socket --pid-file=/tmp/pid",
+}
+TITLES = {"postgresql": "PostgreSQL", "redis": "Redis", "mysql": "MariaDB"}
+ABOUT = """\
+The clock runs from the end of the agent to the answer to the check's first query, through a real daemon, less the same
+time for a check without a service. *By hand* is the server's own initialization without syncing, as with
+`initdb --no-sync`, and its start, also in memory. Figures are medians of {rounds} alternating rounds, after one that
+makes the templates.
+"""
+
+
+def configure(folder: Path) -> None:
+    (shop := folder / "shop").mkdir()
+    script = "git init -q; git -c user.name=dev -c user.email=dev@shop commit -qm First --allow-empty"
+    subprocess.run(["sh", "-ec", script], cwd=shop, check=True, timeout=60)
+    common = {"program": "sh", "arguments": ["-c", NOW], "repository": str(shop), "runs_an_hour": 1000, "sandbox": True}
+    checks = {name: {"command": f"{query} && {NOW}", "services": [name]} for name, query in QUERIES.items()}
+    checks["none"] = {"command": NOW}
+    runners = [{"name": name, "queues": [name], "checks": [check], **common} for name, check in checks.items()]
+    (folder / "data").mkdir()
+    (folder / "data/postroom.toml").write_text(tomlkit.dumps({"runner": runners}))
+
+
+def time_by_hand(name: str) -> float:
+    """Bubblewrap gives it a loopback of its own too. Its start is not counted."""
+    script = f"{NOW}; ({BY_HAND[name]}) >log 2>&1 & until {QUERIES[name]} >/dev/null 2>&1; do sleep 0.01; done; {NOW}"
+    variables = services.own_variables(services.find_program(name, os.environ).parent)
+    command = [*bubblewrap.command(folder=Path("/tmp")), "sh", "-c", script]
+    start, end = map(float, subprocess.check_output(command, env=variables, timeout=120).split())
+    return end - start
+
+
+async def measure(folder: Path, rounds: int) -> list[list[float]]:
+    configure(folder)
+    with serve(data := folder / "data"):
+        async with client(data, "") as admin:
+            return [
+                [*[await time_check(admin, data, each) for each in ("none", *QUERIES)], *map(time_by_hand, QUERIES)]
+                for _ in range(rounds + 1)
+            ][1:]
+
+
+def main() -> None:
+    """Write the results into docs/reference/services.md."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--rounds", type=int, default=5)
+    rounds, load = parser.parse_args().rounds, os.getloadavg()[0]
+    with TemporaryDirectory(prefix="postroom-") as folder:
+        none, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
+    rows = [["", "Postroom", "by hand", "ratio", "target"]]
+    for name, own, peer in zip(QUERIES, times[: len(QUERIES)], times[len(QUERIES) :], strict=True):
+        target = "≤ 1 s" * (name == "postgresql")
+        rows.append([TITLES[name], f"{own - none:.2f} s", f"{peer:.2f} s", f"{(own - none) / peer:.2f}", target])
+    print(table := report.to_markdown(rows))
+    text = f"{ABOUT.format(rounds=rounds)}\n{table}\n\nThe machine's load average was {load:.1f} at the start."
+    report.write("services", "Speed", "make bench-services", text)
+
+
+if __name__ == "__main__":
+    main()
