@@ -132,11 +132,11 @@ async def test_each_check_has_its_verdict_and_an_uncovered_file_is_named(rig, be
         {"name": "lint", "directory": "api", "command": "echo Too long; false"},
         {"directory": "web", "command": 'test "$MODE" = "a b"', "environment": {"MODE": "a b"}},
     ]
-    _, lines = await begin(FIX, checks=checks)
+    _, lines = await begin(FIX + "; echo > web/a.js; echo > web/a.py", checks=checks, unchecked=["web/*.js"])
     assert lines[:3] == [
         "❌ `lint` fails; `main` fails too, perhaps for another reason",
         '✅ `test "$MODE" = "a b"` passes',
-        "⚠️ No check covers `cart.py`",
+        "⚠️ No check covers `cart.py`, `web/a.js`",
     ]
     assert "done only if `echo Too long; false` in api and `test" in rig.prompts[0]
 

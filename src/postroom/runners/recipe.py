@@ -4,6 +4,7 @@ import re
 import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from fnmatch import fnmatchcase
 from typing import Any, Self
 
 from postroom.core.checks import Check, Preview, Service, port_of
@@ -133,8 +134,19 @@ def for_agent(environment: Mapping[str, str], own: Collection[str], configured: 
     }
 
 
+def relies_on(check: Check, setup: Check) -> bool:
+    """A check without a setup of its own, such as a linter, needs those of its folder."""
+    return setup == setup_of(check) if check.setup else setup.directory == check.directory
+
+
 def covers(check: Check, path: str) -> bool:
     return not check.directory or path.startswith(f"{check.directory}/")
+
+
+def is_checked(recipe: Recipe, path: str) -> bool:
+    patterns = (each.strip().removeprefix("./").rstrip("/") for each in recipe.unchecked)
+    is_listed = any(fnmatchcase(path, each) or path.startswith(f"{each}/") for each in patterns)
+    return not is_listed and any(covers(each, path) for each in recipe.checks)
 
 
 def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:

@@ -8,7 +8,7 @@ from postroom.runners.evidence.comparison import Comparison, Seen
 from postroom.runners.evidence.model import Finding, Kind
 from postroom.runners.evidence.tally import Tally
 from postroom.runners.evidence.target import Base
-from postroom.runners.recipe import covers
+from postroom.runners.recipe import covers, is_checked
 from postroom.runners.verification.model import CheckResult, Verification
 from postroom.runners.verification.verifier import FULL_DISK, Selection, Verifier
 
@@ -47,7 +47,7 @@ class Trees:
         """Return what the change and the base show."""
         changes, checks = self._changes, self._recipe.checks
         found = [finding for each in self.comparisons.values() for finding in each.judge()]
-        if checks and (uncovered := [path for path in changes.all if not any(covers(each, path) for each in checks)]):
+        if checks and (uncovered := [path for path in changes.all if not is_checked(self._recipe, path)]):
             found.append(Finding.about("uncovered", uncovered))
         is_clean = checks and self._verifier.place.is_clean
         return [*[Finding("clean_checkout")] * bool(is_clean), *found, *self._unobserved]

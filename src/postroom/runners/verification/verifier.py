@@ -15,7 +15,7 @@ from tempfile import TemporaryDirectory
 from postroom.core.checks import FILES, REPORT, Check
 from postroom.runners import toolchain
 from postroom.runners.job import MIN_FREE_BYTES
-from postroom.runners.recipe import Recipe, needs_of, setup_of
+from postroom.runners.recipe import Recipe, needs_of, relies_on
 from postroom.runners.sandbox.isolation import NO_SANDBOX, Isolation
 from postroom.runners.supervision.shell import CommandResult, Shell
 from postroom.runners.testing import reports
@@ -88,7 +88,7 @@ class Verifier:
             self.place.begin_checks()
             with around():
                 results = {
-                    each.name: next((result for setup, result in failed if setup == setup_of(each)), None)
+                    each.name: next((result for setup, result in failed if relies_on(each, setup)), None)
                     or self._check(each, name, (only or {}).get(each.name, ()))
                     for each in chosen
                 }
