@@ -53,12 +53,31 @@ class Manager(NamedTuple):
 
 def find(folder: Folder) -> list[Commands]:
     top = _find_workspace(folder)
-    move = f"cd {os.path.relpath(top.path, folder.path)} && " if top is not folder else ""
     return [
-        Commands(f"{move}{manager.program} {manager.install}", check)
+        Commands(_install(folder, top, manager), check)
         for index, manager in enumerate(_find_managers(top))
         for check in _find_checks(folder, top, manager)[: 2 if index else 4]
     ]
+
+
+def find_installation(folder: Folder) -> tuple[str, Manager]:
+    """Return the first choice of a setup, and its manager."""
+    top = _find_workspace(folder)
+    manager = _find_managers(top)[0]
+    return f"({_install(folder, top, manager)})", manager
+
+
+def _install(folder: Folder, top: Folder, manager: Manager) -> str:
+    move = f"cd {os.path.relpath(top.path, folder.path)} && " if top is not folder else ""
+    return f"{move}{manager.program} {manager.install}"
+
+
+def find_program(folder: Folder, name: str) -> str:
+    """Return how to start a package manager: through npx, in the project's version, if it is not installed."""
+    if folder.is_installed(name):
+        return name
+    managers = _find_managers(_find_workspace(folder))
+    return next((each.program for each in managers if name in each.program), f"npx -y {name}")
 
 
 def _find_workspace(folder: Folder) -> Folder:

@@ -17,7 +17,7 @@ _TEST_FILE = re.compile(r"(tests?|test_.*|.*_test)\.py")
 _SAMPLE = 30
 """How many test files are read to tell their kind."""
 _VENV = "python3 -m venv .venv"
-_ACTIVE = f"{_VENV} && . .venv/bin/activate"
+ACTIVE_VENV = f"{_VENV} && . .venv/bin/activate"
 
 
 def find(folder: Folder) -> list[Commands]:
@@ -102,7 +102,7 @@ def _from_lock(folder: Folder, needs: list[Need]) -> Iterator[str]:
         return "".join(f" {flag} {shlex.quote(name)}" for name in names)
 
     def start(tool: str) -> str:
-        return f"{_ACTIVE} && {tool if folder.is_installed(tool) else f'{fetch_uv}uvx {tool}'}"
+        return f"{ACTIVE_VENV} && {tool if folder.is_installed(tool) else f'{fetch_uv}uvx {tool}'}"
 
     around = [each for each in (folder, *folder.parents) if each.first("uv.lock")]
     is_workspace = any(table(each.toml("pyproject.toml"), "tool", "uv", "workspace") for each in around)
@@ -110,7 +110,7 @@ def _from_lock(folder: Folder, needs: list[Need]) -> Iterator[str]:
         default = strings(table(project, "tool", "uv").get("default-groups", ["dev"]))
         sync = "uv sync --locked" + " --all-packages" * is_workspace
         sync += options("--group", "group", skip=(*default,)) + options("--extra", "extra")
-        yield f"{_ACTIVE} && {fetch_uv}{sync} --active --inexact" if fetch_uv else sync
+        yield f"{ACTIVE_VENV} && {fetch_uv}{sync} --active --inexact" if fetch_uv else sync
     elif folder.first("poetry.lock") or any(each.kind == "poetry" for each in needs):
         groups = table(project, "tool", "poetry", "group")
         usual = [each.name for each in needs if not table(groups, each.name).get("optional")]

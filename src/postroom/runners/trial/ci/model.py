@@ -1,0 +1,54 @@
+"""A CI job, whatever the system that defines it."""
+
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from postroom.core.checks import Service
+
+ROOT = "$(git rev-parse --show-toplevel)"
+"""Stands for CI's workspace in commands and variables."""
+
+
+class Unusable(ValueError):
+    """Why a file or a job is left out, as a clause."""
+
+
+class Notes:
+    """What is left out of CI, by the reason."""
+
+    def __init__(self) -> None:
+        self._names: dict[str, dict[str, None]] = {}
+
+    def leave_out(self, name: str, reason: str) -> None:
+        self._names.setdefault(reason, {})[name] = None
+
+    @property
+    def sentences(self) -> list[str]:
+        return [f"Not used from CI, since {reason}: {', '.join(names)}." for reason, names in self._names.items()]
+
+
+class Step(NamedTuple):
+    script: str
+    directory: str
+    """Relative to the repository's root."""
+    environment: dict[str, str]
+    may_fail: bool = False
+
+
+@dataclass(kw_only=True)
+class Job:
+    """One combination of a job's matrix. An expression without a known value is left in its texts."""
+
+    file: str
+    name: str
+    steps: list[Step] = field(default_factory=list)
+    services: list[Service] = field(default_factory=list)
+    tools: dict[str, str] = field(default_factory=dict)
+    """The versions of Python and Node, as they are written."""
+    deploys: bool = False
+    omitted: list[str] = field(default_factory=list)
+    """The actions and services that have no counterpart here."""
+
+    @property
+    def title(self) -> str:
+        return f"job {self.name} in {self.file.rpartition('/')[2]}"
