@@ -42,18 +42,6 @@ def prove(
     dialog.say(f"{task[search]} in a fresh checkout of {runner.base}{', inside the sandbox' * runner.sandbox}:")
     with dialog.waiting("preparing or cleaning up the workspace"):
         outcome = run_trial(request, environment, tell=dialog.progress, ask=partial(_allow, dialog), failed=failed)
-    if not outcome.results and outcome.verdict != "impossible":  # TEMPORARY
-        from postroom.runners.testing.commands import without_report
-
-        result = Result(
-            name="",
-            verdict=outcome.verdict,
-            command=without_report(outcome.check),
-            reason=outcome.reason,
-            output=outcome.output,
-            old_failures=outcome.old_failures,
-        )
-        outcome = replace(outcome, results=[result])
     _show_output([each for each in outcome.results if each.output and each.verdict != "proved"], dialog)
     return outcome
 

@@ -1,6 +1,7 @@
 import os
 import subprocess
 import sys
+import tomllib
 
 import pytest
 
@@ -19,8 +20,25 @@ def init(tmp_path):
     def run(folder, *flags, name="init", typed="", **variables):
         command = [sys.executable, "-m", "postroom", name, *flags]
         done = subprocess.run(
-            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=60
+            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=110
         )
         return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+    return run
+
+
+@pytest.fixture
+def begin(github, init, tmp_path):
+    """Run `init` in a repository with these files, and return its output and the runner that it has written."""
+
+    def run(files, *flags, folder=".", **variables):
+        if files:
+            github.commit("main", files)
+            github.clone(tmp_path / "shop")
+        variables["GH_ENTERPRISE_TOKEN"] = github.tokens["bot"]
+        code, said = init(tmp_path / "shop" / folder, "--yes", "--no-service", *flags, **variables)
+        assert code == 0, said
+        [runner] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"]
+        return said, runner
 
     return run

@@ -20,23 +20,6 @@ TESTS = f"{sys.executable} -B -c 'import cart'"
 SHOP = {"cart.py": "total = 0\n", "Makefile": f"test:\n\t{TESTS}\n"}
 
 
-@pytest.fixture
-def begin(github, init, tmp_path):
-    """Run `init` in a repository with these files, and return its output and the runner that it has written."""
-
-    def run(files, *flags, folder=".", **variables):
-        if files:
-            github.commit("main", files)
-            github.clone(tmp_path / "shop")
-        variables["GH_ENTERPRISE_TOKEN"] = github.tokens["bot"]
-        code, said = init(tmp_path / "shop" / folder, "--yes", "--no-service", *flags, **variables)
-        assert code == 0, said
-        [runner] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"]
-        return said, runner
-
-    return run
-
-
 def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     files = {f"apps/web/{name}": text for name, text in SHOP.items()} | {"apps/web/src/notes": ""}
     said, runner = begin(files, folder="apps/web/src", COLUMNS="0")

@@ -31,10 +31,15 @@ def find_sources(paths: Sequence[str], *, tests: Sequence[str] = ()) -> list[str
         str(path)
         for path in map(PurePosixPath, paths)
         if path.suffix in _LINES
-        and not any(map(_OTHER_FOLDER.fullmatch, path.parts[:-1]))
+        and is_own(str(path))
         and not _OTHER_FILE.fullmatch(path.stem)
         and not any(fnmatchcase(str(path), pattern) for pattern in tests)
     ]
+
+
+def is_own(path: str) -> bool:
+    """Return whether a file is outside the folders for tests, documentation, tools and other people's code."""
+    return not any(map(_OTHER_FOLDER.fullmatch, path.split("/")[:-1]))
 
 
 def can_show_sign(sources: Sequence[str]) -> bool:

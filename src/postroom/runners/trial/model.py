@@ -1,10 +1,11 @@
 """What a trial is asked, what it finds, and the record of one that has failed."""
 
 import json
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Literal, NamedTuple, Self
+from typing import Any, Literal, NamedTuple, Self, get_args
 
 from postroom.runners.job import RunnerConfig
 
@@ -56,19 +57,25 @@ class Result:
     old_failures: list[str] = field(default_factory=list)
     """The tests that fail on the base. They do not keep a check from being proved."""
     linters: list[str] = field(default_factory=list)
-    """The commands of its further checks, which pass."""
+    """The names of its further checks, which pass."""
 
     @property
     def has_passed(self) -> bool:
         return self.verdict in ("proved", "unproved")
+
+    @property
+    def rank(self) -> tuple[int, int]:
+        return get_args(Verdict).index(self.verdict), len(self.old_failures)
+
+
+def best_of(results: Iterable[Result]) -> Result:
+    return min(results, key=lambda each: each.rank)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Outcome:
     verdict: Verdict
     reason: str = ""
-    output: str = ""
-    """The end of the failed command's output."""
     setup: str = ""
     check: str = ""
     only: str = ""
@@ -80,7 +87,6 @@ class Outcome:
     results: list[Result] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     """Sentences that the user should read, such as what was not understood in a workflow."""
-    old_failures: list[str] = field(default_factory=list)
     from_project: list[str] = field(default_factory=list)
     """The settings that `.postroom.toml` has supplied."""
     reached: list[str] = field(default_factory=list)

@@ -1,153 +1,167 @@
-"""The course of a trial: try candidates until one passes on the base and fails on broken code."""
+"""The course of a trial: find the project's parts, and for each a check that can be proved."""
 
+import re
+from collections.abc import Sequence
 from dataclasses import replace
 from posixpath import join
-from typing import get_args
 
-from postroom.core.checks import REPORT, Check
-from postroom.runners.evidence.changes import is_test
-from postroom.runners.evidence.comparison import Comparison, Seen
-from postroom.runners.evidence.tally import Tally
+from postroom.core.checks import Check, as_table
 from postroom.runners.project import Project
-from postroom.runners.recipe import Recipe, covers
-from postroom.runners.testing.commands import with_report
-from postroom.runners.trial import candidates, damage
-from postroom.runners.trial.model import Commands, Outcome, Verdict
+from postroom.runners.recipe import Recipe
+from postroom.runners.trial import ci, hook, previews, proof
+from postroom.runners.trial.choice import choose
+from postroom.runners.trial.ci.model import Notes
+from postroom.runners.trial.combination import combine
+from postroom.runners.trial.model import Commands, Outcome, Result, Verdict, best_of
+from postroom.runners.trial.parts import Part, find_parts
+from postroom.runners.trial.proposals import Options, Proposal, Proposer
+from postroom.runners.trial.remedies import find_remedy
 from postroom.runners.trial.steps import TrialSteps
-from postroom.runners.verification.model import CheckResult, Verification
-from postroom.runners.verification.verifier import Verifier
 
-MAX_CANDIDATES = 8
+MAX_PARTS = 12
+_RUNS_HOOK = re.compile(r"pre-commit|prek|lefthook")
 
 
 def search(steps: TrialSteps, *, failed: Outcome | None = None) -> Outcome:
     """Return the best outcome. `failed` is what the agent program is told, if it is asked."""
-    request, project = steps.request, steps.project
-    fixed = {name: value for name in Commands._fields if (value := getattr(project, name)) is not None}
-    if project.checks:
-        fixed = {name: fixed.get(name, "") for name in Commands._fields}
+    request, project, trial = steps.request, steps.project, _Trial(steps)
+    fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.config.commands]
     if request.search == "agent" and failed:
-        found = [steps.ask_agent(failed)]
+        proposed = steps.ask_agent(failed)
+        found = {name: getattr(proposed, name) for name in ("setup", "check", "checks") if name not in fixed}
+        outcome = trial.prove(replace(project, **found))
+    elif request.search != "files" or len(fixed) == len(Commands._fields) or project.check == "":
+        outcome = trial.prove(project)
     else:
-        found = candidates.find(steps.check_out(), root=steps.place.area.root) if request.search == "files" else []
-    found = list(dict.fromkeys(each._replace(**fixed) for each in found or [Commands()]))
-    adds_report = request.adds_report and "check" not in from_project and not project.checks
-    outcome = _try_all(steps, found, adds_report=adds_report)
+        outcome = trial.complete(is_plain=bool(from_project)) if fixed else trial.find()
     reached, refused = sorted(steps.isolation.contacts.reached), sorted(steps.progress.refused)
-    return replace(outcome, from_project=from_project, reached=reached, refused=refused)
+    notes = list(dict.fromkeys(steps.notes))
+    return replace(outcome, notes=notes, from_project=from_project, reached=reached, refused=refused)
 
 
-def _try_all(steps: TrialSteps, found: list[Commands], *, adds_report: bool) -> Outcome:
-    """One whose setup has failed is not tried. After one with failing tests, another setup may still do better."""
-    folder = steps.check_out() if adds_report else None
-    reporting = {each: with_report(each.check, folder) for each in found if folder and not REPORT.search(each.check)}
-    outcomes: list[Outcome] = []
-    for commands in found:
-        if any(each.setup == commands.setup and (each.verdict == "no_setup" or each.has_passed) for each in outcomes):
-            continue
-        project = replace(steps.project, **commands._asdict())
-        if commands in reporting and reporting[commands][0] != commands.check:
-            project = _with_report(steps, project, *reporting[commands])
-        outcomes.append(_try(steps, project))
-        if (outcomes[-1].has_passed and not outcomes[-1].old_failures) or len(outcomes) == MAX_CANDIDATES:
-            break
-    return min(outcomes, key=lambda each: (get_args(Verdict).index(each.verdict), len(each.old_failures)))
-
-
-def _with_report(steps: TrialSteps, project: Project, check: str, only: str) -> Project:
-    """Return the settings with the option for a report, if that works. A test may read the runner's arguments."""
-    reporting = replace(project, check=check, only=project.only or only)
-    [result] = steps.verifier(Recipe.of(reporting)).verify(steps.commit).results.values()
-    if not result.report:
-        return reporting if result.step == "setup" else project
-    return (
-        reporting if result.has_passed or steps.verifier(Recipe.of(project)).verify(steps.commit).failures else project
-    )
-
-
-def _find_fault_in_only(steps: TrialSteps, verifier: Verifier, check: Check, whole: CheckResult) -> str:
-    """Run one test file, and return what is wrong."""
-    if not whole.report:
-        return "it is used only beside a test report"
-    tally = Tally(whole.report, {})
-    files = sorted({each.file for each in tally.passing} - {each.file for each in tally.failing} - {""})
-    if not files:  # the report names none, so those whose own name makes them tests come first
-        tests = [each for each in steps.place.tracked if is_test(each, verifier.recipe) and covers(check, each)]
-        files = sorted(
-            (each for each in tests if each.endswith(("js", "ts"))), key=lambda each: ("test." not in each, each)
+class _Trial:
+    def __init__(self, steps: TrialSteps) -> None:
+        self._steps, self._project = steps, steps.project
+        steps.check_out()
+        self._ci_notes = Notes()
+        self._runs = ci.read(steps.root, steps.place.tracked, self._ci_notes)
+        self._parts = find_parts(
+            steps.root,
+            steps.place.tracked,
+            start="" if self._project.checks else self._project.directory or "",
+            tested=ci.find_tested(self._runs),
+            tests=[join(each.directory, glob) for each in Recipe.of(self._project).entries for glob in each.tests],
         )
-    if not files:
-        return ""
-    [part] = verifier.run(steps.commit, name="one test file", only={check.name: files[:1]}).results.values()
-    if not (part.report and part.report.cases):
-        return f"it reports no test for {files[0]}"
-    if not {each.file for each in part.report.cases} <= {files[0], ""}:
-        return f"it runs more than {files[0]}"
-    return f"it fails for {files[0]}" * (whole.has_passed and not part.has_passed)
+        self._hook = hook.find_hook(steps.git, steps.place.tracked) if steps.request.adds_report else None
 
+    def prove(self, project: Project) -> Outcome:
+        """Try the commands as they are written."""
+        proof.warn_of_only(self._steps, Recipe.of(project))
+        if project.check and not project.checks:
+            check = proof.add_report(self._steps, replace(Recipe.of(project).checks[0], name=""))
+            project = replace(project, check=check.command, only=check.only)
+        results = proof.prove(self._steps, Recipe.of(project), self._parts)
+        return self._conclude(project, [replace(each, remedy=find_remedy(each)) for each in results])
 
-def _try(steps: TrialSteps, project: Project) -> Outcome:
-    verifier = steps.verifier(recipe := Recipe.of(project))
-    base = Outcome(verdict="proved", setup=project.setup or "", check=project.check or "", only=project.only or "")
+    def find(self) -> Outcome:
+        """Search for the commands of each part."""
+        proposer = self._proposer()
+        every = self._agree(proposer, self._parts[:MAX_PARTS])
+        attempts = [choose(self._steps, each, [each.part]) for each in every]
+        results, reason = [each.best for each in attempts], f"only the {MAX_PARTS} largest parts are tried"
+        results += [Result(name=each.name, verdict="no_check", reason=reason) for each in self._parts[MAX_PARTS:]]
+        if not (tests := {each.best.name: each.check for each in attempts if each.check and each.best.has_passed}):
+            return self._conclude(self._settings([each.check for each in attempts if each.check][:1]), results)
+        linters = {each.part.name: proposer.linters(each, tests.get(each.part.name)) for each in every}
+        is_in_ci = any(_RUNS_HOOK.search(each.command) for own in linters.values() for each in own)
+        if self._hook and self._hook.command and not is_in_ci:
+            linters[self._parts[0].name].append(self._hook)
+        checks, results = combine(self._steps, results, tests=tests, linters=linters)
+        return self._conclude(self._settings(checks), results, keeps_failed=False)
 
-    def conclude(verdict: Verdict, reason: str = "", output: str = "") -> Outcome:
-        return replace(base, verdict=verdict, reason=reason, output=output)
+    def complete(self, *, is_plain: bool) -> Outcome:
+        """Search for the one of setup and check that the user has left open.
 
-    if not recipe.checks:
-        if not steps.place.show(steps.commit, recipe) and (failed := verifier.set_up()):
-            return conclude("no_setup", failed[0][1].reason, failed[0][1].command.tail)
-        return conclude("no_check", "no check was found" if steps.project.check is None else "there is no check")
-    found = verifier.verify(steps.commit)
-    if found.failures and not _unexcused(found, found):
-        found = verifier.verify_base(steps.commit, name="")
-    for result in _unexcused(found, found):
-        if result.step == "setup":
-            return conclude("no_setup", result.reason, result.command.tail)
-        reason = f"{result.step} `{result.script}` fails on the base ({result.command.failure})"
-        return conclude("red", reason, result.command.tail)
-    tallies = [Tally(each.report, {}) for each in found.failures.values() if each.report]
-    base = replace(base, old_failures=sorted(name for each in tallies for name in each.names(each.failing)))
-    for each in recipe.checks:
-        if problem := found.results[each.name].report_problem:
-            steps.progress.tell("warning", f"the test report of `{each.name}` is not used: {problem}")
-        if each.only and (fault := _find_fault_in_only(steps, verifier, each, found.results[each.name])):
-            if project.only and not steps.project.only:  # the trial has proposed it
-                base = replace(base, only="")
-            else:
-                steps.progress.tell("warning", f"`only` does not work for `{each.name}`: {fault}")
-    return conclude(*_break(steps, verifier, found))
+        If the other is in `.postroom.toml`, it cannot become part of a list, so the result `is_plain`.
+        """
+        project, directory = self._project, self._project.directory or ""
+        proposer = replace(self._proposer(), runs=[], toolbox=None, has_sandbox=False) if is_plain else self._proposer()
+        part = next((each for each in self._parts if each.directory == directory), self._parts[0])
+        fixed = {"setup": project.setup, "command": project.check, "only": project.only}
+        fixed = {name: text for name, text in fixed.items() if text is not None}
+        [options] = self._agree(proposer, [part])
+        found = [each for each in options.tests if each.check.directory == directory]
+        options.tests = [Proposal(replace(check, **fixed), origin) for check, origin in found]  # type: ignore[arg-type]
+        if not options.tests:
+            return self.prove(project)
+        check, results = choose(self._steps, options, self._parts)
+        return self._conclude(self._settings([check] if check else []), results)
 
+    def _proposer(self) -> Proposer:
+        steps, config = self._steps, self._steps.request.config
+        toolbox = None if config.wrapper else steps.toolbox()
+        return Proposer(
+            root=steps.root,
+            parts=self._parts,
+            runs=self._runs,
+            toolbox=toolbox,
+            has_sandbox=config.sandbox,
+            notes=self._ci_notes,
+        )
 
-def _break(steps: TrialSteps, verifier: Verifier, base: Verification) -> tuple[Verdict, str, str]:
-    """Run the checks on broken code."""
-    recipe, sources = verifier.recipe, set[str]()
-    for each in recipe.checks:
-        own = [path.removeprefix(f"{each.directory}/") for path in steps.place.tracked if covers(each, path)]
-        sources |= {join(each.directory, path) for path in damage.find_sources(own, tests=each.tests)}
-    if not sources:
-        return "unproved", "no source file was found, so it is not known whether the check can fail", ""
-    steps.progress.has_seen_sign = False
-    found = verifier.run(
-        steps.commit, name="broken code", around=lambda: damage.broken(steps.place.area.root, [*sources])
-    )
-    failures, check = _unexcused(found, base), f"check `{recipe.summary}`"
-    if failures and (steps.progress.has_seen_sign or not damage.can_show_sign([*sources])):
-        return "proved", "", ""
-    output = (failures or [*found.results.values()])[0].command.tail
-    if failures:
+    def _agree(self, proposer: Proposer, parts: Sequence[Part]) -> list[Options]:
+        """Return each part's options. Outside the sandbox, the user must have seen those that come from CI."""
+        every = [proposer.options(each, uses_ci=True) for each in parts]
+        shown = [check for each in every for check, origin in each.tests if origin]
+        shown += [check for each in every for check in proposer.linters(each, None)]
+        variables = [f"{name}={value}" for each in shown for name, value in each.environment.items()]
+        commands = [text for each in shown for text in (each.setup, each.prepare, each.command) if text]
+        if (
+            not shown
+            or proposer.has_sandbox
+            or self._steps.progress.ask("\n".join(dict.fromkeys(variables + commands)))
+        ):
+            self._steps.notes += self._ci_notes.sentences
+            return every
+        self._steps.notes.append("CI's commands are not used. Outside the sandbox, they run only if you agree to them.")
+        return [proposer.options(each, uses_ci=False) for each in parts]
+
+    def _settings(self, checks: list[Check]) -> Project:
+        """One plain check is written as `setup`, `check` and `only`."""
+        project = replace(self._project, setup=None, check=None, only=None)
+        if len(checks) == 1:
+            plain = replace(project, setup=checks[0].setup, check=checks[0].command, only=checks[0].only)
+            if Recipe.of(plain).entries == proof.recipe_of(replace(checks[0], name="")).entries:
+                return plain
+        return replace(project, checks=checks or None)
+
+    def _conclude(self, project: Project, results: list[Result], *, keeps_failed: bool = True) -> Outcome:
+        """A check that fails on the base decides, if it stays among the settings."""
+        best, wanting = best_of(results), [each for each in results if each.verdict != "proved"]
+        verdict: Verdict = best.verdict
+        if keeps_failed and (failed := [each for each in results if each.verdict in ("red", "no_setup")]):
+            verdict = failed[0].verdict
+        elif best.has_passed and len(results) > 1 and wanting:
+            verdict = "partial"
+        patterns = [
+            each for part in self._parts if part.name in [each.name for each in wanting] for each in part.patterns
+        ]
+        outcome = Outcome(
+            verdict=verdict,
+            reason="; ".join(f"{each.name}: {each.reason}".removeprefix(": ") for each in wanting),
+            setup=project.setup or "",
+            check=project.check or "",
+            only=project.only or "",
+            checks=[] if self._project.checks else [as_table(each) for each in project.checks or ()],
+            unchecked=sorted({*(project.unchecked or ()), *patterns}) if verdict == "partial" else [],
+            results=results,
+        )
+        recipe = Recipe.of(project)
+        if self._hook and not any(_RUNS_HOOK.search(f"{each.name} {each.command}") for each in recipe.checks):
+            self._steps.notes.append(hook.UNUSED)
         return (
-            "unproved",
-            f"{check} fails on broken code, but was not seen to run it, so it may only be a linter",
-            output,
+            replace(outcome, preview=previews.prove(self._steps, self._parts, recipe))
+            if outcome.has_passed
+            else outcome
         )
-    return "blind", f"{check} passes although every source file is broken", output
-
-
-def _unexcused(found: Verification, base: Verification) -> list[CheckResult]:
-    return [each for name, each in found.failures.items() if not _compare(name, each, base.results[name]).is_excused]
-
-
-def _compare(name: str, result: CheckResult, base: CheckResult) -> Comparison:
-    now, before = (Seen(each, each.report and Tally(each.report, {})) for each in (result, base))
-    return Comparison(check=name, head=now, base=before)

@@ -1,9 +1,12 @@
 """Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
 
+import shutil
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import Path
+
+import tomlkit
 
 from postroom.runners.job import Environment
 from postroom.runners.programs import Program, program_for
@@ -14,7 +17,9 @@ from postroom.runners.sandbox import isolation_for
 from postroom.runners.supervision.shell import CommandResult, Log, Shell
 from postroom.runners.supervision.turn import take_turn
 from postroom.runners.trial import damage
-from postroom.runners.trial.model import Commands, Outcome, Request
+from postroom.runners.trial.candidates.folder import Folder
+from postroom.runners.trial.model import Outcome, Request
+from postroom.runners.trial.toolbox import Toolbox
 from postroom.runners.verification.check_workspace import HOME, CheckWorkspace
 from postroom.runners.verification.results import Results
 from postroom.runners.verification.verifier import Verifier
@@ -31,8 +36,24 @@ Try them, change no tracked file, and write them as TOML to {file} in this folde
 setup = "..."
 check = "..."
 
-The last guess failed: {reason}
-{output}
+For several parts, or tests that need more, write one such table for each check instead. Only `command` is required:
+
+[[checks]]
+name = "backend"
+directory = "backend"  # from the repository's root
+setup = "..."
+prepare = "..."  # before each check: a build, migrations
+command = "..."
+environment = {{ NAME = "value" }}
+tools = {{ python = "3.12" }}  # or node; it must be installed
+{services}
+The last attempt failed. Keep its checks that are not named below as failing.
+
+{attempt}
+{failures}
+"""
+SERVICES = """\
+services = ["postgresql"]  # or redis, mysql: empty, on 127.0.0.1 and the usual port. You have none in this session.
 """
 
 
@@ -90,6 +111,10 @@ class TrialSteps:
             is_learning=request.learns_hosts,
         )
         self.place = CheckWorkspace(scratch, self.isolation, base=self.commit, credentials=environment.fetch_variables)
+        self.root = Folder(self.place.area.root, self.place.area.root, shutil.which)
+        """The files of the base, after `check_out`."""
+        self.notes: list[str] = []
+        """What the user should read at the end."""
         self.results = Results(scratch, is_shared=False)
         copied = check_copy_paths(config.repository, config.copy)
         redactor = Redactor(
@@ -107,14 +132,32 @@ class TrialSteps:
     def verifier(self, recipe: Recipe) -> Verifier:
         return Verifier(recipe=recipe, place=self.place, shell=self._shell, results=self.results)
 
-    def ask_agent(self, failed: Outcome) -> Commands:
+    def toolbox(self) -> Toolbox:
+        def run(command: str, directory: str) -> str:
+            result = replace(self._shell, area=self.place.area, log=Log()).run(command, directory=directory)
+            return "" if result.failure else result.tail
+
+        return Toolbox(run, self.isolation.variables)
+
+    def ask_agent(self, failed: Outcome) -> Project:
         """Return what the agent program proposes; raise BrokenProject if that is nothing."""
         config, file = self.request.config, self.check_out() / FILE
         self.progress.tell("step", f"asking {config.program}")
         turn = take_turn(
             replace(self._shell, area=self.place.area, log=Log()),
             self._program(),
-            PROMPT.format(file=FILE, reason=failed.reason, output=failed.output),
+            PROMPT.format(
+                file=FILE,
+                services=SERVICES * config.sandbox,
+                attempt=tomlkit.dumps(
+                    {"checks": failed.checks} if failed.checks else {"setup": failed.setup, "check": failed.check}
+                ),
+                failures="\n".join(
+                    f"{each.name}: {each.reason}\n{each.output}".removeprefix(": ")
+                    for each in failed.results
+                    if each.reason
+                ),
+            ),
             directory=self.project.directory or "",
             time_limit_s=config.command_limit_s,
         )
@@ -126,7 +169,7 @@ class TrialSteps:
             raise BrokenProject(f"{config.program} proposed no commands: {error}") from None
         self.progress.tell("result", "done")
         self.place.renew()  # what the agent has installed is no proof of its setup
-        return Commands(proposed.setup or "", proposed.check or "")
+        return proposed
 
     def _program(self) -> Program:
         config = self.request.config

@@ -1,0 +1,80 @@
+"""Try what is proposed for a part, until a check is proved."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from postroom.core.checks import Check
+from postroom.runners.trial import proof
+from postroom.runners.trial.model import Result, best_of
+from postroom.runners.trial.parts import Part
+from postroom.runners.trial.proposals import Options
+from postroom.runners.trial.remedies import as_sentence, find_error, find_remedy
+from postroom.runners.trial.steps import TrialSteps
+
+MAX_CANDIDATES = 8
+
+
+class Attempt(NamedTuple):
+    check: Check | None
+    results: list[Result]
+
+    @property
+    def best(self) -> Result:
+        return best_of(self.results)
+
+
+def choose(steps: TrialSteps, options: Options, parts: Sequence[Part]) -> Attempt:
+    """Return the best attempt, with a result for each of `parts`."""
+    name, proposals = options.part.name, options.tests
+    if not proposals:
+        return Attempt(None, [_explain_lack(options)])
+    if name:
+        steps.progress.tell("part", name)
+    tried: list[Attempt] = []
+    for number, (proposed, origin) in enumerate(proposals):
+        if proposed in [each.check for each in proposals[:number]] or any(_rules_out(each, proposed) for each in tried):
+            continue
+        check = proof.add_report(steps, replace(proposed, tests=steps.project.tests or []))
+        results = proof.prove(steps, proof.recipe_of(check), parts)
+        tried.append(Attempt(check, [replace(each, origin=origin) for each in results]))
+        passed = [each.best for each in tried if each.best.has_passed]
+        if len(passed) > 1 or (passed and not passed[0].old_failures) or len(tried) == MAX_CANDIDATES:
+            break
+    chosen = min(tried, key=lambda each: each.best.rank)
+    if chosen.best.has_passed:
+        steps.notes += [*_explain_change(tried[0], chosen), *map(as_sentence, options.missing)]
+    results = [
+        replace(each, remedy=find_remedy(each, missing=options.missing, packages=options.packages))
+        for each in chosen.results
+    ]
+    return Attempt(chosen.check, results)
+
+
+def _rules_out(earlier: Attempt, check: Check) -> bool:
+    """A setup that has failed is not repeated. After a pass with failing tests, only other conditions may do better."""
+    other, result = earlier.check, earlier.best
+    assert other
+    is_alike = (other.setup, other.tools, other.services) == (check.setup, check.tools, check.services)
+    return is_alike and (result.verdict == "no_setup" or (result.has_passed and other.prepare == check.prepare))
+
+
+def _explain_lack(options: Options) -> Result:
+    name = options.part.name
+    if options.needs_sandbox:
+        reason = f"its tests need {' and '.join(options.needs_sandbox)}, and services need the sandbox"
+        return Result(name=name, verdict="no_check", reason=reason, remedy="Run: postroom init --update --sandbox")
+    result = Result(name=name, verdict="no_check", reason="no tests were found" if name else "no check was found")
+    return replace(result, remedy=find_remedy(result))
+
+
+def _explain_change(first: Attempt, chosen: Attempt) -> list[str]:
+    """Say why the project's own way is not used."""
+    assert first.check
+    assert chosen.check
+    result = first.best
+    cause = f"{as_sentence(result.reason)[:-1]}: {as_sentence(find_error(result.output))}"
+    if result.verdict == "no_setup" and chosen.check.setup != first.check.setup:
+        return [f"{cause} Instead, `{chosen.check.setup}` is used, which may install other versions."]
+    is_replaced = result.origin and not result.has_passed and chosen.check.command != first.check.command
+    return [f"{cause} So the command of {result.origin} is not used."] if is_replaced else []

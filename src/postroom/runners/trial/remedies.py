@@ -1,0 +1,62 @@
+"""Say how to mend what a trial has met."""
+
+import re
+import subprocess
+from collections.abc import Sequence
+from contextlib import suppress
+
+from postroom.runners.trial.model import Result
+
+QUERY_TIMEOUT_S = 10
+_NO_COMMAND = re.compile(
+    r"(?m)(?:^|\s)([\w.+-]+): (?:command )?not found$|\b(\w+[_-]config)\b.{0,40}(?:not found|No such file)"
+    r"|(?:Could not run|Can't find) ([\w-]+)"
+)
+_NO_FILE = re.compile(r"fatal error: ([\w./+-]+\.h): No such file|\b(lib[\w.+-]+\.so[\d.]*): cannot open shared")
+_NO_DOWNLOAD = re.compile(r"Tunnel connection failed|tunnel error|tunneling socket|Could not resolve host|ENOTFOUND")
+_NAME_A_CHECK = "postroom init --update --setup COMMAND --check COMMAND"
+_USUAL = {
+    "red": f"Mend that on the base, or name a check that passes: {_NAME_A_CHECK}",
+    "blind": f"Name a check that tests the files of the workspace, and no installed copy: {_NAME_A_CHECK}",
+    "no_setup": f"Mend that on the base, or name the commands: {_NAME_A_CHECK}",
+    "no_check": "If it has tests, add their command to the runner's `checks`.",
+    "unproved": "See for yourself that the check runs the tests.",
+}
+
+
+def find_remedy(result: Result, *, missing: Sequence[str] = (), packages: Sequence[str] = ()) -> str:
+    """`missing` names the versions that are not installed, and `packages` are those that CI installs."""
+    found = [result.remedy]
+    if result.verdict in ("red", "no_setup"):
+        found += [as_sentence(each) for each in missing]
+        if _NO_DOWNLOAD.search(result.output):
+            found.append("A download has failed. Try again when its host can be reached.")
+        elif lacking := _not_installed(packages):
+            found.append(f"CI installs packages that this machine lacks: sudo apt install {' '.join(lacking)}")
+        elif file := _NO_FILE.search(result.output):
+            found.append(f"Install the system package that has {file[1] or file[2]}.")
+        elif command := _NO_COMMAND.search(result.output):
+            found.append(f"Install {next(filter(None, command.groups()))}, or the system package that has it.")
+    if not (said := " ".join(filter(None, found))) and not result.name and result.verdict == "no_check":
+        return f"Name the commands: {_NAME_A_CHECK}"
+    return said or _USUAL.get(result.verdict, "")
+
+
+def as_sentence(clause: str) -> str:
+    return f"{clause[:1].upper()}{clause[1:].removesuffix('.')}."
+
+
+def find_error(output: str) -> str:
+    """Return the line that most likely says why a command has failed."""
+    lines = [each.strip() for each in output.splitlines() if each.strip()]
+    errors = [each for each in lines if re.search(r"(?i)\berror\b|\bERR_|not found|needs to be|fail", each)]
+    return (errors or lines[-1:] or ["no output"])[0][:200]
+
+
+def _not_installed(packages: Sequence[str]) -> list[str]:
+    """Elsewhere than on Debian and its kin, the names mean nothing."""
+    with suppress(OSError, subprocess.TimeoutExpired):
+        command = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\n", "--", *packages]
+        said = packages and subprocess.run(command, capture_output=True, text=True, timeout=QUERY_TIMEOUT_S).stdout
+        return [each for each in dict.fromkeys(packages) if f"\ninstalled {each}\n" not in f"\n{said}"]
+    return []
