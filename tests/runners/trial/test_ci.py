@@ -185,6 +185,13 @@ def test_commands_are_fitted_to_a_workspace(propose, steps, expected):
     assert {key: found.get(key) for key in expected} == expected
 
 
+@pytest.mark.parametrize(("name", "option"), [("Cart", ""), ("my-shop", " --no-root")])
+def test_poetry_is_not_asked_to_install_a_package_that_does_not_exist(propose, name, option):
+    files = {"pyproject.toml": f'[tool.poetry]\nname = "{name}"', "poetry.lock": ""}
+    found = propose(SHOP | files | workflow("poetry install", "pytest"), installed="poetry").options[""].tests
+    assert {each.check.setup for each in found[:3]} == {f"{VENV} && poetry install{option}"}
+
+
 def test_a_reusable_workflow_and_a_composite_action_of_the_repository_are_followed(propose):
     files = workflow(uses="./.github/workflows/shared.yml", **{"with": {"folder": "tests"}})
     files[".github/workflows/shared.yml"] = """

@@ -183,7 +183,7 @@ class Proposer:
             role, own, _ = examine(command, folder)
             return is_alone or (role not in ("lint", "browser", "build") and (not own or not own.isdisjoint(languages)))
 
-        found = candidates.find(folder.path, root=self.root.path, languages=languages)
+        found = candidates.find(folder.path, root=self.root.path, is_installed=folder.is_installed, languages=languages)
         return [
             Check(directory=part.directory, setup=each.setup, command=each.check) for each in found if fits(each.check)
         ]

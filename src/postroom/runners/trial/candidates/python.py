@@ -84,12 +84,24 @@ def _is_package(folder: Folder) -> bool:
     return bool(is_declared or "options" in folder.ini("setup.cfg")) and not _is_application(folder)
 
 
+def has_no_root(folder: Folder) -> bool:
+    """Whether Poetry finds no package to install. Before version 2 it went on, so such projects are common."""
+    poetry = table(folder.toml("pyproject.toml"), "tool", "poetry")
+    name = re.sub(r"[-.]+", "_", str(poetry.get("name", "")).lower())
+    found = folder.first(*(f"{start}{name}{end}" for start in ("", "src/") for end in ("", ".py")))
+    return bool(name) and not found and not poetry.keys() & {"packages", "package-mode"}
+
+
 def _is_application(folder: Folder) -> bool:
     """Whether the project's own tool installs only its dependencies."""
     project = folder.toml("pyproject.toml")
     switches = {"poetry": "package-mode", "uv": "package", "pdm": "distribution"}
     lacks_build = "project" in project and "build-system" not in project and folder.first("uv.lock")
-    return bool(lacks_build) or any(table(project, "tool", tool).get(key) is False for tool, key in switches.items())
+    return (
+        bool(lacks_build)
+        or has_no_root(folder)
+        or any(table(project, "tool", tool).get(key) is False for tool, key in switches.items())
+    )
 
 
 def _from_lock(folder: Folder, needs: list[Need]) -> Iterator[str]:
@@ -114,7 +126,8 @@ def _from_lock(folder: Folder, needs: list[Need]) -> Iterator[str]:
     elif folder.first("poetry.lock") or any(each.kind == "poetry" for each in needs):
         groups = table(project, "tool", "poetry", "group")
         usual = [each.name for each in needs if not table(groups, each.name).get("optional")]
-        yield f"{start('poetry')} install{options('--with', 'poetry', 'group', skip=(*usual,))}{options('-E', 'extra')}"
+        install = f"{start('poetry')} install" + " --no-root" * has_no_root(folder)
+        yield f"{install}{options('--with', 'poetry', 'group', skip=(*usual,))}{options('-E', 'extra')}"
     elif folder.first("pdm.lock"):
         yield f"{start('pdm')} sync{options('-G', 'extra')}"
     elif folder.first("Pipfile"):

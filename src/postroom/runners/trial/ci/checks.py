@@ -11,7 +11,7 @@ from postroom.core.checks import Check
 from postroom.runners.testing import shell
 from postroom.runners.trial.candidates import node
 from postroom.runners.trial.candidates.folder import Folder
-from postroom.runners.trial.candidates.python import ACTIVE_VENV
+from postroom.runners.trial.candidates.python import ACTIVE_VENV, has_no_root
 from postroom.runners.trial.ci.commands import Command, Run
 from postroom.runners.trial.ci.model import Unusable
 from postroom.runners.trial.ci.roles import MANAGERS
@@ -132,9 +132,11 @@ def _adapt(command: Command, root: Folder) -> str:
     text = command.text
     for pattern, replacement in _REWRITES.items():
         text = re.sub(pattern, replacement, text)
+    folder = replace(root, path=root.path / command.directory)
+    if text.startswith("poetry install") and "--no-root" not in text and has_no_root(folder):
+        text += " --no-root"
     program, _, rest = text.partition(" ")
     if program in ("pnpm", "yarn", "bun"):
-        folder = replace(root, path=root.path / command.directory)
         text = f"{node.find_program(folder, program)} {rest}".strip()
     elif program == "uv" and not root.is_installed(program):
         text += " --active --inexact" * rest.startswith("sync")

@@ -29,7 +29,8 @@ def from_container(image: str, environment: Mapping[str, str], ports: Iterable[s
     """`ports` are as Docker takes them, such as `5433:5432`."""
     if not (kind := kind_of(image)):
         return None
-    known = {name: value for name, value in environment.items() if "${{" not in value}
+    reads_variables = kind != "redis" or "bitnami" in image
+    known = {name: value for name, value in environment.items() if reads_variables and "${{" not in value}
 
     def find(ending: str) -> str:
         names = re.compile(rf"(POSTGRES(QL)?|MYSQL|MARIADB|REDIS)_({ending})")
