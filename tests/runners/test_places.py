@@ -6,7 +6,7 @@ import pytest
 import tomlkit
 
 from postroom.runners.workspaces import disk, places
-from processes import serve
+from processes import serve, until
 from requirements import require
 from runners.repositories import make_repository
 from runners.test_runners import create, wait_for_end
@@ -34,12 +34,13 @@ async def test_agent_and_check_have_ordinary_paths_that_count_towards_the_disk_l
     )
     with serve(data):
         _, [run] = await wait_for_end(data, await create(data))
+        await until(lambda: not list(data.glob("runs/*.json")), 60)
     assert run["outcome"] == "done", run["note"]
     assert Path(run["workspace"]).is_relative_to(tmp_path / "postroom-workspaces")
     assert (tmp_path / "postroom-workspaces").stat().st_mode & 0o077 == 0
     assert (disk.usage(data, "fixer").workspaces, len(disk.CheckFolder.find(data))) == (1, 1)
-    assert disk.remove_idle(data, run["branch"]) == []
-    assert not Path(run["workspace"]).exists()
+    assert disk.remove_runner(data, "fixer") == []
+    assert not (tmp_path / "postroom-workspaces").exists()
 
 
 async def test_without_a_usable_home_they_stay_inside_and_a_subject_keeps_its_path(data, tmp_path):

@@ -15,12 +15,13 @@ from postroom.runners.workspaces.git import Git
 _THE_CHECK = {"check", "only", "checks", "unchecked"}
 """These belong together, so a runner that names its check takes none of them from the repository."""
 _THE_PROGRAMS = re.compile(
-    r"PATH|HOME|PWD|SHELL|TMPDIR|PYTHON(PATH|HOME)|NODE_(OPTIONS|EXTRA_CA_CERTS)|SSL_CERT_.*|.*_PROXY|(GH|GITHUB)_TOKEN"
+    r"PATH|HOME|PWD|SHELL|TMPDIR|PYTHON(PATH|HOME|WARNINGS)|NODE_(OPTIONS|EXTRA_CA_CERTS)|SSL_CERT_.*|(HTTPS?|ALL|NO)_PROXY"
+    r"|(GH|GITHUB)_TOKEN|(OPENROUTER|DEEPSEEK|GROQ|MISTRAL|OLLAMA|XAI)_.*"
     r"|(POSTROOM|XDG|LD|DYLD|ANTHROPIC|CLAUDE|OPENAI|CODEX|GEMINI|GOOGLE|COPILOT|QWEN|OPENCODE|AWS|AZURE)_.*",
     re.IGNORECASE,
 )
 """Variables that decide how an agent program starts or finds its model, even by being set at all."""
-_OF_A_MODEL = re.compile(r".*(API_KEY|API_TOKEN|API_BASE|BASE_URL)")
+_OF_A_MODEL = re.compile(r".*(_KEY|_TOKEN|API_BASE|BASE_URL)")
 
 
 @dataclass(frozen=True, kw_only=True)

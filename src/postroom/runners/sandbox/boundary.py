@@ -10,7 +10,6 @@ import threading
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any, ClassVar
 from urllib.parse import urlsplit
 
@@ -97,20 +96,12 @@ class Sandbox(Isolation):
     ) -> Iterator[Launch]:
         """Serve one command. Only an agent `program` gets its login and its model."""
         outfit = program.outfit(self.variables, self.login) if program else Outfit(given={}, is_logged_in=False)
-        allowed = [*map(Host.parse, self.config.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
-        if self.is_learning:
-            allowed += self._tools.local_mirrors
-            self.contacts.reached.update(map(str, self._tools.local_mirrors))
-        ports = {port_of(each) for each in needs.services}  # these must never lead to the user's own database
-        allowed = [each for each in allowed if not (each.is_loopback and each.port in ports)]
+        allowed = self._allowed(outfit, needs)
         local = [each for each in allowed if each.is_loopback and (each.port or 0) >= _FIRST_UNPRIVILEGED_PORT]
         forwarded = list({each.port: each for each in local}.values())
-        hosts = [each.host for each in needs.services if each.host]
         servers = self._servers(needs)
-        common = self._variables(program or self.agent) | _proxy_variables(self.variables, self._home, hosts)
-        clients = [str(each.programs) for each in servers if each.programs]
-        path = common["PATH"].split(":")
-        common["PATH"] = ":".join([*(each for each in clients if each not in path), *path])
+        common = self._variables(program or self.agent) | _proxy_variables(self.variables, self._home, _hosts(needs))
+        common["PATH"] = services.with_clients(common["PATH"], servers)
         variables, read_only = self.with_tools(common, needs.tools)
         read_only += [folder for each in servers for folder in each.read_only]
         read_only += [folder for each in needs.prepare for folder in self.with_tools(common, each.tools)[1]]
@@ -146,14 +137,20 @@ class Sandbox(Isolation):
         with inside, ExitStack() as stack:
             command = [*_ENTRY, str(inside.fileno())]
             if servers:
-                scratch = Path(stack.enter_context(TemporaryDirectory(prefix="postroom-services-")))
-                (scratch / "plan").write_text(json.dumps(self._plan(area, needs, servers, common, patience_s)))
-                prefix += ["--ro-bind", str(scratch / "plan"), _PLAN]
-                command += [*_HARNESS, _PLAN]
-                if hosts:
-                    (scratch / "hosts").write_text(f"127.0.0.1 localhost {' '.join(hosts)}\n{_HOSTS.read_text()}")
-                    prefix += ["--ro-bind", str(scratch / "hosts"), str(_HOSTS.resolve())]
+                shown = {_PLAN: json.dumps(self._plan(area, needs, servers, common, patience_s)).encode()}
+                if hosts := " ".join(_hosts(needs)):
+                    shown[str(_HOSTS.resolve())] = f"127.0.0.1 localhost {hosts}\n".encode() + _HOSTS.read_bytes()
+                command = [*stack.enter_context(bubblewrap.showing(shown)), *command, *_HARNESS, _PLAN]
             yield Launch([*prefix, *command], variables, [inside.fileno()])
+
+    def _allowed(self, outfit: Outfit, needs: Needs) -> list[Host]:
+        """A service's port must never lead to the user's own database."""
+        allowed = [*map(Host.parse, self.config.allow_hosts), *(Host.of(urlsplit(each)) for each in outfit.urls)]
+        if self.is_learning:
+            allowed += self._tools.local_mirrors
+            self.contacts.reached.update(map(str, self._tools.local_mirrors))
+        ports = {port_of(each) for each in needs.services}
+        return [each for each in allowed if not (each.is_loopback and each.port in ports)]
 
     def _servers(self, needs: Needs) -> list[services.Server]:
         return [services.Servers(self.data, self.variables, self.private).plan(each) for each in needs.services]
@@ -204,6 +201,10 @@ class Sandbox(Isolation):
             if name not in CREDENTIALS and not (len(value) >= _SHORTEST_KEY and value.strip() in keys)
         }
         return variables | self._tools.variables
+
+
+def _hosts(needs: Needs) -> list[str]:
+    return [each.host for each in needs.services if each.host]
 
 
 def _proxy_variables(given: Mapping[str, str], home: Path, hosts: Sequence[str]) -> dict[str, str]:

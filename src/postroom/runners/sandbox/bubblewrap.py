@@ -4,9 +4,10 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterable
-from contextlib import suppress
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from postroom.runners.sandbox.toolchains import SYSTEM, outermost
 
@@ -43,6 +44,17 @@ def command(
     for place, option in sorted(mounts, key=lambda mount: len(mount[0].parts)):
         words += [*option, str(place)]
     return [*words, "--chdir", str(folder)]
+
+
+@contextmanager
+def showing(files: Mapping[str, bytes]) -> Iterator[list[str]]:
+    """Yield further options, which put read-only files with this content at these paths."""
+    with TemporaryDirectory(prefix="postroom-files-") as scratch:
+        words = []
+        for number, (path, content) in enumerate(files.items()):
+            (file := Path(scratch, str(number))).write_bytes(content)
+            words += ["--ro-bind", str(file), path]
+        yield words
 
 
 def find_obstacle() -> str | None:

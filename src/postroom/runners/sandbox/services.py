@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from glob import glob
+from itertools import product
 from pathlib import Path
 from shlex import join, quote
 from tempfile import TemporaryDirectory
@@ -39,7 +40,7 @@ select format('create database %I owner %I', name, :'user')
 from (select :'database' union select :'login') as wanted (name)
 where name not in (select datname from pg_database) \\gexec
 """
-_INNODB = "--innodb-log-file-size=8M --innodb-flush-log-at-trx-commit=0 --innodb-use-native-aio=0"
+_INNODB = "--innodb-flush-log-at-trx-commit=0 --innodb-use-native-aio=0"
 
 
 class Server(NamedTuple):
@@ -62,9 +63,8 @@ def find_program(name: str, variables: Mapping[str, str]) -> Path:
     programs, patterns, package = _PROGRAMS[name]
     others = [each for pattern in patterns for each in glob(pattern)]
     others.sort(key=lambda each: [*map(int, re.findall(r"\d+", each))], reverse=True)
-    path = ":".join([variables.get("PATH", os.defpath), *others])
-    for each in programs:
-        if found := shutil.which(each, path=path):
+    for folder, each in product([*variables.get("PATH", os.defpath).split(":"), *others], programs):
+        if os.path.isabs(folder) and (found := shutil.which(each, path=folder)):
             return Path(found).resolve().with_name(each) if name == "postgresql" else Path(found)
     raise Unavailable(f"the service {name} is not installed. Install it, as with: sudo apt install {package}")
 
@@ -121,7 +121,8 @@ class Servers:
     def _mysql(self, service: Service, program: Path, folder: str) -> Server:
         """MariaDB can accept several passwords for one account. Accepting all would disable GRANT."""
         is_mariadb, port = program.resolve().name == "mariadbd", port_of(service)
-        options = f'--no-defaults --datadir="$PWD/data" {_INNODB}'
+        innodb = f"{_INNODB} {'--innodb-log-file-size' if is_mariadb else '--loose-innodb-redo-log-capacity'}=8M"
+        options = f'--no-defaults --datadir="$PWD/data" {innodb}'
         install = f"mariadb-install-db {options} --auth-root-authentication-method=normal --skip-test-db"
         template = self._template(
             service,
@@ -131,11 +132,11 @@ class Servers:
         socket = "/run/mysqld/mysqld.sock" if port == SERVICE_PORTS["mysql"] else f"{folder}/socket"
         start = f"""
             mkdir -p /run/mysqld; cp -R {quote(str(template))} {folder}; ln -sf /run/mysqld/mysqld.sock /tmp/mysql.sock
-            exec {program.name} --no-defaults --datadir={folder} --port={port} --socket={socket} {_INNODB} \\
+            exec {program.name} --no-defaults --datadir={folder} --port={port} --socket={socket} {innodb} \\
                 --pid-file={folder}/pid --character-set-server=utf8mb4 --skip-name-resolve --skip-log-bin \\
                 --loose-mysqlx=OFF
         """
-        passwords = [*map(_mysql_text, dict.fromkeys([service.password, "", "root"]))]
+        passwords = [*map(_mysql_text, dict.fromkeys([service.password, "root", ""]))]  # PyMySQL tries two
         methods = " or ".join(f"mysql_native_password using password({each})" for each in passwords)
         login = f"identified via {methods}" if is_mariadb else f"identified by {passwords[0]}"
         statements = [f"create database if not exists `{service.database.replace('`', '``')}`"] * bool(service.database)
@@ -184,6 +185,12 @@ class Servers:
                 if not template.exists():  # or else another run was quicker
                     raise
         return template
+
+
+def with_clients(path: str, servers: Sequence[Server]) -> str:
+    """Return a PATH that has the servers' own clients. Debian's /usr/bin/psql follows the machine's clusters."""
+    folders = [str(each.programs) for each in servers if each.programs]
+    return ":".join([*(each for each in folders if each not in path.split(":")), path])
 
 
 def own_variables(programs: Path) -> dict[str, str]:

@@ -126,7 +126,7 @@ def main() -> None:
         cleaner.join(CLEANUP_WAIT_S)
     else:
         cleaner.join()
-    places.prune(data)
+    places.prune(data, "trials")
     with suppress(OSError):
         for each in made:
             each.rmdir()

@@ -203,6 +203,7 @@ def remove_runner(data: Path, runner: str) -> list[str]:
             delete(each)
         except OSError as error:
             warnings.append(f"{each} could not be deleted: {error}")
+    places.prune(data, "worktrees", "checks", "trials")
     return warnings
 
 

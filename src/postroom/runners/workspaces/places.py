@@ -33,10 +33,11 @@ def search(data: Path, kind: Kind) -> list[Path]:
     return [data / kind, outside(data) / kind]
 
 
-def prune(data: Path) -> None:
+def prune(data: Path, *kinds: Kind) -> None:
     """Remove the folders outside the data folder, as far as they are empty."""
     root = outside(data)
-    for folder in (root / "trials", root, root.parent):
+    repositories = root.glob(f"worktrees/{'[0-9a-f]' * 8}") if "worktrees" in kinds else ()
+    for folder in (*repositories, *(root / each for each in kinds), root, root.parent):
         with suppress(OSError):
             folder.rmdir()
 
