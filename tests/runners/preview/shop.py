@@ -9,13 +9,14 @@ from pathlib import Path
 
 HOST, PORT = sys.argv[1], int(sys.argv[2])
 PAGES = {
-    "/": f'<body style="background: {Path("color").read_text()}">',
+    "/": f'<body style="background: {Path("color").read_text()}">Shop',
+    "/blank": "<script>throw 1</script>",
     "/about": "<form><input name=email autofocus><input name=name><input name=address><input type=password></form>",
-    "/late": '<link rel=stylesheet href="http://fonts.invalid/a.css"><img src=/never><script src=/late.js></script>',
+    "/late": '<link rel=stylesheet href="http://fonts.invalid/a.css"><img src=/never><script src=/late.js></script>Hi',
     "/late.js": """alert("Hello");
         if (location.search) document.body.style.background = "blue";
         else setTimeout(() => location.search = "again", 200)""",
-    "/endless": """<body><script>
+    "/endless": """<body>Feed<script>
         setInterval(() => document.body.style.height = document.body.offsetHeight + 9000 + "px", 20)</script>""",
     "/script": f'<script>setTimeout(() => location = "http://localhost:{PORT + 1}/", 100)</script>',
     "/busy": "<script>for (;;);</script>",

@@ -99,7 +99,9 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         finally:
             listener.shutdown(socket.SHUT_RDWR)  # the connection, if there is one, has ended with the sandbox
     if said.failure:
-        return Session(problem=f"the preview failed ({said.failure})", output=said.tail, refused=log.refused)
+        what = {"prepare": "prepare", "command": "the preview"}.get(said.stage)
+        problem = f"{what} failed ({said.failure})" if what else said.failure
+        return Session(problem=problem, output=said.tail, refused=log.refused)
     return replace(_read(answer.result(), paths), output=said.tail, refused=log.refused)
 
 

@@ -71,7 +71,8 @@ def _work(orders: Orders) -> list[Shot]:
         time.sleep(0.05)
     ready_by, shots = min(deadline, time.monotonic() + WARM_UP_S), list[Shot]()
     while len(shots) < len(orders.paths):
-        shot = Tab(browser, port=orders.port, limit_s=orders.page_limit_s).shoot(orders.paths[len(shots)])
+        limit_s = orders.page_limit_s * (1 if shots else 2)  # the first request has most to compile
+        shot = Tab(browser, port=orders.port, limit_s=limit_s).shoot(orders.paths[len(shots)])
         if shot.problem and server.poll() is not None:
             shots.append(Shot(shot.path, problem=f"the server exited with code {server.returncode}"))
         elif shot.status in (502, 503) and time.monotonic() < ready_by:

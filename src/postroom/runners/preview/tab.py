@@ -2,7 +2,9 @@
 
 import base64
 import math
+import struct
 import time
+import zlib
 from contextlib import suppress
 from typing import Any
 from urllib.parse import urlsplit
@@ -14,6 +16,8 @@ QUIET_S = 0.5
 """A page has settled after so long without a request."""
 PATIENCE_S = 5.0
 """Or so long after its last script, since it may poll, or wait for a font, for ever."""
+BLANK_SHARE = 1 / 6
+"""Of its time limit, a blank page gets so much after its last script. It may wait for a reload."""
 MAX_TAKES = 4
 _CODE = ("Document", "Script", "Stylesheet")
 """A development server may take long to compile these."""
@@ -32,7 +36,7 @@ class Tab:
         self._browser, self._port, self._limit_s = browser, port, limit_s
         self._deadline = time.monotonic() + limit_s
         self._session = self._frame = self._outside = self._error = ""
-        self._status, self._is_loaded = 0, False
+        self._status, self._is_parsed, self._is_loaded = 0, False, False
         self._pending: dict[str, str] = {}
         """The types of the open requests, by their ids."""
         self._active_at = self._code_at = time.monotonic()
@@ -58,16 +62,15 @@ class Tab:
         return f"it answers HTTP {self._status}" if self._status >= 400 else self._error
 
     def _open(self, path: str) -> None:
-        self._frame = self._call("Target.createTarget", url="about:blank", browserContextId=self._browser.context)[
-            "targetId"
-        ]
+        target = self._call("Target.createTarget", url="about:blank", browserContextId=self._browser.context)
+        self._frame = target["targetId"]
         self._session = self._call("Target.attachToTarget", targetId=self._frame, flatten=True)["sessionId"]
         for domain in ("Page", "Network", "Inspector"):
             self._send(f"{domain}.enable")
         self._send("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
         self._call("Emulation.setDeviceMetricsOverride", width=WIDTH, height=HEIGHT, deviceScaleFactor=1, mobile=False)
         self._call("Fetch.enable", patterns=[{"resourceType": "Document"}])
-        self._is_loaded = False
+        self._is_parsed = self._is_loaded = False
         if error := self._call("Page.navigate", url=f"http://localhost:{self._port}{path}").get("errorText"):
             self._error = f"it does not load ({error})"
 
@@ -78,12 +81,17 @@ class Tab:
             code_at, earlier = self._code_at, shot
             try:
                 self._call("Runtime.evaluate", expression=_HOLD_STILL, awaitPromise=True)
-                shot, takes = self._take(path), takes + 1
+                shot = self._take(path)
             except BrowserError:
                 if code_at == self._code_at:
                     raise
-            if shot.png and shot == earlier and code_at == self._code_at:
-                break
+            if code_at != self._code_at:
+                continue
+            if _is_blank(shot.png):
+                if time.monotonic() > code_at + self._limit_s * BLANK_SHARE:
+                    raise BrowserError("it stays blank")
+            else:
+                takes = MAX_TAKES if shot == earlier else takes + 1
         return shot
 
     def _settle(self) -> bool:
@@ -91,7 +99,8 @@ class Tab:
         while not self._problem:
             now = time.monotonic()
             is_quiet = self._is_loaded and not self._pending and now > self._active_at + QUIET_S
-            if is_quiet or (now > self._code_at + PATIENCE_S and not set(self._pending.values()).intersection(_CODE)):
+            has_code = self._is_parsed and not set(self._pending.values()).intersection(_CODE)
+            if is_quiet or (has_code and now > self._code_at + PATIENCE_S):
                 return True
             if now >= self._deadline:
                 raise BrowserError
@@ -121,11 +130,15 @@ class Tab:
             case "Fetch.requestPaused":
                 self._send("Fetch.continueRequest", requestId=event["requestId"])
             case "Page.frameNavigated" if event["frame"]["id"] == self._frame:
-                self._is_loaded, self._pending, self._code_at = False, {}, time.monotonic()
+                self._is_parsed = self._is_loaded = False
+                self._pending, self._code_at = {}, time.monotonic()
                 if "unreachableUrl" in event["frame"]:
                     self._error = self._error or "it does not load"
                 elif not self._is_inside(event["frame"]["url"]):  # such as blob:, which needs no request
                     self._outside = event["frame"]["url"]
+            case "Page.domContentEventFired":
+                self._is_parsed = True
+                self._note_activity("Document")
             case "Page.loadEventFired":
                 self._is_loaded, self._active_at = True, time.monotonic()
             case "Page.javascriptDialogOpening":
@@ -155,3 +168,13 @@ class Tab:
 
     def _call(self, method: str, **parameters: Any) -> Any:
         return self._browser.result(self._send(method, **parameters), self._deadline, self._hear)
+
+
+def _is_blank(png: bytes) -> bool:
+    """Whether a picture has one color. Whatever PNG's filters make of that, it has few different bytes."""
+    data, offset = b"", 8
+    while offset < len(png) < 100_000:
+        size, kind = struct.unpack_from(">I4s", png, offset)
+        data += png[offset + 8 : offset + 8 + size] * (kind == b"IDAT")
+        offset += size + 12
+    return bool(data) and len(set(zlib.decompress(data))) <= 10
