@@ -37,6 +37,17 @@ async def test_images_are_downloaded_however_they_are_linked(hosted, forge, priv
     ]
 
 
+async def test_an_uploaded_picture_can_be_linked_and_only_our_others_are_removed(hosted, forge):
+    hosted.commit("work", {"cart": "new"})
+    ref = hosted.open_pull("work", by="bot")
+    theirs = hosted.upload(ref)
+    old, new = [await forge.upload_image(ref.number, "a1.png", PNG + each) for each in (b"old", b"new\r\n")]
+    await forge.describe_pull_request(ref.number, f"![]({new})")
+    await forge.remove_other_images(ref.number, [new])
+    found = [each.content for each in await forge.images(ref, [theirs, old, new])]
+    assert found == [PNG, b"" if hosted.kind == "gitea" else PNG + b"old", PNG + b"new\r\n"]
+
+
 async def test_what_cannot_be_used_has_a_problem(hosted, forge):
     ref = hosted.open_issue()
     links = [hosted.upload(ref, content) for content in (b"<svg/>", PNG + bytes(attachments.MAX_BYTES), PNG, PNG)]

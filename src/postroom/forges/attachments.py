@@ -1,4 +1,4 @@
-"""Download the images that people uploaded to a forge.
+"""Download the images that people uploaded to a forge, and upload our own.
 
 Anybody may have written the text, so a link is never requested as written. It only names an attachment, whose address
 each forge builds itself.
@@ -7,7 +7,7 @@ each forge builds itself.
 import asyncio
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from urllib.parse import urlsplit
 
 from postroom.forges.errors import ForgeError, Missing
@@ -61,6 +61,13 @@ class Attachments(ABC):
             found.append(Attachment(url=link, name=name, content=content, problem=problem))
         return found
 
+    @abstractmethod
+    async def upload(self, number: int, name: str, png: bytes) -> str:
+        """Return the link for the description of a pull request."""
+
+    async def remove_others(self, number: int, links: Collection[str]) -> None:  # noqa: B027
+        """Most forges show an upload only where a text links it."""
+
     def _identify(self, link: str) -> str:
         """Return the key of the attachment that a link names, or ""."""
         path = re.split("[?#]", link, maxsplit=1)[0]
@@ -75,6 +82,13 @@ class Attachments(ABC):
 
     async def _download(self, address: str) -> bytes:
         return await self._http.download(address, limit=MAX_BYTES, with_token=True)
+
+
+def read_link(value: str) -> str:
+    """Return a link from a forge's response if it can stand in Markdown as it is."""
+    if not re.fullmatch(r"(https?://|/)[\w.:/%~+\[\]-]+", value):
+        raise ValueError
+    return value
 
 
 def _extension(content: bytes) -> str:

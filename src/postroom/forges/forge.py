@@ -2,7 +2,7 @@
 
 import time
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, Self
@@ -189,6 +189,14 @@ class Forge(ABC):
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
         """Download the forge's own attachments that texts of an issue embed or link. Never raises; takes under 20 s."""
         return await self._attachments.images(ref, texts, most)
+
+    async def upload_image(self, number: int, name: str, png: bytes) -> str:
+        """Upload a picture for a pull request's description, and return its link. Each call makes a new one."""
+        return await self._attachments.upload(number, name, png)
+
+    async def remove_other_images(self, number: int, links: Collection[str]) -> None:
+        """Make sure that a pull request shows no upload of ours besides these, unless a text links it."""
+        await self._attachments.remove_others(number, links)
 
     async def changes(self, cursor: str | None, *, label: str = "") -> Changes:
         """Return what happened since a cursor. Repeating a call repeats its activities, with the same ids.

@@ -2,12 +2,13 @@
 
 import asyncio
 import re
+from collections.abc import Collection
 from contextlib import suppress
 from datetime import datetime
 from typing import Any, ClassVar
 from urllib.parse import quote
 
-from postroom.forges.attachments import UUID, Attachments
+from postroom.forges.attachments import UUID, Attachments, read_link
 from postroom.forges.ci import STATUSES, Ci, noting_refusal
 from postroom.forges.errors import BadResponse, Denied, Missing, Permanent, Rejected
 from postroom.forges.forge import login, timestamp
@@ -31,6 +32,7 @@ from postroom.forges.model import (
 CONFLICT_RECHECKS_S = (0.5, 1.5, 3.0)
 _STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
 _VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
+_OURS = "postroom-screenshot-"
 
 
 class GiteaCi(Ci):
@@ -51,6 +53,22 @@ class GiteaAttachments(Attachments):
     async def _addresses(self, ref: Ref, keys: list[str]) -> list[str]:
         """Of an attachment's addresses, only this one accepts a token."""
         return [f"{self._url}/attachments/{key}" for key in keys]
+
+    async def upload(self, number: int, name: str, png: bytes) -> str:
+        files = {"attachment": (_OURS + name, png, "image/png")}
+        return await self._http.upload(
+            f"issues/{number}/assets", lambda raw: read_link(raw["browser_download_url"]), files=files
+        )
+
+    async def remove_others(self, number: int, links: Collection[str]) -> None:
+        """Gitea shows below a description the attachments that it does not link."""
+
+        def find_others(assets: Any) -> list[int]:
+            ours = [each for each in assets or () if re.fullmatch(rf"{_OURS}\w+\.png", each["name"])]
+            return [int(each["id"]) for each in ours if each["browser_download_url"] not in links]
+
+        for id in await self._http.get(f"issues/{number}/assets", find_others):
+            await self._http.request("DELETE", f"issues/{number}/assets/{id}")
 
 
 class Gitea(GitHubStyle):

@@ -8,7 +8,7 @@ from urllib.parse import quote
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import login
 from postroom.forges.git import WORKFLOW_SCOPE
-from postroom.forges.github_attachments import GitHubAttachments
+from postroom.forges.github_attachments import GitHubAttachments, is_hosted
 from postroom.forges.github_ci import GitHubCi
 from postroom.forges.github_style import GitHubStyle, owner_of, read_issue
 from postroom.forges.history import Line, comment_activities, comments_of
@@ -33,8 +33,7 @@ NO_WORKFLOWS = f"A change to .github/workflows cannot be pushed without the toke
 
 
 def api_url(url: str) -> str:
-    hosted = url == "https://github.com" or url.endswith(".ghe.com")
-    return url.replace("://", "://api.") if hosted else f"{url}/api/v3"
+    return url.replace("://", "://api.") if is_hosted(url) else f"{url}/api/v3"
 
 
 class GitHub(GitHubStyle):

@@ -5,7 +5,7 @@ import re
 from typing import Any
 from urllib.parse import urlsplit
 
-from postroom.forges.attachments import MAX_BYTES, UUID, Attachments
+from postroom.forges.attachments import MAX_BYTES, UUID, Attachments, read_link
 from postroom.forges.model import Ref
 
 _RENDERED = "application/vnd.github.full+json"
@@ -14,12 +14,29 @@ _PUBLIC = re.compile(rf"https://user-images\.githubusercontent\.com/\d+/\d+-{UUI
 _SIGNED = re.compile(rf'"(https?://([\w.:-]+)/(?:[\w-]+/)+(?:\d+-)?({UUID})(?:\.\w+)?\?(?:jwt|token)=[^"\s]+)"')
 
 
+def is_hosted(url: str) -> bool:
+    """Whether GitHub itself runs a server. Its API and its uploads then have hosts of their own."""
+    return url == "https://github.com" or url.endswith(".ghe.com")
+
+
 class GitHubAttachments(Attachments):
     _path = re.compile(
         rf"((?:user-attachments/assets|[\w-]+/(?!\.+/)[\w.-]+/assets/\d+|storage/user/\d+/files)/{UUID}"
         r"|user-attachments/files/\d+/\w[\w.-]*)",
         re.ASCII,
     )
+
+    async def upload(self, number: int, name: str, png: bytes) -> str:
+        """The route of `gh --attach`. It is not documented, and takes only the token of a user who may push."""
+        root = self._url.replace("://", "://uploads.") if is_hosted(self._url) else f"{self._url}/api/uploads"
+        repository = await self._http.get("", lambda raw: int(raw["id"]))
+        return await self._http.upload(
+            f"{root}/user-attachments/assets",
+            lambda raw: read_link(raw["url"]),
+            {"name": name, "content_type": "image/png", "repository_id": repository},
+            content=png,
+            headers={"content-type": "application/octet-stream", "accept": "application/vnd.github+json"},
+        )
 
     def _identify(self, link: str) -> str:
         if self._url == "https://github.com" and _PUBLIC.fullmatch(link):

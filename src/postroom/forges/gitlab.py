@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 from urllib.parse import quote, unquote
 
-from postroom.forges.attachments import Attachments
+from postroom.forges.attachments import Attachments, read_link
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_ci import GitLabCi
@@ -36,6 +36,11 @@ class GitLabAttachments(Attachments):
         """Only the API accepts a token. By the project's id, because a renamed project redirects."""
         project = await self._http.get("", lambda raw: int(raw["id"]))
         return [f"/projects/{project}/uploads/{key}" for key in keys]
+
+    async def upload(self, number: int, name: str, png: bytes) -> str:
+        project = await self._http.get("", lambda raw: int(raw["id"]))
+        files = {"file": (name, png, "image/png")}
+        return await self._http.upload(f"/projects/{project}/uploads", lambda raw: read_link(raw["url"]), files=files)
 
     def _identify(self, link: str) -> str:
         secret, _, name = unquote(super()._identify(link)).partition("/")

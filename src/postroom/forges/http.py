@@ -162,6 +162,17 @@ class Http:
         """Return a successful response, or raise a ForgeError."""
         return await self._follow(method, self._url(path, query), path=path, body=body)
 
+    async def upload(self, path: str, parse: Callable[[Any], T], query: Query | None = None, **content: Any) -> T:
+        """Post a file with the token, and follow no redirect. `content` is `files`, or `content` and `headers`."""
+        request = self.client.build_request("POST", self._url(path, query), **content)
+        request.headers["authorization"] = f"Bearer {self._token}"
+        response = await exchange(self.client, request, name="the upload")
+        self.usage.requests += 1
+        if not 200 <= response.status < 300:
+            raise response.error(token=self._token, scopes=self._scopes)
+        with response.parsing():
+            return parse(response.json())
+
     async def tail(self, path: str, size: int) -> bytes:
         """Download the end of a file. A redirect to a storage host is followed without the token."""
         return (await self._follow("GET", self._url(path, None), path=path, tail=size)).body

@@ -80,8 +80,18 @@ class GitHubServer(StandIn):
     def upload_link(self, uuid, name):
         return str(uuid), f"{self.url}/user-attachments/assets/{uuid}"
 
+    def receive_upload(self, call):
+        """The route that `gh --attach` uses on uploads.github.com. Without the right to push, it answers 404."""
+        repository = self.lookup(call.query["repository_id"])
+        if call.read_only or call.account == INSTALLATION or not repository.lets_push(call.account):
+            return refuse(404, "Not Found")
+        assert call.query["content_type"] == f"image/{call.query['name'].rpartition('.')[2]}"
+        return Reply(201, {"url": repository.upload(None, call.request.body)})
+
     def web(self, request):
         """A private attachment needs the signed link, which github.com has on a host of its own."""
+        if (request.method, request.path) == ("POST", "/api/uploads/user-attachments/assets"):
+            return self.receive_upload(self._authenticate(request))
         if not (found := re.fullmatch(r"/(?:user-attachments/assets/|1/2-)([\w-]+)(?:\.png)?", request.path)):
             return super().web(request)
         assert "authorization" not in request.headers

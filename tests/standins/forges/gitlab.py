@@ -1,5 +1,6 @@
 """A stand-in for GitLab, modelled on its API entities and system notes."""
 
+import email
 import re
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -65,7 +66,7 @@ class GitLabServer(StandIn):
                 raise Reply(403, {"error": "insufficient_scope", "scope": "api"})
             if call.repository.archived:
                 raise refuse(403, "403 Forbidden")
-        for name in ("body", "description") if call.request.body else ():
+        for name in ("body", "description") if call.request.headers.get("content-type") == "application/json" else ():
             assert not re.search(r"(?m)^/\w+( |$)", call.body.get(name, "")), "GitLab would run a quick action"
         return handler(self, call, *arguments)
 
@@ -178,6 +179,13 @@ class GitLabServer(StandIn):
         if not call.repository.add_reaction(note_id, call.account, call.body["name"]):
             raise refuse(404, "404 Award Emoji Name has already been taken Not Found")
         return Reply(201, call.body)
+
+    @route("POST", "uploads")
+    def create_upload(self, call):
+        head = f"content-type: {call.request.headers['content-type']}\r\n\r\n"
+        [part] = email.message_from_bytes(head.encode() + call.request.body).get_payload()
+        assert part.get_param("name", header="content-disposition") == "file"
+        return Reply(201, {"url": call.repository.upload(None, part.get_payload(decode=True), part.get_filename())})
 
     @route("GET", "uploads/{secret}/{filename}")
     def get_upload(self, call, secret, name):
