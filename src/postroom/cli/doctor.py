@@ -1,6 +1,7 @@
 """`postroom doctor`: look for what is wrong, and show the commands that fix it."""
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -170,6 +171,14 @@ def sandbox() -> Iterator[Finding]:
             from postroom.cli.sandbox_check import inspect
 
             yield Finding("sandbox", *inspect(runner))
+        if runner.preview:
+            from postroom.runners.preview.camera import find_obstacle
+
+            obstacle = find_obstacle(sandbox=runner.sandbox, clean_check=runner.clean_check, variables=os.environ)
+            fix = (
+                "postroom init --update" if not (runner.sandbox and runner.clean_check) else "sudo apt install chromium"
+            )
+            yield Finding("preview", not obstacle, f"{runner.name}: {obstacle or 'it can take screenshots'}", fix)
     newer = {"sandbox", "wrapper", "reuse_workspace"}
     if older := ", ".join(runner.name for runner in runners if not newer & runner.model_fields_set):
         offer = (

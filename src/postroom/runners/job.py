@@ -95,6 +95,8 @@ class Task:
     """The fields of `Usage`, summed over the earlier runs of `session`."""
     told: list[list[str]] = field(default_factory=list)
     """The `topic` of each finding that the subject's agent has heard of."""
+    screenshots: list[str] = field(default_factory=list)
+    """The paths that the subject's earlier work has named. They hold until the agent names others."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -200,6 +202,7 @@ class Directive:
     outcome: Ending | None = None
     note: str = ""
     retry: bool = True
+    screenshots: list[str] | None = None
 
 
 class Folders(NamedTuple):
@@ -229,6 +232,8 @@ class RunFiles:
         """What the agent was told at first."""
         self.images = self.job.with_suffix(".images")
         """A folder with the images of the task, outside the workspace."""
+        self.screenshots = self.job.with_suffix(".screenshots")
+        """A folder with the pictures that the run's evidence names."""
 
     def write_job(self, job: Job) -> None:
         self.job.parent.mkdir(exist_ok=True)

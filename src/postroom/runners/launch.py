@@ -49,5 +49,6 @@ def delete_old_files(data: Path) -> None:
         with suppress(FileNotFoundError):
             if log.stat().st_mtime < time.time() - KEEP_S and not RunFiles(data, log.stem).job.exists():
                 shutil.rmtree(RunFiles(data, log.stem).images, ignore_errors=True)
+                shutil.rmtree(RunFiles(data, log.stem).screenshots, ignore_errors=True)
                 RunFiles(data, log.stem).task.unlink(missing_ok=True)
                 log.unlink()

@@ -9,6 +9,7 @@ from pathlib import Path
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
 from postroom.queue.todos.model import Todo
+from postroom.runners.evidence.model import PAGES
 from postroom.runners.fleet import Choice
 from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Task
 from postroom.runners.lineup import config_of
@@ -59,6 +60,7 @@ def build_job(
             session=session,
             spent=vars(sum((Usage.of(run) for run in runs if session and run.session == session), Usage())),
             told=[each.topic for run in earlier if run.outcome == "done" for each in run.evidence if each.count],
+            screenshots=_last_screenshots(earlier),
         ),
         slot=Slot(
             position=choice.position,
@@ -90,6 +92,15 @@ def _name(subject: str) -> str:
 
 def _digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:8]
+
+
+def _last_screenshots(earlier: Sequence[Run]) -> list[str]:
+    """Return the paths of the last finished work. A run that has only answered a question does not count."""
+    for run in reversed(earlier):
+        paths = [path for each in run.evidence if each.kind in PAGES for path in each.paths]
+        if run.outcome == "done" and (paths or run.changed):
+            return paths
+    return []
 
 
 def _since_handover(earlier: Sequence[Run], program: str) -> list[Run]:

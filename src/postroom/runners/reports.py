@@ -67,7 +67,14 @@ class Reports:
             return Directive(claim=claim)
         said = proposal.result.get("summary") if isinstance(proposal.result, dict) else proposal.result
         note = proposal.note or (said[:MAX_SUMMARY] if isinstance(said, str) else "")
-        return Directive(claim=claim, proposals=count, outcome=proposal.outcome, note=note, retry=proposal.retry)
+        return Directive(
+            claim=claim,
+            proposals=count,
+            outcome=proposal.outcome,
+            note=note,
+            retry=proposal.retry,
+            screenshots=proposal.screenshots,
+        )
 
     async def finish(self, run: Run, report: Report) -> None:
         """Store the observations, then end the attempt, then the run. A repeated report does the remaining steps."""

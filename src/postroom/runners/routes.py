@@ -79,7 +79,7 @@ async def stop(id: Id, runners: Service, caller: Annotated[Caller, Depends(ident
     return await runners.stop(caller, id)
 
 
-@router.post("/runs/{id}/progress")
+@router.post("/runs/{id}/progress", response_model_exclude_none=True)  # an older supervisor refuses new fields
 async def progress(id: Id, runners: Service, progress: Progress) -> Directive:
     """For supervisors: renew a run's lease, record its progress, and fetch the outcome that its agent proposes."""
     return await runners.reports.progress(await runners.get(id), progress)

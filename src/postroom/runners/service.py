@@ -1,6 +1,8 @@
 """Runners as the rest of the daemon sees them: their state, runs and costs, and what a person can do with them."""
 
 import asyncio
+import os
+import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -167,6 +169,13 @@ class Runners:
         with suppress(FileNotFoundError):
             return RunFiles(self.data, run.id).task.read_text()
         return ""
+
+    def find_screenshot(self, name: str) -> Path | None:
+        """Return the file of a picture that a finding names, if that is on this machine."""
+        if not (found := re.fullmatch(r"([\w-]+)/(\w+\.png)", name, re.ASCII)):
+            return None
+        file = RunFiles(self.data, found[1]).screenshots / found[2]
+        return file if os.path.isfile(file) else None
 
     def log_file(self, run: Run) -> Path:
         return RunFiles(self.data, run.id).log

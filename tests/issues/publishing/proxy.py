@@ -17,6 +17,8 @@ def name_write(method, path, body):
         return None
     if path.endswith(("/pulls", "/merge_requests")):
         return "pull"
+    if path.partition("?")[0].endswith(("/assets", "/uploads")):
+        return "upload"
     return "edit" if method != "POST" else "status" if b"postroom:status" in body else "comment"
 
 

@@ -1,6 +1,7 @@
 """A repository with `shop.py`, and a check workspace for it in the real sandbox."""
 
 import os
+import shlex
 import shutil
 import struct
 import sys
@@ -22,6 +23,18 @@ from runners.repositories import make_repository, sh
 
 SERVE = f"{sys.executable} shop.py 127.0.0.1 8000"
 RED, BLUE = (255, 0, 0), (0, 0, 255)
+COMPLETE = """
+import re, sys
+from postroom.cli.main import main
+sys.argv[1:1] = ["todo", "complete", re.search(r"id (\\S+) and", task := sys.stdin.read())[1]]
+assert "paths of the application in `screenshots`" in task
+main()
+"""
+
+
+def complete(*paths):
+    """Return the shell code with which an agent names paths."""
+    return "\n" + shlex.join([sys.executable, "-c", COMPLETE, *(f"--screenshot={each}" for each in paths)])
 
 
 def add_shop(repository):

@@ -4,6 +4,7 @@ import dataclasses
 from collections.abc import Sequence
 
 from postroom.forges.markup import MAX_BODY, code_block, code_span, quote
+from postroom.issues.publishing import screenshots
 from postroom.runners.evidence.model import VERDICTS, Finding
 from postroom.runners.model import Run, list_authors
 
@@ -19,7 +20,7 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
     run = runs[0]
     evidence = _with_verdict(run, base)
     ordered = sorted(evidence, key=lambda each: -1 if each.kind in VERDICTS else list(MARKS).index(each.level))
-    lines = [_line(each, evidence) for each in ordered if each.kind not in _IN_OTHER_LINES]
+    lines = [_line(each, evidence) for each in ordered if not (each.kind in _IN_OTHER_LINES or each.pictures)]
     if not any(each.kind in VERDICTS for each in evidence):
         lines.insert(0, f"{MARKS['warning']} No check was run")
     lines += [f"{MARKS['warning']} {each}" for each in notes]
@@ -31,7 +32,8 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
     details.append(f"Written by {programs}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     items = "\n".join(f"- {each}" for each in lines)
     place = ", in a clean checkout" * any(each.kind == "clean_checkout" for each in evidence)
-    return "\n\n".join([START, f"### Checked by Postroom at {commit}{place}", items, fold("Details", *details), END])
+    heading = f"### Checked by Postroom at {commit}{place}"
+    return "\n\n".join(filter(None, [START, heading, items, screenshots.section(run), fold("Details", *details), END]))
 
 
 def replace(body: str, new: str) -> str | None:

@@ -19,7 +19,7 @@ from postroom.issues.follow_ups import pull_news
 from postroom.issues.ledger.model import CONFIDENTIAL
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import CATCH_UP, FEEDBACK, Record
-from postroom.issues.publishing import evidence, wording
+from postroom.issues.publishing import evidence, screenshots, wording
 from postroom.issues.publishing.effects import DAEMON, PULL_MARKER, Message, NewComment, Publication, Submission
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge
@@ -33,6 +33,7 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import NewTodo
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout, Leaked, Pushed, remote_branch
+from postroom.runners.evidence.model import PAGES
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
@@ -126,7 +127,8 @@ class Publisher:
         if not pull:
             return await self._open(work, record, pushed)
         await self._record(work, pull, pushed.head)
-        if pushed.head == pull.head_sha and not any(run.changed for run in work.runs):
+        is_unchanged = pushed.head == pull.head_sha and not any(run.changed for run in work.runs)
+        if is_unchanged and not _has_pages([work.run]):  # a reviewer may have asked just for screenshots
             return await self._unchanged(work, record)
         runs = await self._all_runs(work, record)
         body = (await work.forge.pull_request(pull.number)).body  # as late as possible, since people edit it too
@@ -136,6 +138,10 @@ class Publisher:
         else:
             message = wording.update(work.todo, work.run, commit=pushed.commit)
             await work.forge.describe_pull_request(pull.number, new)
+            if _has_pages(runs):
+                await screenshots.show(work.forge, pull.number, work.run, self._runners.find_screenshot)
+        if is_unchanged:
+            return await self._unchanged(work, record)
         reviews = [each for each in record.requests.values() if (each.kind, each.todo_id) == ("review", work.todo.id)]
         await self._ask(work, pull, [each.actor for each in reviews])
         comment = NewComment(origin=work.origin.at_pull(pull.number), message=message)
@@ -216,6 +222,8 @@ class Publisher:
 
     async def _announce(self, work: _Work, pull: PullRequest, head: str) -> Publication:
         await self._record(work, pull, head)
+        if _has_pages([work.run]):
+            await screenshots.show(work.forge, pull.number, work.run, self._runners.find_screenshot)
         requests = await IssueStore(self._todos.db, work.origin.source).requests(work.origin.subject)
         await self._ask(work, pull, [each.actor for each in requests if each.kind == "label" and each.todo_id][-1:])
         return Publication(outcome="opened", url=pull.url, fails_check=work.fails_check)
@@ -289,6 +297,10 @@ class Publisher:
             await IssueStore(tx, own.source).see(own, [head])
 
         await self._todos.transaction(record)
+
+
+def _has_pages(runs: Sequence[Run]) -> bool:
+    return any(each.kind in PAGES for run in runs for each in run.evidence)
 
 
 def _default_title(work: _Work, record: Record) -> str:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Annotated, Any, Literal
 
-from pydantic import BeforeValidator, Field, StringConstraints
+from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
 from pydantic_core import to_json
 
 from postroom.core.fields import (
@@ -35,6 +35,19 @@ LeaseId = Annotated[str, Field(pattern=r"^[A-Za-z0-9._:-]{0,128}$")]
 Delay = Annotated[float, Field(ge=0, le=31_536_000)]
 LeaseSeconds = Annotated[int, Field(ge=1, le=86_400, description="Lease duration; the queue's by default.")]
 Priority = Annotated[int, Field(ge=-100, le=100, description="Higher is claimed first; 0 by default.")]
+
+
+def _check_page(path: str) -> str:
+    """Behind a host, such a path cannot name another one."""
+    if not path.startswith("/") or path.startswith("//") or not path.isprintable() or " " in path or "\\" in path:
+        raise ValueError("must be a path of the application, such as /cart?page=2, without host, spaces or backslashes")
+    return path
+
+
+Screenshots = Annotated[
+    Annotated[list[Annotated[str, Field(max_length=200), AfterValidator(_check_page)]], Field(max_length=4)] | None,
+    Field(description="Paths to photograph, if a run's task offers that."),
+]
 
 
 class Content(Input):
@@ -159,6 +172,7 @@ class Ending(Input):
     note: Annotated[Note, Field(description="The error, or a note for the next attempt.")] = ""
     retry: Annotated[bool, Field(description="False for a permanent failure.")] = True
     delay_s: Annotated[Delay, Field(description="Delay before the next attempt.")] | None = None
+    screenshots: Screenshots = None
 
 
 class Outcome(Ending):

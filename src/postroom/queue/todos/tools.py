@@ -14,7 +14,7 @@ from postroom.core.http.mcp import answer, request_of
 from postroom.core.http.services import services_of
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import Claimed, State
-from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Text, TodoFilter
+from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
 from postroom.queue.todos.service import Todos
 
 
@@ -77,11 +77,13 @@ async def complete(
     result: Any = None,
     title: Annotated[str, Field(description="Of the pull request, if one follows.")] = "",
     commit_message: Annotated[str, Field(description="By default the title.")] = "",
+    screenshots: Screenshots = None,
 ) -> CallToolResult:
     """Complete a todo, with any JSON as its result."""
     if texts := {name: text for name, text in (("title", title), ("commit_message", commit_message)) if text}:
         result = (result if isinstance(result, dict) else {"summary": result}) | texts
-    return await _finish(todos, caller, Outcome(id=id, lease_id=lease_id, outcome="done", result=result))
+    outcome = Outcome(id=id, lease_id=lease_id, outcome="done", result=result, screenshots=screenshots)
+    return await _finish(todos, caller, outcome)
 
 
 async def fail(

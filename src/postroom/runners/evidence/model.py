@@ -13,10 +13,14 @@ Kind = Literal[
     "report_unread", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved",
     "deleted_tests", "removed_lines", "ci", "check_configuration", "dependencies", "new_files",
     "review_clean", "review_remarks", "review_unobserved",
+    "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
+    "preview_failed", "preview_refused",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
 """Each check has one finding of these kinds."""
+PAGES = ("page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "preview_failed")
+"""Each path that an agent has named for screenshots is in one finding of these kinds."""
 MAX_PATHS = 50
 SHOWN_PATHS = 5
 MAX_NAME = 200
@@ -68,6 +72,14 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "review_clean": ("good", "A second agent has reviewed the change, and has no remarks"),
     "review_remarks": ("warning", "A second agent has reviewed the change, and has remarks"),
     "review_unobserved": ("note", "The review by a second agent has no result: {reason}"),
+    "page_changed": ("note", "{paths} on {base}, and with this change"),
+    "page_same": ("note", "{paths} looks exactly as on {base}"),
+    "page_new": ("note", "{paths} is new: on {base} it answers 404"),
+    "page_unobserved": ("note", "No screenshot of {paths} with this change: {reason}"),
+    "page_base_unobserved": ("note", "No screenshot of {paths} on {base}: {reason}"),
+    "page_cut": ("note", "{paths} is too long for a screenshot, which shows only its top"),
+    "preview_failed": ("note", "No screenshots of {paths}: {reason}"),
+    "preview_refused": ("note", "The screenshots lack what comes from {paths}, which the sandbox refused"),
 }
 _WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
     "check_passes": ("good", "{check}: {number} test{ns} pass{nes}{skipped}"),
@@ -101,6 +113,8 @@ class Finding:
     """The name of the check concerned, or its command."""
     base: str = ""
     """The branch with which the change was compared."""
+    pictures: dict[str, str] = field(default_factory=dict)
+    """A page's screenshots `before` and `after`, as far as there are any. Each is named `RUN/FILE`."""
 
     @classmethod
     def about(cls, kind: Kind, paths: Collection[str] = (), *, tests: Collection[str] = (), **more: Any) -> "Finding":

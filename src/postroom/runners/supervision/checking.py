@@ -3,7 +3,7 @@
 import os
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 
@@ -141,6 +141,14 @@ class Checking:
                 found.append(Finding.about("ignored_files", ignored))
             self._evidence[commit] = [*found, *trees.describe()]
         return self._record(self._evidence[commit])
+
+    def photograph(self, commit: str, paths: Sequence[str]) -> None:
+        """Add screenshots to the evidence."""
+        from postroom.runners.preview import pairs  # few runs need it
+
+        seen, folder = self._journal.seen, self._job.files.screenshots
+        seen.phase = "evidence"
+        self._record([*seen.evidence, *pairs.compare(self._verifier, commit, self._base_of(commit), paths, folder)])
 
     def _trees_of(self, commit: str, found: Verification) -> Trees:
         if commit not in self._trees:

@@ -29,6 +29,10 @@ from postroom.runners.workspaces import disk, remotes
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.workspace import Prepared, Saved, Workspace
 
+_SCREENSHOTS = (
+    "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`, such "
+    "as /cart. Postroom opens each on the base and on your commit, not logged in, and shows both to the reviewer."
+)
 _COMMAND_NAME = re.compile(r"\s*([\w.-]+)(\s(?!\s*\()|$)")
 
 
@@ -78,6 +82,8 @@ class Steps:
         self._git = Repository(config.repository, **environment.fetch_variables)
         self._held = ExitStack()
         self._stage: _Stage
+        self._screenshots: list[str] | None = None
+        """The paths that the agent has last named."""
         self.has_unsaved_work = False
 
     def work(self) -> Verdict:
@@ -87,6 +93,8 @@ class Steps:
         with self._held:
             while not isinstance(step, Verdict):
                 state, step = course.next_step(state, self._perform(step))
+            if step.outcome == "done":
+                self._photograph()
         return step
 
     def save(self, message: str = "") -> Saved:
@@ -151,6 +159,7 @@ class Steps:
             return verdict
         rules = [
             *recipe.describe(is_clean=job.policy.clean_check),
+            _SCREENSHOTS * bool(recipe.preview),
             project.instructions or "",
             self._program.local_instructions(shell.folder(recipe.directory)),
         ]
@@ -227,12 +236,12 @@ class Steps:
     def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, prompt: str) -> _Stage:
         job, verifier, lookahead = self.job, own, None
         target = Target(job, self._git, prepared, warn=self._journal.warn)
-        if job.policy.clean_check and own.recipe.checks:
+        if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
             credentials = self._environment.fetch_variables
             verifier = self._held.enter_context(
                 open_check_workspace(job, own, base=prepared.base, credentials=credentials)
             )
-            if own.shell.isolation.keeps_apart:
+            if own.shell.isolation.keeps_apart and own.recipe.checks:
                 base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
                 lookahead = Lookahead(verifier, base=base, start=prepared.commit)
                 self._held.callback(lookahead.cancel)
@@ -269,6 +278,7 @@ class Steps:
         result, has_proposed = turn.result, said.proposals > proposals
         if has_proposed:
             seen.summary = seen.summary or said.note * (said.outcome == "done")
+            self._screenshots = self._screenshots if said.screenshots is None else said.screenshots
         elif result.trouble or turn.unanswered:
             seen.summary = result.last_message or seen.summary  # for the program that goes on
         elif result.advice and result.succeeded and seen.changed:
@@ -306,6 +316,18 @@ class Steps:
         findings = self._stage.checking.gather(str(self._seen.commit))
         self._end_visits()
         return course.Inspected(tuple(self._stage.inspector.inspect(findings, description)))
+
+    def _photograph(self) -> None:
+        """Only the last commit gets pictures. Earlier work's paths are taken again, unless it is published already."""
+        job, seen, stage, paths = self.job, self._seen, self._stage, self._screenshots
+        if paths is None and seen.commit not in job.start.published:
+            paths = job.task.screenshots
+        if paths and seen.branch and stage.own.recipe.preview:
+            stage.checking.photograph(str(seen.commit), list(dict.fromkeys(paths)))
+        elif paths and not stage.own.recipe.preview:
+            self._journal.warn(
+                ["No screenshots were taken, since neither the runner nor .postroom.toml has a preview."]
+            )
 
     def _consult(self, prompt: str) -> Turn:
         """What the reviewer writes is undone."""

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Iterable
 from typing import Annotated, Any
 
 from fastapi import Query
-from fastapi.responses import Response, StreamingResponse
+from fastapi.responses import FileResponse, Response, StreamingResponse
 
 from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
@@ -102,6 +102,14 @@ async def show_check(view: Visit, id: Id) -> Response:
     """Show the result of the last check."""
     run = await view.services.runners.get(id)
     return await _show(view, run, "check", output=readable(run.check_output or ""))
+
+
+@router.get("/runs/{id}/screenshots/{name}")
+async def show_screenshot(view: Visit, id: Id, name: Id) -> Response:
+    """Send a picture of the run's evidence."""
+    if not (file := view.services.runners.find_screenshot(f"{id}/{name}")):
+        raise NotFound("the screenshot is on another machine, or was deleted after 14 days")
+    return FileResponse(file, media_type="image/png", headers=HEADERS | {"cache-control": "private, max-age=3600"})
 
 
 @router.post("/runs/{id}")

@@ -131,6 +131,7 @@ class View:
         """Return a page. Its template also gets `status`, the state of everything."""
         status = status or await self.status()
         known = {"path": self.request.url.path, "link": self.link, "engine": self.services.database.dialect}
+        known["find_screenshot"] = self.services.runners.find_screenshot
         return draw(template, {"title": title, "status": status, **known, **values})
 
     async def pull_of(self, subject: str | None) -> OwnPull | None:

@@ -1,0 +1,78 @@
+"""Before and after, in Postroom's part of a pull request's description.
+
+The description first says that the pictures are on Postroom's page. They are uploaded once the pull request exists,
+so that no upload comes before a hold, and no failure of one costs the pull request.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from postroom.forges.errors import ForgeError, Permanent
+from postroom.forges.forge import Forge
+from postroom.forges.markup import MAX_BODY, code_span
+from postroom.runners.evidence.model import Finding
+from postroom.runners.model import Run
+
+END = "<!-- /postroom screenshots -->"
+ELSEWHERE = "The screenshots are on Postroom's page of this issue"
+
+logger = logging.getLogger(__name__)
+
+
+def section(run: Run, links: Mapping[str, str] | None = None, problem: str = "") -> str:
+    """Return "" for a run without pictures. `links` has the address of each one, if all are uploaded."""
+    if not (pages := [each for each in run.evidence if each.pictures]):
+        return ""
+    if links:
+        parts = [f"{each.describe(code_span)}:\n\n{_table(each, links)}" for each in pages]
+    else:
+        failure = f". They could not be uploaded: {problem}" if problem else ""
+        parts = ["\n".join(f"- {each.describe(code_span)}" for each in pages), f"{ELSEWHERE}{failure}."]
+    return "\n\n".join([_start(run), "#### Screenshots", *parts, END])
+
+
+async def show(forge: Forge, number: int, run: Run, locate: Callable[[str], Path | None]) -> None:
+    """Make a pull request show a run's pictures, if it has any, and no older ones. Safe to repeat; raises Temporary."""
+    links, problem = {}, ""
+    try:
+        for name in sorted({name for each in run.evidence for name in each.pictures.values()}):
+            links[name] = await _upload(forge, number, locate(name))
+    except (ForgeError, OSError) as error:
+        logger.warning("the screenshots of %s cannot be uploaded: %s", run.id, error)
+        status = error.status if isinstance(error, ForgeError) else None
+        problem = f"the forge answered HTTP {status}" if status else "Postroom's log has the reason"
+    with suppress(Permanent):
+        body = (await forge.pull_request(number)).body
+        before, found, rest = body.rpartition(_start(run))
+        changed = before + section(run, {} if problem else links, problem) + rest.partition(END)[2]
+        if found and END in rest and changed != body and len(changed) <= MAX_BODY:
+            await forge.describe_pull_request(number, changed)
+        await forge.remove_other_images(number, links.values())
+
+
+async def _upload(forge: Forge, number: int, file: Path | None) -> str:
+    """The link is kept beside the file, so that a repeated publication does not upload it again."""
+    if not file:
+        raise FileNotFoundError("they are on another machine, or were deleted")
+    kept = file.with_suffix(f".{number}.link")
+    if not (link := kept.read_text() if kept.exists() else ""):
+        link = await forge.upload_image(number, file.name, await asyncio.to_thread(file.read_bytes))
+        kept.write_text(link)
+    return link
+
+
+def _table(page: Finding, links: Mapping[str, str]) -> str:
+    if page.kind == "page_same":
+        return f"| Before and after |\n| --- |\n| ![Before and after]({links[page.pictures['after']]}) |"
+    missing = "No such page" if page.kind == "page_new" else "No screenshot"
+    sides = ((side, page.pictures.get(side.lower())) for side in ("Before", "After"))
+    before, after = (f"![{side}]({links[name]})" if name else missing for side, name in sides)
+    return f"| Before | After |\n| --- | --- |\n| {before} | {after} |"
+
+
+def _start(run: Run) -> str:
+    """It names the run, so that a late repetition cannot put its pictures under a newer commit."""
+    return f"<!-- postroom screenshots of {run.id} -->"
