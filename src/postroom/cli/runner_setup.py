@@ -33,7 +33,9 @@ def try_runner(name: str) -> int:
     if problems := summary.describe_problems(outcome, runner):
         terminal.say()
         terminal.show(summary.name_problems(outcome), problems)
-    if outcome.verdict not in ("proved", "unproved"):
+    if outcome.verdict == "impossible":
+        output.next_steps(f"postroom runner try {name}  # once that is mended")
+    elif outcome.verdict not in ("proved", "unproved"):
         output.next_steps(f"postroom init --update  # in {runner.repository}, to look for other commands")
     return int(not outcome.has_passed)
 

@@ -110,7 +110,7 @@ class Terminal:
             is_over.set()
             reporter.join()
             with self._screen():
-                self._end_step("stopped")
+                self._end_step("")
 
     def progress(self, kind: str, text: str) -> None:
         with self._lock:

@@ -126,7 +126,7 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
     saved = f"; it will be saved in {plan.token_file}" * (not credential.reference)
     hosts = " The sandbox will admit the hosts that they contact." * runner.sandbox
     rows = [("token", f"from {credential.origin}{saved}")]
-    rows += [("first", f"Setup and tests are tried in a temporary checkout.{hosts}")] * is_tried
+    rows += [("first", f"The project's setup and tests are run in a temporary checkout.{hosts}")] * is_tried
     rows.append(
         (
             "label",
@@ -139,7 +139,7 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
         rows += [("who pays", " ".join(accounts.describe(runner, settings.data)))] * (not dialog.yes)
         rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
     if not (dialog.yes or plan.source):
-        rows.append(("settings", f"are added to {plan.file}; --show-settings prints them first"))
+        rows.append(("settings", f"{plan.file}; with --show-settings you see them before they are written"))
     dialog.show(f"{'Updating' if plan.source else 'Connecting'} {location.repository} on {location.url}", rows)
     dialog.say()
 

@@ -14,7 +14,7 @@ from postroom.onboarding.dialog import Rows
 from postroom.onboarding.plan import list_names, name_for, read_settings
 from postroom.runners.job import Job, folders_of
 from postroom.runners.trial.model import Failure
-from postroom.runners.workspaces import disk
+from postroom.runners.workspaces import disk, places
 from postroom.runners.workspaces.files import Busy, locked
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.remotes import Remote, list_remotes
@@ -106,7 +106,14 @@ class Removal:
         """Return warnings. No daemon may start runs of these runners any more."""
         for name in self.names:
             Failure(self.data, name).file.unlink(missing_ok=True)
-        return [warning for name in self.names for warning in disk.remove_runner(self.data, name)]
+        warnings = [warning for name in self.names for warning in disk.remove_runner(self.data, name)]
+        if not self.leaves_others:  # their runs may be about to use an empty folder
+            outside = places.outside(self.data)
+            for folder in (*outside.glob("*/*"), *outside.glob("*")):
+                with suppress(OSError):
+                    folder.rmdir()
+            places.prune(self.data)
+        return warnings
 
     def describe_rest(self) -> Rows:
         """List the work and the settings that stay."""

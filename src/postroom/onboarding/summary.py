@@ -36,7 +36,7 @@ def describe_checks(outcome: Outcome | None, recipe: Recipe) -> Rows:
     rows = [row for each in outcome.results for row in _describe_result(each)] if outcome else []
     if not rows:
         rows = [("check", _shorten(each.command)) for each in recipe.checks]
-    rows = rows or [("check", "✗ none")]
+    rows = rows or [("check", "✗ not known" if outcome else "✗ none")]
     if recipe.unchecked:
         rows.append(("unchecked", f"{', '.join(recipe.unchecked)}: a pull request that changes this says so"))
     if preview := recipe.preview:
