@@ -57,9 +57,10 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
     connected = connect_repository(Path.cwd(), options, settings, terminal)
     is_running, daemon = (True, "running") if _is_running() else _start(settings, terminal, env, no_service=no_service)
     _summarize(connected, settings, terminal, daemon=daemon)
-    has_failed = _conclude(connected, settings, terminal, is_running=is_running)
-    is_proved = connected.outcome and summary.is_proved(connected.outcome)
-    return int((has_failed and terminal.may_ask and bool(connected.outcome)) or (options.strict and not is_proved))
+    _conclude(connected, settings, terminal, is_running=is_running, is_strict=options.strict)
+    if not (outcome := connected.outcome):
+        return 0
+    return int(not summary.is_proved(outcome) if options.strict else terminal.may_ask and not outcome.has_passed)
 
 
 def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, daemon: str) -> None:
@@ -83,8 +84,10 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
     terminal.say()
 
 
-def _conclude(connected: Connected, settings: Settings, terminal: Terminal, *, is_running: bool) -> bool:
-    """End with the next step. Return whether that is to mend the check."""
+def _conclude(
+    connected: Connected, settings: Settings, terminal: Terminal, *, is_running: bool, is_strict: bool
+) -> None:
+    """End with the next step, which may be to mend the check."""
     plan, runner = connected.plan, connected.plan.planned_runner
     outcome = connected.outcome or proof.recall(runner, recipe_of(runner), settings)
     logins = [
@@ -92,9 +95,9 @@ def _conclude(connected: Connected, settings: Settings, terminal: Terminal, *, i
     ]
     if outcome and (problems := summary.describe_problems(outcome, runner)):
         terminal.show(summary.name_problems(outcome), problems)
-        if not outcome.has_passed:
+        if not outcome.has_passed or (is_strict and not summary.is_proved(outcome)):
             output.next_steps(*logins, summary.advise(outcome))
-            return True
+            return
         terminal.say()
     terminal.say(f'Add the label "{plan.label}" to an issue at {connected.url}')
     output.next_steps(
@@ -102,7 +105,6 @@ def _conclude(connected: Connected, settings: Settings, terminal: Terminal, *, i
         *[summary.advise(outcome)] if outcome and outcome.verdict == "partial" else [],
         "postroom open" if is_running else "postroom serve  # nothing happens until the daemon runs",
     )
-    return False
 
 
 def _is_running() -> bool:

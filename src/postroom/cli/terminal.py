@@ -7,6 +7,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from threading import Event, RLock, Thread
 
 import click
@@ -170,4 +171,7 @@ def _line(step: str, result: str) -> str:
 
 
 def _wrap(text: str, width: int) -> list[str]:
-    return textwrap.wrap(printable(text), width, break_long_words=False, break_on_hyphens=False)
+    """A command at the end stays in one line, so that it can be copied."""
+    wrap = partial(textwrap.wrap, width=width, break_long_words=False, break_on_hyphens=False)
+    before, mark, command = printable(text).rpartition(": postroom ")
+    return [*wrap(f"{before}:"), f"postroom {command}"] if mark and len(text) > width else wrap(printable(text))

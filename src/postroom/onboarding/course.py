@@ -135,7 +135,7 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
         )
     )
     if "runner" in plan.tables:
-        rows += _describe_rights(runner)
+        rows += _describe_rights(runner, is_tried=is_tried)
         rows += [("who pays", " ".join(accounts.describe(runner, settings.data)))] * (not dialog.yes)
         rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
     if not (dialog.yes or plan.source):
@@ -144,9 +144,10 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
     dialog.say()
 
 
-def _describe_rights(runner: Runner) -> list[tuple[str, str]]:
+def _describe_rights(runner: Runner, *, is_tried: bool) -> list[tuple[str, str]]:
     programs = variants(runner)[:1] if runner.sandbox else variants(runner)
     rows = [("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each)}.") for each in programs]
+    rows += [("", "It also gets the tools of the setup and tests that are found.")] * (is_tried and not runner.sandbox)
     is_confined = runner.sandbox or runner.wrapper
     return rows + [("", "Without a sandbox, its code runs with all your rights.")] * (not is_confined)
 

@@ -116,7 +116,8 @@ def _subtables(entries: list[dict[str, Any]]) -> AoT:
     tables = tomlkit.aot()
     for each in entries:
         _update(table := tomlkit.table(), each)
-        tables.append(table.add(tomlkit.nl()))
+        tables.append(table)
+    tables[-1].add(tomlkit.nl())
     return tables
 
 

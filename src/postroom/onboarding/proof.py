@@ -18,7 +18,7 @@ from postroom.runners.trial.model import Failure, Outcome, Request, Result
 from postroom.runners.trial.process import run_trial
 from postroom.runners.workspaces.git import Git
 
-SHOWN_LINES, LEAST_SHOWN_LINES = 25, 10
+SHOWN_LINES, LEAST_SHOWN_LINES = 20, 10
 """Of the output of all failed parts, and of each."""
 
 
@@ -56,10 +56,7 @@ def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> Outcome:
 
 
 def record(runner: Runner, outcome: Outcome, settings: Settings) -> None:
-    """That the written checks pass says nothing about the parts that were left out."""
-    failure, commands = Failure(settings.data, runner.name), tried_commands(runner)
-    if not (outcome.verdict in ("proved", "unproved") and runner.unchecked and failure.is_partial(commands)):
-        failure.store(outcome, commands)
+    Failure(settings.data, runner.name).store(outcome, tried_commands(runner))
 
 
 def recall(runner: Runner, recipe: Recipe, settings: Settings) -> Outcome | None:

@@ -7,6 +7,7 @@ from pathlib import Path
 from postroom.core.settings import Runner
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Rows
+from postroom.runners.permissions import describe_permissions
 from postroom.runners.recipe import Recipe
 from postroom.runners.testing.commands import without_report
 from postroom.runners.trial.model import Outcome, Result, Verdict
@@ -50,6 +51,7 @@ def describe_runner(runner: Runner, data: Path) -> Rows:
     other = f"{runner.wrapper[0]}, your wrapper" if runner.wrapper else "off: the agent's code has all your rights"
     return [
         ("sandbox", f"on; it reaches only {hosts}" if runner.sandbox else other),
+        *[("allowed", describe_permissions(runner))] * (not runner.sandbox),
         ("who pays", " ".join(accounts.describe(runner, data))),
     ]
 
@@ -92,8 +94,7 @@ def advise(outcome: Outcome) -> str:
 
 
 def is_proved(outcome: Outcome) -> bool:
-    verdicts = {outcome.verdict, *(each.verdict for each in outcome.results)}
-    return verdicts == {"proved"} and not outcome.unchecked
+    return {outcome.verdict, *(each.verdict for each in outcome.results)} == {"proved"}
 
 
 def one_line(command: str) -> str:

@@ -12,11 +12,11 @@ from postroom.core.settings import Runner, Settings
 from postroom.onboarding import boundary, commands, proof
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.plan import Plan
-from postroom.runners.lineup import commands_of, tried_commands, variants
+from postroom.runners.lineup import commands_of, variants
 from postroom.runners.project import Project
 from postroom.runners.recipe import Recipe, combine
 from postroom.runners.testing.commands import with_report
-from postroom.runners.trial.model import Commands, Failure, Outcome, Verdict
+from postroom.runners.trial.model import Commands, Outcome, Verdict
 from postroom.runners.workspaces.git import Git
 
 
@@ -72,13 +72,13 @@ class Workplace:
         written = prove(runner) if self.plan.has_runner else None
         outcome = written or prove(unset, search="files")
         is_found = not written
-        if written and left_open and written.verdict != "impossible" and not self._is_complete(written):
+        if written and left_open and written.verdict != "impossible" and not _is_whole(written):
             found = prove(unset, search="files")
-            outcome, is_found = (found, True) if self._is_better(found, written) else (_keep(written, found), False)
+            outcome, is_found = (found, True) if _is_better(found, written) else (_keep(written, found), False)
         is_open = "check" in left_open and "check" not in outcome.from_project and outcome.verdict != "impossible"
         if is_open and not _is_whole(outcome) and self._may_ask_agent(outcome):
             found = prove(unset, search="agent", failed=outcome)
-            outcome, is_found = (found, True) if self._is_better(found, outcome) else (_keep(outcome, found), is_found)
+            outcome, is_found = (found, True) if _is_better(found, outcome) else (_keep(outcome, found), is_found)
         if outcome.verdict != "impossible":
             if is_found:
                 self.plan.set_runner(**dict.fromkeys(left_open - {*Commands._fields}))
@@ -92,17 +92,6 @@ class Workplace:
         if self.plan.planned_runner.checks and len(names) < len(Commands._fields):
             return set()
         return names | ({"only", "checks", "unchecked"} if "check" in names else set())
-
-    def _is_complete(self, written: Outcome) -> bool:
-        """Commands that pass may still leave a part out."""
-        runner = self.plan.planned_runner
-        return _is_whole(written) and not Failure(self.settings.data, runner.name).is_partial(tried_commands(runner))
-
-    def _is_better(self, found: Outcome, known: Outcome) -> bool:
-        if _is_whole(known):  # the written commands pass, so only more coverage counts
-            unchecked = set(self.plan.planned_runner.unchecked)
-            return _is_whole(found) or (found.has_passed and set(found.unchecked) < unchecked)
-        return found.has_passed and _rank(found) < _rank(known)
 
     def _may_ask_agent(self, outcome: Outcome) -> bool:
         runner, dialog = self.plan.planned_runner, self.dialog
@@ -151,15 +140,18 @@ def _is_whole(outcome: Outcome) -> bool:
     return outcome.has_passed and outcome.verdict != "partial"
 
 
-def _rank(outcome: Outcome) -> tuple[int, int]:
-    return get_args(Verdict).index(outcome.verdict), sum(each.verdict != "proved" for each in outcome.results)
+def _is_better(found: Outcome, known: Outcome) -> bool:
+    def rank(outcome: Outcome) -> tuple[int, int]:
+        return get_args(Verdict).index(outcome.verdict), sum(each.verdict != "proved" for each in outcome.results)
+
+    return found.has_passed and rank(found) < rank(known)
 
 
 def _keep(known: Outcome, found: Outcome) -> Outcome:
-    """A search has done no better. The parts that it could not prove are still named, and so are its notes."""
-    kept = replace(known, notes=[*known.notes, *found.notes])
-    if _is_whole(known) and found.verdict == "partial":
-        failed = [each for each in found.results if not each.has_passed]
-        return replace(kept, verdict="partial", reason=found.reason, results=[*known.results, *failed])
-    is_news = found.reason not in ("", known.reason)
-    return replace(kept, notes=kept.notes + [f"The search found nothing better: {found.reason}."] * is_news)
+    """A search has done no better. It may still know why a part has no check, and its notes are passed on."""
+    failed = {each.name: each for each in found.results if not each.has_passed}
+    results = [failed.get(each.name, each) if each.verdict == "no_check" else each for each in known.results]
+    reasons = [f"{each.name}: {each.reason}".removeprefix(": ") for each in results if each.verdict != "proved"]
+    reason = "; ".join(reasons)
+    news = [f"The search found nothing better: {found.reason}."] * (found.reason not in reason)
+    return replace(known, results=results, reason=reason, notes=[*known.notes, *found.notes, *news])

@@ -1,6 +1,8 @@
 """`postroom init` in clones of hosted repositories."""
 
 import asyncio
+import os
+import pty
 import re
 import subprocess
 import sys
@@ -69,6 +71,28 @@ def test_a_refusal_names_its_cause_and_changes_nothing(github, init, tmp_path):
     for cause, (code, said) in refusals.items():
         assert (code, cause in said) == (1, True), said
     assert (github.labels(), (tmp_path / "d").exists()) == ([], False)
+
+
+def test_a_person_sees_a_silent_check_and_gets_a_failure_as_the_exit_code(github, init, tmp_path):
+    shop, (keyboard, terminal) = github.clone(tmp_path / "shop"), pty.openpty()
+    (shop / ".postroom.toml").write_text('check = "true"')
+    variables = {
+        "PATH": f"{tmp_path}/bin:{os.environ['PATH']}",
+        "HOME": str(tmp_path),
+        "GH_LOGIN": github.tokens["bot"],
+    }
+    check = f"echo $((6 * 7)) open handles; until [ -e {tmp_path}/seen ]; do sleep 0.1; done; false"
+    command = [sys.executable, "-m", "postroom", "init", "--no-service", "--no-sandbox", "--setup=", "--check", check]
+    options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+    with open(keyboard, "wb", buffering=0) as typed, open(terminal) as stdin:
+        typed.write(b"y\ny\n\n")
+        with subprocess.Popen(command, cwd=shop, env=variables, stdin=stdin, **options) as process:
+            assert any("s, 42 open handles" in line for line in process.stdout)
+            (tmp_path / "seen").touch()
+            said = " ".join(process.stdout.read().split())
+    assert (process.returncode, "Add the label" in said, "[[runner]]" in said) == (1, False, False), said
+    assert "Your .postroom.toml is not committed" in said
+    assert "fails on the base" in said.rpartition("The trial failed")[2]
 
 
 async def test_source_test_polls_instead_of_inventing_an_issue(github, init, tmp_path):

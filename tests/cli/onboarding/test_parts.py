@@ -31,7 +31,7 @@ PARTIAL = Outcome(
     verdict="partial", reason=FAILED.reason, checks=[BACKEND], unchecked=["frontend"], results=[PASSED, FAILED]
 )
 WHOLE = Outcome(verdict="proved", checks=[BACKEND, FRONTEND], preview={"command": "npm run dev", "port": 5173})
-AS_WRITTEN = Outcome(verdict="proved", results=[PASSED])
+AS_WRITTEN = Outcome(verdict="partial", results=[PASSED, Result(name="frontend", verdict="no_check")])
 
 
 @pytest.fixture
@@ -75,7 +75,7 @@ def test_a_part_is_searched_for_until_it_is_proved(update):
     _, _, runner = update(AS_WRITTEN, PARTIAL, WHOLE, may_ask=True)  # the agent does better
     assert (runner["checks"], runner["preview"], "unchecked" in runner) == (WHOLE.checks, WHOLE.preview, False)
     assert "Bash(npm *)" in runner["arguments"]
-    assert update(AS_WRITTEN)[2] == runner
+    assert update(Outcome(verdict="proved"))[2] == runner
 
     _, _, runner = update(Outcome(verdict="red"), Outcome(verdict="proved", check="make test"))
     assert (runner["check"], "checks" in runner) == ("make test", False)
