@@ -35,8 +35,6 @@ class Results:
         return None
 
     def put(self, key: str, found: Verification) -> None:
-        if found.unmet:
-            return
         self._own[key] = found
         if self._is_shared:
             self._write(key, found)
@@ -46,8 +44,8 @@ class Results:
             other.put(key, found)
 
     def _write(self, key: str, found: Verification) -> None:
-        """A failed setup or a refused host is mended outside the tree, so the next run has to try again."""
-        if any(each.step == "setup" or each.command.refusal for each in found.failures.values()):
+        """A failed setup, tool or service or a refusal is mended outside the tree, so the next run has to try again."""
+        if found.unmet or any(each.step == "setup" or each.command.refusal for each in found.failures.values()):
             return
         with suppress(OSError):  # a full disk only costs another check
             self._folder.mkdir(exist_ok=True)
