@@ -132,7 +132,7 @@ async def test_each_check_has_its_verdict_and_an_uncovered_file_is_named(rig, be
         {"name": "lint", "directory": "api", "command": "echo Too long; false"},
         {"directory": "web", "command": 'test "$MODE" = "a b"', "environment": {"MODE": "a b"}},
     ]
-    _, lines = await begin(FIX + "; echo > web/a.js; echo > web/a.py", checks=checks, unchecked=["web/*.js"])
+    _, lines = await begin(f"echo > web/a.js; echo > web/a.py; {FIX}", checks=checks, unchecked=["web/*.js"])
     assert lines[:3] == [
         "❌ `lint` fails; `main` fails too, perhaps for another reason",
         '✅ `test "$MODE" = "a b"` passes',

@@ -55,8 +55,10 @@ def _rules_out(earlier: Attempt, check: Check) -> bool:
     """A setup that has failed is not repeated. After a pass with failing tests, only other conditions may do better."""
     other, result = earlier.check, earlier.best
     assert other
-    is_alike = (other.setup, other.tools, other.services) == (check.setup, check.tools, check.services)
-    return is_alike and (result.verdict == "no_setup" or (result.has_passed and other.prepare == check.prepare))
+    if result.step == "service":
+        return other.services == check.services
+    is_alike = result.has_passed and (other.prepare, other.services) == (check.prepare, check.services)
+    return (other.setup, other.tools) == (check.setup, check.tools) and (is_alike or result.step == "setup")
 
 
 def _explain_lack(options: Options) -> Result:

@@ -44,6 +44,8 @@ class Result:
     """As a person would type it."""
     reason: str = ""
     """What is wrong, as a clause."""
+    step: str = ""
+    """The one that has failed on the base, such as `setup` or `service`."""
     remedy: str = ""
     """How to mend it, as a sentence, if that is known."""
     output: str = ""

@@ -62,10 +62,11 @@ def prove(steps: TrialSteps, recipe: Recipe, parts: Sequence[Part]) -> list[Resu
         own = [each for each in recipe.checks if _is_about(each, part)]
         if failed_names := [each.name for each in own if each.name in failures]:
             results.append(describe_failure(part.name, failures[failed_names[0]]))
-            rest = {name: each for name, each in rest.items() if name not in failed_names}
+            rest.pop(failed_names[0], None)
         else:
             results.append(_prove_part(steps, recipe, base, part, own))
-    return results + [describe_failure(name, each) for name, each in rest.items()]
+    shown = [each for name, each in failures.items() if name not in rest]  # one setup may have failed for several
+    return results + [describe_failure(name, each) for name, each in rest.items() if each not in shown]
 
 
 def warn_of_only(steps: TrialSteps, recipe: Recipe) -> None:
@@ -98,6 +99,7 @@ def describe_failure(name: str, result: CheckResult) -> Result:
         verdict="red" if is_red else "no_setup",
         command=result.script if result.step == "check" else "",
         reason=reason,
+        step=result.step,
         remedy=said.refusal,
         output=said.tail,
     )
