@@ -169,6 +169,12 @@ def test_a_value_of_an_unexpected_shape_is_no_error(propose, odd):
         ([PIP, "export MODE=test\npytest"], {"environment": {"MODE": "test"}}),
         (['echo "MODE=a b" >> $GITHUB_ENV', "pytest"], {"environment": {"MODE": "a b"}}),
         (["export PYTHONPATH=$PWD\npytest"], {"command": "export PYTHONPATH=$PWD && pytest"}),
+        (['A=$(cat a)\necho "STORE=$(pnpm store path)" >> $GITHUB_ENV', "pytest"], {"command": "pytest"}),
+        (["A=$(cat a)\npytest $A"], {"command": "export A=$(cat a) && pytest $A"}),
+        (
+            [{"run": "pytest", "env": {"SLACK": "${{ secrets.SLACK_WEBHOOK }}", "FORCE_COLOR": 1}}],
+            {"environment": None},
+        ),
         (["docker run -d -p 6380:6379 redis:7", "pytest"], {"services": [{"name": "redis", "port": 6380}]}),
         ([{"uses": "supercharge/redis-github-action@1"}, "pytest"], {"services": ["redis"]}),
         (

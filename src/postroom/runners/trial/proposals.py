@@ -68,7 +68,7 @@ class Proposer:
         if not self.has_sandbox and tests and all(each.run.services for each in tests):
             return replace(found, needs_sandbox=[each.name for each in tests[0].run.services])
         tests = self._usable([each for each in tests if self.has_sandbox or not each.run.services])
-        tools = self._tools(found, next((each.run for each in tests or self._uses(part, "lint")), None))
+        tools = self._tools(found, tests[0].run if tests else None)
         guesses = [replace(each, tools=tools) for each in self._guesses(part)]
         found.tests = [Proposal(each) for each in self._with_compose(guesses)]
         if uses_ci:

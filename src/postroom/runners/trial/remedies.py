@@ -13,7 +13,7 @@ _NO_COMMAND = re.compile(
     r"|(?:Could not run|Can't find) ([\w-]+)"
 )
 _NO_FILE = re.compile(r"fatal error: ([\w./+-]+\.h): No such file|\b(lib[\w.+-]+\.so[\d.]*): cannot open shared")
-_NO_DOWNLOAD = re.compile(r"Tunnel connection failed|tunnel error|tunneling socket|Could not resolve host|ENOTFOUND")
+_NO_DOWNLOAD = re.compile(r"(?i)tunnel (connection )?(failed|error)|tunneling socket|not resolve host|ENOTFOUND")
 _NAME_A_CHECK = "postroom init --update --setup COMMAND --check COMMAND"
 _USUAL = {
     "red": f"Mend that on the base, or name a check that passes: {_NAME_A_CHECK}",

@@ -17,11 +17,14 @@ from postroom.runners.trial.ci.model import Unusable
 from postroom.runners.trial.ci.roles import MANAGERS
 
 _SECRET = re.compile(r"\$\{\{[^}]*\bsecrets\.(\w+)")
-_FOR_REPORTS = re.compile(r"GITHUB_TOKEN|.*(CODECOV|COVERALLS|CODACY|SONAR|TURBO|NX_CLOUD|CC_TEST).*")
+_FOR_REPORTS = re.compile(r"GITHUB_TOKEN|.*(CODECOV|COVERALLS|CODACY|SONAR|TURBO|NX_CLOUD|CC_TEST|WEBHOOK).*")
 """Tests work without these secrets."""
 _OF_THE_MACHINE = re.compile(
     r"PATH|HOME|SHELL|TMPDIR|VIRTUAL_ENV|UV_(SYSTEM_)?PYTHON|POETRY_VIRTUALENVS_\w+|.*_CACHE_DIR"
+    r"|FORCE_COLOR|PY_COLORS|CLICOLOR_FORCE|.*_OUTPUT_FORMAT"
 )
+_COMPUTED = re.compile(r"\$\((?!pwd|git rev-parse)|`")
+"""Such a value is mostly meant for an action, such as the path of a cache."""
 _NEEDS_BASH = re.compile(r"\[\[|<\(|<<<|&>|\{[\w.-]*,[\w.,-]*\}|\bshopt\b|\bpipefail\b")
 _REWRITES = {
     r"^source ": ". ",
@@ -118,7 +121,9 @@ def _with_environment(setup: str, commands: Sequence[str], root: Folder) -> str:
 
 def _join(commands: Sequence[Command], directory: str, root: Folder) -> str:
     """Return one shell command that starts in `directory`."""
-    exports = [f"export {each}" for each in dict.fromkeys(each for command in commands for each in command.exports)]
+    assignments = dict.fromkeys(each for command in commands for each in command.exports)
+    named = re.findall(r"\$\{?(\w+)", " ".join([*assignments, *(each.text for each in commands)]))
+    exports = [f"export {each}" for each in assignments if not _COMPUTED.search(each) or each.split("=")[0] in named]
     parts = []
     for folder, group in groupby(commands, key=lambda each: each.directory):
         text = " && ".join(_adapt(each, root) for each in group)

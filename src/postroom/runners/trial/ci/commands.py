@@ -74,7 +74,7 @@ def _follow_step(step: Step, root: Folder, lasting: list[str]) -> Iterator[Comma
             directory = step.directory
         elif found := _FOR_LATER_STEPS.fullmatch(text):
             lasting.append(re.sub(r"=(.*)", r'="\1"', found[2], count=1))
-        elif text.startswith("export ") or (words and all(map(shell.is_assignment, words))):
+        elif re.fullmatch(r'export .*|\w+="?\$\(.*\)"?', text) or (words and all(map(shell.is_assignment, words))):
             assignments.append(text.removeprefix("export "))
         else:
             environment, exports = _assign(step.environment, assignments)

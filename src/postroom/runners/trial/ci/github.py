@@ -21,8 +21,10 @@ MAX_COMBINATIONS = 256
 """GitHub's own limit for a matrix."""
 MAX_STEPS = 500
 MAX_DEPTH = 3
-_DEPLOYS = re.compile(r"deploy|publish|release|gh-pages|login|credentials|heroku|netlify|vercel|wrangler|ssh", re.I)
-_REPORTS = re.compile(r"cov|test-?re(sult|port)|unit-test|junit|artifact|comment|summary|annotat", re.I)
+_DEPLOYS = re.compile(
+    r"(?i)autofix|/.*(deploy|publish|release|pages|login|credentials|heroku|netlify|vercel|wrangler|ssh|auto-?commit)"
+)
+_REPORTS = re.compile(r"cov|test-?re(sult|port)|unit-test|junit|artifact|comment|summary|annotat|slack|discord", re.I)
 _NEEDLESS = re.compile(r"checkout|cache|harden-runner|filter|changed|poetry|pnpm|setup-(uv|bun|pdm|just|node|python)")
 _COMMANDS = {
     r"pre-commit/action|prek-action": "pip install pre-commit && pre-commit install-hooks && pre-commit run -a",
@@ -123,7 +125,7 @@ class _Reader:
             self._add_script(job, script, given.get("working-directory", ""), step)
         elif kind := services.kind_of(uses):
             job.services.append(_service_of_action(kind, given))
-        elif (_DEPLOYS.search(uses.partition("/")[2]) and not _REPORTS.search(uses)) or given.get("push") == "true":
+        elif given.get("push") == "true" or (_DEPLOYS.search(uses) and not _REPORTS.search(uses)):
             job.deploys = True
         elif not (_NEEDLESS.search(uses) or _REPORTS.search(uses)):
             job.omitted.append(uses)

@@ -28,7 +28,7 @@ _DEPLOYS = re.compile(
 _SKIPPED = re.compile(
     r"(set|ls|pwd|env|printenv|which|sleep|exit|true|corepack|pipx|pyenv|nvm|rustup|gh|df|tree)(\s|$)"
     r"|(echo|cat|printf)\b[^>]*$|(source|\.) \S*activate$|uv (venv|python|cache)\b|poetry (config|env|self)\b"
-    r"|(npm|pnpm|yarn) (config|cache|store|ls|list|set)\b|npm .*(-g|--global)\b|yarn global"
+    r"|(npm|pnpm|yarn) (config|cache|store|ls|list|set)\b|npm .*( -\w?g|--global)\b|yarn global"
     r"|git (fetch|config|submodule)"
     r"|(python\S* -m )?pip3? (list|freeze|show)|.* (--version|-V)$|\w+ -v$|(curl|wget) .*\| *(sudo +)?((ba)?sh|python)"
     r"|.*\b(sudo|apt|apt-get|apk|brew|docker|docker-compose|systemctl|coveralls|codecov|pg_isready|wait-for\S*)(\s|$)"
@@ -77,6 +77,8 @@ def _role(command: str, text: str) -> Role:
     said = re.sub(r"\b(install|echo)\b[^\n;&|]*|--(ignore|exclude|deselect)\S*( [^\s-]\S*)?|not \w+", "", text)
     if _BROWSER.search(said) and not scripts.only_lints(said):
         return "browser"
+    if re.search(r"\btwine check|--exit-zero|\b(tox|nox)\b.* -[es] ?docs", said):
+        return "skip"
     if re.search(r"\b(tox|nox)\b.* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)", command):
         return "lint"
     if scripts.runs_tests(_without_names(said)) or _MORE_TESTS.search(said):
