@@ -9,7 +9,7 @@ from postroom.runners.trial import proof
 from postroom.runners.trial.model import Result, best_of
 from postroom.runners.trial.parts import Part
 from postroom.runners.trial.proposals import Options
-from postroom.runners.trial.remedies import as_sentence, find_error, find_remedy
+from postroom.runners.trial.remedies import as_sentence, find_error, find_remedy, name_lack
 from postroom.runners.trial.steps import TrialSteps
 
 MAX_CANDIDATES = 8
@@ -43,7 +43,7 @@ def choose(steps: TrialSteps, options: Options, parts: Sequence[Part]) -> Attemp
             break
     chosen = min(tried, key=lambda each: each.best.rank)
     if chosen.best.has_passed:
-        steps.notes += [*_explain_change(tried[0], chosen), *map(as_sentence, options.missing)]
+        steps.notes += [*_explain_change(tried[0], chosen, options), *map(as_sentence, options.missing)]
     results = [
         replace(each, remedy=find_remedy(each, missing=options.missing, packages=options.packages))
         for each in chosen.results
@@ -70,13 +70,14 @@ def _explain_lack(options: Options) -> Result:
     return replace(result, remedy=find_remedy(result))
 
 
-def _explain_change(first: Attempt, chosen: Attempt) -> list[str]:
+def _explain_change(first: Attempt, chosen: Attempt, options: Options) -> list[str]:
     """Say why the project's own way is not used."""
     assert first.check
     assert chosen.check
     result = first.best
     cause = f"{as_sentence(result.reason)[:-1]}: {as_sentence(find_error(result.output))}"
     if result.verdict == "no_setup" and chosen.check.setup != first.check.setup:
-        return [f"{cause} Instead, `{chosen.check.setup}` is used, which may install other versions."]
+        instead = f"Instead, `{chosen.check.setup}` is used, which may install other versions."
+        return [f"{cause} {instead} {name_lack(result, options.packages)}".strip()]
     is_replaced = result.origin and not result.has_passed and chosen.check.command != first.check.command
     return [f"{cause} So the command of {result.origin} is not used."] if is_replaced else []

@@ -6,6 +6,8 @@ from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
+TREE = "broken code"
+"""Its name in the progress."""
 _PRODUCT = "9973 * 9967"
 SIGN = str(9973 * 9967)
 """Only running a broken file prints this. A linter can quote the line, but does not multiply."""

@@ -148,7 +148,7 @@ def _break(steps: TrialSteps, recipe: Recipe, base: Verification, check: Check, 
     steps.progress.has_seen_sign = False
     found = verifier.run(
         steps.commit,
-        name="broken code",
+        name=damage.TREE,
         only={check.name: []},
         around=lambda: damage.broken(steps.place.area.root, part.sources),
     )

@@ -29,17 +29,24 @@ def find_remedy(result: Result, *, missing: Sequence[str] = (), packages: Sequen
     found = [result.remedy]
     if result.verdict in ("red", "no_setup"):
         found += [as_sentence(each) for each in missing]
-        if _NO_DOWNLOAD.search(result.output):
-            found.append("A download has failed. Try again when its host can be reached.")
-        elif lacking := _not_installed(packages):
-            found.append(f"CI installs packages that this machine lacks: sudo apt install {' '.join(lacking)}")
-        elif file := _NO_FILE.search(result.output):
-            found.append(f"Install the system package that has {file[1] or file[2]}.")
-        elif command := _NO_COMMAND.search(result.output):
-            found.append(f"Install {next(filter(None, command.groups()))}, or the system package that has it.")
+        found.append(name_lack(result, packages))
     if not (said := " ".join(filter(None, found))) and not result.name and result.verdict == "no_check":
         return f"Name the commands: {_NAME_A_CHECK}"
     return said or _USUAL.get(result.verdict, "")
+
+
+def name_lack(result: Result, packages: Sequence[str]) -> str:
+    """Say what the machine lacks, if the output or CI's `packages` show that."""
+    if _NO_DOWNLOAD.search(result.output):
+        return "A download has failed. Try again when its host can be reached."
+    if file := _NO_FILE.search(result.output):
+        own = f"Install the system package that has {file[1] or file[2]}."
+    elif command := _NO_COMMAND.search(result.output):
+        own = f"Install {next(filter(None, command.groups()))}, or the system package that has it."
+    else:
+        own = ""
+    lacking = " ".join(_not_installed(packages))
+    return f"{own} CI installs packages that this machine lacks: sudo apt install {lacking}".strip() if lacking else own
 
 
 def as_sentence(clause: str) -> str:

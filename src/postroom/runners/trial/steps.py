@@ -76,7 +76,11 @@ class Progress(Log):
         self.tell("output", text.rstrip().rpartition("\n")[2][-300:])
 
     def end(self, step: str, result: CommandResult) -> None:
-        self.tell("result", f"{result.failure or 'passed'}, in {time.monotonic() - self._started_at:.0f} s")
+        is_wanted = result.failure and step.startswith("check") and step.endswith(damage.TREE)
+        self.tell(
+            "result",
+            f"{'fails as it should' if is_wanted else result.failure or 'passed'}, in {time.monotonic() - self._started_at:.0f} s",
+        )
 
     def refuse(self, hosts: Sequence[str]) -> None:
         self.refused.update(hosts)
