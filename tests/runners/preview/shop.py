@@ -10,11 +10,12 @@ from pathlib import Path
 HOST, PORT = sys.argv[1], int(sys.argv[2])
 PAGES = {
     "/": f'<body style="background: {Path("color").read_text()}">Shop',
+    "/hero": '<body style="margin: 0"><div style="height: 100vh">Welcome</div><div style="height: 200px"></div>',
     "/blank": "<script>throw 1</script>",
     "/about": "<form><input name=email autofocus><input name=name><input name=address><input type=password></form>",
     "/late": '<link rel=stylesheet href="http://fonts.invalid/a.css"><img src=/never><script src=/late.js></script>Hi',
     "/late.js": """alert("Hello");
-        if (location.search) document.body.style.background = "blue";
+        if (location.search && navigator.onLine) document.body.style.background = "blue";
         else setTimeout(() => location.search = "again", 200)""",
     "/endless": """<body>Feed<script>
         setInterval(() => document.body.style.height = document.body.offsetHeight + 9000 + "px", 20)</script>""",

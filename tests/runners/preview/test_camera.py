@@ -18,11 +18,11 @@ def studio(tmp_path):
 
 
 def test_pages_get_a_picture_or_a_reason_and_the_browser_calls_nobody(studio):
-    paths = ["/about", "/moved", "/endless", "/broken", "/port", "/script", "/file", "/crash"]
+    paths = ["/about", "/hero", "/moved", "/endless", "/broken", "/port", "/script", "/file", "/crash"]
     session = studio.photograph(*paths, command=SERVE.replace("127.0.0.1", "::1"))
-    _, moved, endless, *others = session.shots
+    _, hero, moved, endless, *others = session.shots
     assert (moved.status, describe(moved.png), moved.is_cut) == (200, (1280, 800, RED), False)
-    assert (describe(endless.png)[1], endless.is_cut) == (4000, True)
+    assert [(describe(each.png)[1], each.is_cut) for each in (hero, endless)] == [(1000, False), (4000, True)]
     assert [(each.png, each.problem) for each in others] == [
         (b"", "it answers HTTP 500"),
         (b"", "it leads out of the application, to http://localhost:8001/"),

@@ -21,6 +21,8 @@ BLANK_SHARE = 1 / 6
 MAX_TAKES = 4
 _CODE = ("Document", "Script", "Stylesheet")
 """A development server may take long to compile these."""
+_ONLINE = 'Object.defineProperty(Navigator.prototype, "onLine", { get: () => true })'
+"""With only a loopback, Chromium reports that it is offline, and applications then stop fetching."""
 _HOLD_STILL = """(async () => {
   for (const each of document.querySelectorAll("[loading=lazy]")) each.loading = "eager";
   for (const each of document.getAnimations()) try { each.finish() } catch { each.cancel() }
@@ -37,6 +39,7 @@ class Tab:
         self._deadline = time.monotonic() + limit_s
         self._session = self._frame = self._outside = self._error = ""
         self._status, self._is_parsed, self._is_loaded = 0, False, False
+        self._window, self._may_resize = HEIGHT, True
         self._pending: dict[str, str] = {}
         """The types of the open requests, by their ids."""
         self._active_at = self._code_at = time.monotonic()
@@ -68,7 +71,8 @@ class Tab:
         for domain in ("Page", "Network", "Inspector"):
             self._send(f"{domain}.enable")
         self._send("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
-        self._call("Emulation.setDeviceMetricsOverride", width=WIDTH, height=HEIGHT, deviceScaleFactor=1, mobile=False)
+        self._send("Page.addScriptToEvaluateOnNewDocument", source=_ONLINE)
+        self._resize(HEIGHT)
         self._call("Fetch.enable", patterns=[{"resourceType": "Document"}])
         self._is_parsed = self._is_loaded = False
         if error := self._call("Page.navigate", url=f"http://localhost:{self._port}{path}").get("errorText"):
@@ -109,14 +113,27 @@ class Tab:
         return False
 
     def _take(self, path: str) -> Shot:
-        whole = max(HEIGHT, math.ceil(self._call("Page.getLayoutMetrics")["cssContentSize"]["height"]))
+        """A window as high as the page keeps a fixed footer at the bottom. But some pages grow with their window."""
+        whole = self._measure()
         height = min(whole, MAX_HEIGHT)
+        if height > HEIGHT and self._may_resize:
+            self._may_resize = False
+            self._resize(height)
+            if self._measure() > whole:
+                self._resize(HEIGHT)
         while True:
             clip = {"x": 0, "y": 0, "width": WIDTH, "height": height, "scale": 1}
-            taken = self._call("Page.captureScreenshot", clip=clip, captureBeyondViewport=whole > HEIGHT)
+            taken = self._call("Page.captureScreenshot", clip=clip, captureBeyondViewport=height > self._window)
             if len(png := base64.b64decode(taken["data"])) <= MAX_PICTURE_BYTES:
                 return Shot(path, self._status, png, is_cut=height < whole)
             height //= 2
+
+    def _measure(self) -> int:
+        return max(HEIGHT, math.ceil(float(self._call("Page.getLayoutMetrics")["cssContentSize"]["height"])))
+
+    def _resize(self, height: int) -> None:
+        self._call("Emulation.setDeviceMetricsOverride", width=WIDTH, height=height, deviceScaleFactor=1, mobile=False)
+        self._window = height
 
     def _hear(self, message: Any) -> None:
         if message.get("sessionId") != self._session:
