@@ -56,7 +56,7 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):  # noqa:
         "`/new` is new: on `main` it answers 404:",
     ]
     sources = re.findall(r'<img src="(/runs/.+?)"', await read(browser, f"/issues/{hosted.name}%231"))
-    assert (len(sources), describe((await browser.get(sources[1])).content)[2]) == (4, BLUE)
+    assert (len(sources), describe((await browser.get(sources[1])).content)[2]) == (5, BLUE)
 
     await shop.work("echo lime > color")  # it names no paths
     [pull] = hosted.pulls()
@@ -108,5 +108,6 @@ async def test_pictures_that_are_asked_for_later_and_cannot_be_uploaded_are_said
 @one_forge
 async def test_a_runner_without_the_sandbox_says_so(project, hosted):
     await project.configure(runner={"preview": RUNNER["preview"]})
-    await project.work("touch a" + complete("/"))
-    assert "No screenshots of `/`: `a preview needs sandbox = true and clean_check = true`" in hosted.pulls()[0].body
+    await project.work("touch a" + complete(f"/?q={TOKEN}"))
+    note = "No screenshots of `/?q=[redacted]`: `a preview needs sandbox = true and clean_check = true`"
+    assert note in hosted.pulls()[0].body

@@ -65,8 +65,6 @@ async def _upload(forge: Forge, number: int, file: Path | None) -> str:
 
 
 def _table(page: Finding, links: Mapping[str, str]) -> str:
-    if page.kind == "page_same":
-        return f"| Before and after |\n| --- |\n| ![Before and after]({links[page.pictures['after']]}) |"
     missing = "No such page" if page.kind == "page_new" else "No screenshot"
     sides = ((side, page.pictures.get(side.lower())) for side in ("Before", "After"))
     before, after = (f"![{side}]({links[name]})" if name else missing for side, name in sides)

@@ -14,6 +14,8 @@ from postroom.runners.verification.verifier import Verifier
 
 def compare(verifier: Verifier, commit: str, base: Base, paths: Sequence[str], folder: Path) -> list[Finding]:
     """Return the findings for these paths. `folder` is the run's own. Raise only Interrupted."""
+    redact = verifier.shell.redactor.text
+    paths = list(dict.fromkeys(map(redact, paths)))  # a page may show its own address
     after = photograph(verifier, commit, paths)
     if after.problem:
         return [Finding.about("preview_failed", paths, reason=after.problem, output=after.output)]
@@ -27,7 +29,7 @@ def compare(verifier: Verifier, commit: str, base: Base, paths: Sequence[str], f
         found[found.index(failed)] = replace(failed, output=after.output)
     if refused := {*before.refused, *after.refused}:
         found.append(Finding.about("preview_refused", refused))
-    return [replace(each, base=base.name) for each in found]
+    return [replace(each, base=base.name, reason=redact(each.reason)) for each in found]
 
 
 def _describe(before: Shot, after: Shot, folder: Path) -> Iterator[Finding]:

@@ -148,7 +148,7 @@ class Checking:
 
         seen, folder = self._journal.seen, self._job.files.screenshots
         seen.phase = "evidence"
-        self._record([*seen.evidence, *pairs.compare(self._verifier, commit, self._base_of(commit), paths, folder)])
+        seen.evidence = [*seen.evidence, *pairs.compare(self._verifier, commit, self._base_of(commit), paths, folder)]
 
     def _trees_of(self, commit: str, found: Verification) -> Trees:
         if commit not in self._trees:

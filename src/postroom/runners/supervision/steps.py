@@ -323,7 +323,7 @@ class Steps:
         if paths is None and seen.commit not in job.start.published:
             paths = job.task.screenshots
         if paths and seen.branch and stage.own.recipe.preview:
-            stage.checking.photograph(str(seen.commit), list(dict.fromkeys(paths)))
+            stage.checking.photograph(str(seen.commit), paths)
         elif paths and not stage.own.recipe.preview:
             self._journal.warn(
                 ["No screenshots were taken, since neither the runner nor .postroom.toml has a preview."]
