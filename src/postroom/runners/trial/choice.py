@@ -42,8 +42,9 @@ def choose(steps: TrialSteps, options: Options, parts: Sequence[Part]) -> Attemp
         if len(passed) > 1 or (passed and not passed[0].old_failures) or len(tried) == MAX_CANDIDATES:
             break
     chosen = min(tried, key=lambda each: each.best.rank)
+    steps.notes += _explain_change(tried[0], chosen, options)
     if chosen.best.has_passed:
-        steps.notes += [*_explain_change(tried[0], chosen, options), *map(as_sentence, options.missing)]
+        steps.notes += map(as_sentence, options.missing)
     results = [
         replace(each, remedy=find_remedy(each, missing=options.missing, packages=options.packages))
         for each in chosen.results

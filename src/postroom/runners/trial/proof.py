@@ -128,7 +128,7 @@ def _prove_part(steps: TrialSteps, recipe: Recipe, base: Verification, part: Par
                 reason=reason,
                 output=output,
                 uses=[f"{tool.title()} {version}" for tool, version in check.tools.items()]
-                + [each.name or each.command for each in check.services],
+                + [*dict.fromkeys(each.name or each.command for each in check.services)],
                 tests=sum(each.passed for each in tally.tests.values()) if tally else 0,
                 old_failures=sorted(tally.names(tally.failing)) if tally else [],
                 linters=[each.name.removeprefix(f"{part.name} ") for each in linters if each is not check],

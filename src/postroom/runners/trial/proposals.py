@@ -166,7 +166,9 @@ class Proposer:
             for tool in TOOLS
             if tool == part.language or (is_whole and tool in in_ci)
         }
-        tools, missing = self.toolbox.choose(wanted, part.directory) if self.toolbox else ({}, [])
+        uses_uv = run and "python" in in_ci and any(re.search(r"\buv ", each.purpose.text) for each in run.commands)
+        pinned = ["python"] * bool(uses_uv)  # or uv may prefer another one to `python3`
+        tools, missing = self.toolbox.choose(wanted, part.directory, pinned=pinned) if self.toolbox else ({}, [])
         options.missing += [each for each in missing if each not in options.missing]
         return tools
 

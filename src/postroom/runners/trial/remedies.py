@@ -14,6 +14,14 @@ _NO_COMMAND = re.compile(
 )
 _NO_FILE = re.compile(r"fatal error: ([\w./+-]+\.h): No such file|\b(lib[\w.+-]+\.so[\d.]*): cannot open shared")
 _NO_DOWNLOAD = re.compile(r"(?i)tunnel (connection )?(failed|error)|tunneling socket|not resolve host|ENOTFOUND")
+_PACKAGES = {
+    r"MYSQLCLIENT_CFLAGS|mysql_config.{0,20}not found": "default-libmysqlclient-dev pkg-config",
+    r"pg_config.{0,20}not found|libpq-fe\.h: No": "libpq-dev",
+    r"(lber|sasl)\.h: No": "libldap-dev libsasl2-dev",
+    r"Python\.h: No": "python3-dev",
+    r"find msgfmt|msgfmt: .{0,10}not found": "gettext",
+}
+"""What CI's machines have without being told, by the sign of its absence."""
 _NAME_A_CHECK = "postroom init --update --setup COMMAND --check COMMAND"
 _USUAL = {
     "red": f"Mend that on the base, or name a check that passes: {_NAME_A_CHECK}",
@@ -37,9 +45,11 @@ def find_remedy(result: Result, *, missing: Sequence[str] = (), packages: Sequen
 
 def name_lack(result: Result, packages: Sequence[str]) -> str:
     """Say what the machine lacks, if the output or CI's `packages` show that."""
-    if _NO_DOWNLOAD.search(result.output):
+    if result.step == "setup" and _NO_DOWNLOAD.search(result.output):
         return "A download has failed. Try again when its host can be reached."
-    if file := _NO_FILE.search(result.output):
+    if known := next((each for sign, each in _PACKAGES.items() if re.search(sign, result.output)), ""):
+        own = f"A system package is missing. On Debian or Ubuntu: sudo apt install {known}"
+    elif file := _NO_FILE.search(result.output):
         own = f"Install the system package that has {file[1] or file[2]}."
     elif command := _NO_COMMAND.search(result.output):
         own = f"Install {next(filter(None, command.groups()))}, or the system package that has it."
@@ -56,8 +66,9 @@ def as_sentence(clause: str) -> str:
 def find_error(output: str) -> str:
     """Return the line that most likely says why a command has failed."""
     lines = [each.strip() for each in output.splitlines() if each.strip()]
-    errors = [each for each in lines if re.search(r"(?i)\berror\b|\bERR_|not found|needs to be|fail", each)]
-    return (errors or lines[-1:] or ["no output"])[0][:200]
+    signs = (r"^\W*(npm )?(\w*error|\w*exception|fatal|ERR_\w+)\b.{15}", r"\berror:|not found", r"^(?!make.*\*\*\*)")
+    found = [[each for each in lines if re.search(sign, each, re.IGNORECASE)] for sign in signs]
+    return " ".join((found[0] or found[1] or found[2][-1:] or ["no output"])[0].split())[:200]
 
 
 def _not_installed(packages: Sequence[str]) -> list[str]:

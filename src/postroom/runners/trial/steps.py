@@ -77,10 +77,8 @@ class Progress(Log):
 
     def end(self, step: str, result: CommandResult) -> None:
         is_wanted = result.failure and step.startswith("check") and step.endswith(damage.TREE)
-        self.tell(
-            "result",
-            f"{'fails as it should' if is_wanted else result.failure or 'passed'}, in {time.monotonic() - self._started_at:.0f} s",
-        )
+        said = "failed as it should" if is_wanted else result.failure or "passed"
+        self.tell("result", f"{said}, in {time.monotonic() - self._started_at:.0f} s")
 
     def refuse(self, hosts: Sequence[str]) -> None:
         self.refused.update(hosts)

@@ -1,7 +1,7 @@
 """Choose the installed Python or Node for a version that a project names."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from functools import cache
 from typing import NamedTuple
@@ -34,11 +34,17 @@ class Toolbox:
         others = [tool for tool, each in wanted.items() if not self._fits(tool, each, directory)]
         return max((1 if self._find(tool, wanted[tool]) else 2 for tool in others), default=0)
 
-    def choose(self, wanted: Mapping[str, str], directory: str) -> Choice:
+    def choose(self, wanted: Mapping[str, str], directory: str, *, pinned: Collection[str] = ()) -> Choice:
+        """The tools that are `pinned` are named even if the usual one fits."""
         choice = Choice({}, [])
         for tool in TOOLS:
-            if _VERSION.search(wanted.get(tool, "")) and not self._fits(tool, wanted[tool], directory):
-                version = self._find(tool, wanted[tool]) or _parse(wanted[tool])
+            if not _VERSION.search(wanted.get(tool, "")):
+                continue
+            fits = self._fits(tool, wanted[tool], directory)
+            if not fits or tool in pinned:
+                version = (
+                    self._usual(tool, directory) if fits else self._find(tool, wanted[tool]) or _parse(wanted[tool])
+                )
                 if problem := self._provide(tool, text := ".".join(map(str, version[: SIGNIFICANT[tool]]))):
                     choice.missing.append(problem)
                 else:
