@@ -12,11 +12,14 @@ from tempfile import TemporaryFile, mkdtemp
 from typing import Any
 
 START_TIMEOUT_S = 60
+_CALLING = "AutofillServerCommunication,OptimizationHints,Translate"
+_TOOLBAR = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI"
+"""A headless window renders these too, which costs more than a page."""
 _FLAGS = (
     *("--headless", "--remote-debugging-pipe", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--mute-audio"),
     *("--disable-dev-shm-usage", "--disable-extensions", "--password-store=basic", "--force-color-profile=srgb"),
     # The rest keeps it from calling its makers. Only the pages' context has a proxy, and so a way out.
-    *("--no-proxy-server", "--disable-features=AutofillServerCommunication,OptimizationHints,Translate"),
+    *("--no-proxy-server", f"--disable-features={_CALLING},{_TOOLBAR}"),
     *("--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic"),
     *("--disable-default-apps", "--disable-domain-reliability", "--disable-breakpad", "--no-pings"),
 )
@@ -48,6 +51,7 @@ class Browser:
                 asked = self.send("Target.createBrowserContext", proxyServer=os.environ["HTTP_PROXY"])
                 self.context: str = self.result(asked, time.monotonic() + START_TIMEOUT_S)["browserContextId"]
                 self.send("Browser.setDownloadBehavior", behavior="deny", browserContextId=self.context)
+                self.send("Target.createTarget", url="about:blank", browserContextId=self.context)  # keeps the window
             except BrowserError as error:
                 os.killpg(process.pid, signal.SIGKILL)
                 errors.seek(0)

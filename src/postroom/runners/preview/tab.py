@@ -79,9 +79,9 @@ class Tab:
             self._error = f"it does not load ({error})"
 
     def _take_when_still(self, path: str) -> Shot:
-        """Take pictures until two are equal. A development server may reload the page in between."""
+        """Take pictures until two are equal; only the first needs no quiet. The server may reload the page meanwhile."""
         shot, takes = Shot(path), 0
-        while takes < MAX_TAKES and self._settle():
+        while takes < MAX_TAKES and self._settle(QUIET_S if shot.png else 0):
             code_at, earlier = self._code_at, shot
             try:
                 self._call("Runtime.evaluate", expression=_HOLD_STILL, awaitPromise=True)
@@ -98,11 +98,11 @@ class Tab:
                 takes = MAX_TAKES if shot == earlier else takes + 1
         return shot
 
-    def _settle(self) -> bool:
+    def _settle(self, quiet_s: float) -> bool:
         """Return False if the page has a problem."""
         while not self._problem:
             now = time.monotonic()
-            is_quiet = self._is_loaded and not self._pending and now > self._active_at + QUIET_S
+            is_quiet = self._is_loaded and not self._pending and now > self._active_at + quiet_s
             has_code = self._is_parsed and not set(self._pending.values()).intersection(_CODE)
             if is_quiet or (has_code and now > self._code_at + PATIENCE_S):
                 return True
