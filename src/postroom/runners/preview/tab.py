@@ -79,7 +79,7 @@ class Tab:
             self._error = f"it does not load ({error})"
 
     def _take_when_still(self, path: str) -> Shot:
-        """Take pictures until two are equal; only the first needs no quiet. The server may reload the page meanwhile."""
+        """Take pictures until two are equal; only the first needs no quiet. The page may reload meanwhile."""
         shot, takes = Shot(path), 0
         while takes < MAX_TAKES and self._settle(QUIET_S if shot.png else 0):
             code_at, earlier = self._code_at, shot
