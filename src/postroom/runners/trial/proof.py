@@ -35,8 +35,9 @@ def add_report(steps: TrialSteps, check: Check) -> Check:
     result = _verify(steps, reporting)
     if result.step != "check":
         return reporting
-    if not result.report or not (result.has_passed or not _verify(steps, check).has_passed):
-        return check  # a test may read the runner's arguments
+    may_disturb = not (result.has_passed or "--junitxml" in command)  # some of Node's tests read the runner's arguments
+    if not result.report or (may_disturb and _verify(steps, check).has_passed):
+        return check
     is_ours = only and not check.only
     return replace(reporting, only="") if is_ours and _find_fault_in_only(steps, reporting, result) else reporting
 
