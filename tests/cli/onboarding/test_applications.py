@@ -59,7 +59,7 @@ def test_a_part_that_fails_is_not_proved_by_another(begin):
     files = NODE | PYTHON | {"requirements.txt": "", "test_cart.py": f"import lost\n{CASE}"}
     said, runner = begin(files, "--no-sandbox")
     assert (runner["unchecked"], "test" in runner["check"]) == (["*.py"], True)
-    assert ("No module named 'lost'" in said, "Not every part has a working check" in said) == (True, True), said
+    assert ("No module named 'lost'" in said, "Not every part is proved" in said) == (True, True), said
 
 
 def test_a_check_of_the_users_gets_a_verdict_for_each_part(begin):
