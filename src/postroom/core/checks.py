@@ -108,7 +108,8 @@ def _parse_services(entries: Any) -> list[Service]:
     services = [Service(**parse_table(each, _types(Service))) for each in tables]
     for each in services:
         if not (each.port if each.command.strip() else each.name in SERVICE_PORTS):
-            raise ValueError(f"a service is one of {', '.join(SERVICE_PORTS)}, or has a command and a port")
+            rule = f"a service is one of {', '.join(SERVICE_PORTS)}, or has a command and a port"
+            raise ValueError(f"{(each.name or each.command)[:100]!r} cannot be started: {rule}")
         if not _HOST.fullmatch(each.host):
             raise ValueError(f"{each.host[:100]!r} is not a host name")
     ports = [port_of(each) for each in services]

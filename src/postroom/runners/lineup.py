@@ -1,9 +1,11 @@
 """A runner's programs in their order, each with the account that pays for it."""
 
+import json
 from collections.abc import Collection, Mapping
 from pathlib import Path, PurePath
 from typing import Any
 
+from postroom.core.checks import as_table
 from postroom.core.settings import Runner
 from postroom.runners.job import RunnerConfig, folders_of
 from postroom.runners.programs import Account, Program, program_for
@@ -69,8 +71,8 @@ def commands_of(runner: Runner) -> dict[str, Any]:
 
 def tried_commands(runner: Runner) -> Commands:
     """Return the written commands, by which a failed trial is recognized as outdated."""
-    setups, checks = [each.setup for each in runner.checks], [each.command for each in runner.checks]
-    return Commands("\n".join([runner.setup, *setups]), "\n".join([runner.check, *checks]))
+    checks = [json.dumps(as_table(each), sort_keys=True) for each in runner.checks]
+    return Commands(runner.setup, "\n".join([runner.check, *checks]))
 
 
 def name_of(program: str | None) -> str:

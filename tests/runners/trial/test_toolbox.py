@@ -23,4 +23,5 @@ def test_a_remedy_names_what_to_install():
     assert "Install protoc" in remedy("/bin/sh: 1: protoc: not found")
     assert "package that has zmq.h" in remedy("a.c:1:10: fatal error: zmq.h: No such file or directory")
     assert "apt install libpq-dev" in remedy("Error: pg_config executable not found.")
+    assert "`tools`" in find_remedy(Result(name="", verdict="no_setup", step="tool"))
     assert remedy("", missing=["Node 22 is not installed"]) == "Node 22 is not installed."

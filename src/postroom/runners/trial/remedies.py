@@ -34,6 +34,8 @@ _USUAL = {
 
 def find_remedy(result: Result, *, missing: Sequence[str] = (), packages: Sequence[str] = ()) -> str:
     """`missing` names the versions that are not installed, and `packages` are those that CI installs."""
+    if result.step in ("tool", "service"):
+        return f"{result.remedy} Provide it, or change the check's `{result.step}s`.".strip()
     found = [result.remedy]
     if result.verdict in ("red", "no_setup"):
         found += [as_sentence(each) for each in missing]
