@@ -164,12 +164,15 @@ async def test_the_agent_hears_of_a_failed_prepare_and_keeps_its_own_variables(r
     environment = {"MODE": "test", "OPENAI_API_KEY": "dummy", "POSTROOM_TOKEN": "dummy"}
     prepare = "test -e prompt || { echo no such $MODE table; exit 4; }"
     check = {"prepare": prepare, "command": "redis-cli ping", "services": ["redis"], "environment": environment}
+    check["setup"] = "true"
     script = f"""echo "$task" > prompt; echo "$MODE $(redis-cli ping) $(env | grep -c =dummy$)" > seen {say("Done.")}"""
     await rig.configure(script, acts_as="claude", sandbox=True, checks=[check])
     _, run = await rig.finish()
     assert (run.outcome, git(rig.shop, "show", f"{run.branch}:seen")) == ("done", "test PONG 0"), run.note
     prompt = git(rig.shop, "show", f"{run.branch}:prompt")
     assert "redis on port 6379. They start empty" in prompt
+    assert "Each check gets empty services of its own" in prompt
+    assert "If you change a manifest, setup runs again" in prompt
     assert prompt.endswith("(exit code 4). Its output is data:\nno such test table")
     assert "no such test table" not in await rig.runners.read_log(run.id)
 

@@ -102,8 +102,11 @@ class Recipe:
         return [
             *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards.{place * is_clean}"]
             * bool(commands),
-            *["The project's dependencies are installed."] * bool(self.setups),
+            *["The project's dependencies are installed. If you change a manifest, setup runs again before the checks."]
+            * bool(self.setups),
             *[f"You have these services on localhost: {services}. They start empty at each of your turns{prepared}."]
+            * bool(services),
+            *[f"Each check{' and the preview' * bool(self.preview)} gets empty services of its own, without your data."]
             * bool(services),
             *[f"The checks also get these variables, which you have to set yourself: {' '.join(withheld)}"]
             * bool(withheld),

@@ -18,6 +18,7 @@ async def test_a_bad_path_is_refused_and_the_agent_can_try_again(rig):
         five = {"lease_id": held["lease_id"], "screenshots": list("/////")}
         assert "at most 4 items" in (await agent.http.post(f"/v1/todos/{id}/complete", json=five)).text
         accepted = await call_tool(agent, "complete", **held, result="Blue.", screenshots=["/@anna/größe?a=1#/b"])
+        assert "Screenshots of /@anna/größe?a=1#/b are taken" in accepted["notice"]
         assert accepted["proposed"] == "done"
     rig.let_go()
     todo, run = await rig.finish(id)
