@@ -17,7 +17,8 @@ from postroom.runners.job import MIN_FREE_BYTES, Job, folders_of
 from postroom.runners.recipe import Recipe
 from postroom.runners.workspaces import places, setups
 from postroom.runners.workspaces.files import Busy, delete, locked, size
-from postroom.runners.workspaces.workspace import IDLE, METADATA, TRASH, Workspace
+from postroom.runners.workspaces.removal import TRASH
+from postroom.runners.workspaces.workspace import IDLE, METADATA, Workspace
 
 MAX_IDLE_S = 30 * 86_400
 """Also ends the workspaces of runners that were renamed or removed."""

@@ -5,10 +5,9 @@ All calls block, and raise OSError (usually GitError) with a reason for the user
 
 import re
 from collections.abc import Sequence
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from tempfile import mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.job import Inherited
@@ -30,18 +29,28 @@ from postroom.runners.workspaces.diffs import DIFF_TIMEOUT_S, MAX_DIFF_BYTES, Di
 from postroom.runners.workspaces.files import delete, locked
 from postroom.runners.workspaces.git import GitError, Repository
 from postroom.runners.workspaces.heads import Heads
+from postroom.runners.workspaces.removal import TRASH, Removal
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.workspaces.visits import Visits
 from postroom.runners.workspaces.warm import Leftover
 
-__all__ = ["DIFF_TIMEOUT_S", "Diff", "GitError", "Mounts", "Prepared", "Saved", "Workspace", "check_copy_paths", "diff"]
+__all__ = [
+    "DIFF_TIMEOUT_S",
+    "TRASH",
+    "Diff",
+    "GitError",
+    "Mounts",
+    "Prepared",
+    "Saved",
+    "Workspace",
+    "check_copy_paths",
+    "diff",
+]
 
 METADATA = ".postroom"
 """Suffix of the folder beside a workspace that has its state and git directory."""
 IDLE = "idle.json"
 """A file there, while no run uses the workspace. See `disk.py`."""
-TRASH = ".trash"
-"""Suffix of a folder with a saved workspace that is yet to be deleted."""
 _AUTHOR = "postroom"
 
 
@@ -108,6 +117,17 @@ class Workspace:
     def visits(self) -> Visits:
         return Visits(self._clone, self._state_file)
 
+    @cached_property
+    def _removal(self) -> Removal:
+        return Removal(
+            folder=self.folder,
+            metadata=self._metadata,
+            idle_file=self.idle_file,
+            exists=self.exists,
+            load=self._load,
+            save=lambda message, advance: self._save(message, _AUTHOR, advance=advance),
+        )
+
     def exists(self) -> bool:
         """Whether there is a prepared workspace to save."""
         return self._state_file.exists() or linked.find(self._clone) is not None
@@ -133,7 +153,7 @@ class Workspace:
         self.folder.parent.mkdir(parents=True, exist_ok=True)
         with locked(self.folder.parent):
             self.idle_file.unlink(missing_ok=True)
-        warnings, leftover = self._clear(reuse=self._reuse)
+        warnings, leftover = self._removal.clear(reuse=self._reuse)
         commits = {
             name: remotes.current_commit(self._fetcher, name, online=self._fetch, warnings=warnings)
             for name in dict.fromkeys([self._base, *merge])
@@ -268,20 +288,7 @@ class Workspace:
         Changes since the last save go to another branch. A folder that cannot be saved is kept.
         With `if_idle`, so is a workspace that a run has taken up again. With `later`, the files only go to `TRASH`.
         """
-        try:
-            with locked(self.folder.parent) if if_idle else nullcontext():
-                if if_idle and not self.idle_file.exists():
-                    return []
-                if not self.exists():
-                    return self._clear(reuse=False)[0]
-                warnings, saver = self._save_rest()
-                aside = self._move_aside()
-            if later and saver.complete:
-                aside.rename(f"{aside}{TRASH}")
-                return warnings
-            return warnings + _dispose(aside, keep=not saver.complete)
-        except (OSError, ValueError) as error:
-            return [f"{self.folder} was not removed: {error}"]
+        return self._removal.remove(if_idle=if_idle, later=later)
 
     def mounts(self) -> Mounts:
         """Return what git needs inside a sandbox. Call this after `prepare`."""
@@ -342,51 +349,6 @@ class Workspace:
         clone.index.parent.mkdir(exist_ok=True)
         clone.source.using(GIT_INDEX_FILE=str(clone.index))("read-tree", state.tip)
 
-    def _save_rest(self) -> tuple[list[str], Saver]:
-        """Save what has changed since the last save to other branches, and return the new warnings."""
-        before = self._load()
-        saved, saver = self._save("Keep changes made after the last save", _AUTHOR, advance=False)
-        notes = [f"Unsaved changes are on {name}." for name in saved.other_branches[len(before.other_branches) :]]
-        return saved.warnings[len(before.warnings) :] + notes, saver
-
-    def _clear(self, *, reuse: bool) -> tuple[list[str], Leftover | None]:
-        """Save what is in the folder. Then free it for a new clone, or return what can be reused."""
-        if self.exists():
-            try:
-                if self._load().has_ended:
-                    warnings, saver = self._save_rest()
-                else:
-                    saved, saver = self._save("Save the work of an interrupted run", _AUTHOR, advance=True)
-                    warnings = saved.warnings + [
-                        f"Work of an earlier run is on {name}." for name in saved.other_branches
-                    ]
-            except (OSError, ValueError) as error:
-                return [f"An earlier run could not be saved: {error}", *self._discard(keep=True)], None
-            if not (reuse and saver.complete):
-                return warnings + self._discard(keep=not saver.complete), None
-            return warnings, Leftover(
-                clone=self._clone,
-                snapshots=saver.snapshots,
-                copied=saver.state.copied,
-                environments=saver.state.environments,
-                setup=saver.state.setup,
-                scratch=self._scratch,
-            )
-        if self._metadata.exists():  # `prepare` was interrupted, so no agent has worked here
-            return self._discard(keep=False), None
-        return self._discard(keep=any(self.folder.iterdir())) if self.folder.exists() else [], None
-
-    def _discard(self, *, keep: bool) -> list[str]:
-        return _dispose(self._move_aside(), keep=keep)
-
-    def _move_aside(self) -> Path:
-        """Move the workspace aside before deleting it: a half-deleted folder must not be mistaken for work."""
-        aside = Path(mkdtemp(dir=self.folder.parent, prefix=f"{self.folder.name}.kept-"))
-        for path in (self._metadata, self.folder):
-            with suppress(FileNotFoundError):
-                path.rename(aside / path.name)
-        return aside
-
     def _furnish(self, state: State, leftover: Leftover | None, *, copy: list[str], warnings: list[str]) -> None:
         """Add submodules and copies to the checked-out files, and take over what an earlier setup made."""
         clone, reuse = self._clone, leftover.switch if leftover else None
@@ -434,13 +396,3 @@ class Workspace:
             base = remotes.current_commit(self._source, self._base, online=False, warnings=[])
             linked.adopt(self._clone, git_dir, branch=self.branch, base=base, state_file=self._state_file)
         return State.read(self._state_file)
-
-
-def _dispose(aside: Path, *, keep: bool) -> list[str]:
-    if keep:
-        return [f"Files that could not be saved are kept in {aside}."]
-    try:
-        delete(aside)
-    except OSError as error:
-        return [f"The work is saved, but {aside} could not be deleted: {error}"]
-    return []
