@@ -128,3 +128,14 @@ def test_a_visit_switches_converted_files_and_keeps_the_edits_of_setup(tmp_path)
     sh(space.folder, "commit cart fixed")
     space.visits.begin(space.save("Work", "fixer").base_commit)
     assert sh(space.folder, "cat cart version").split() == ["cart", "built"]
+
+
+def test_unsaved_work_from_before_a_command_stays_the_agents(tmp_path):
+    space = workspace(shop := make_repository(tmp_path))
+    space.prepare()
+    sh(space.folder, "echo mine > draft; echo mine > cart")
+    space.begin_command(is_saved=False)
+    sh(space.folder, "touch made")
+    assert space.end_command(is_shared=True) == ["made"]
+    space.save("Fix", "fixer")
+    assert (files(shop), sh(shop, f"git show {BRANCH}:cart")) == ({"cart", "draft"}, "mine")

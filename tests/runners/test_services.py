@@ -178,6 +178,22 @@ async def test_the_agent_hears_of_a_failed_prepare_and_keeps_its_own_variables(r
 
 
 @on_sqlite
+@pytest.mark.parametrize("clean_check", [False, True])
+async def test_files_of_prepare_are_saved_only_if_the_agent_edits_them(rig, clean_check):
+    require("bwrap"), require("redis-server")
+    prepare = "echo made > left; echo made > again; test -e edited || echo made > edited"
+    check = {"prepare": prepare, "command": "true", "services": ["redis"]}
+    script = 'echo mine | tee edited again; echo "$POSTROOM_GATE" > work'
+    await rig.configure(script, sandbox=True, clean_check=clean_check, checks=[check])
+    _, run = await rig.finish()
+    saved = git(rig.shop, "ls-tree", "--name-only", run.branch).split()
+    assert (run.outcome, saved) == ("done", ["again", "edited", "work"])
+    assert "overwritten files of prepare, with any edit by the agent: 'again'." in " ".join(run.warnings)
+    assert [git(rig.shop, "show", f"{run.branch}:{each}") for each in ("edited", "work")] == ["mine", ""]
+    assert "Changes by prepare to unignored files are not saved" in " ".join(run.warnings)
+
+
+@on_sqlite
 @pytest.mark.timeout(240)
 async def test_two_runs_with_clashing_migrations_and_all_their_trees_see_only_their_own_data(rig):
     require("bwrap"), require("initdb")

@@ -15,6 +15,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import IO, Any
 
+GATE = "POSTROOM_GATE"
+"""This variable may name a descriptor. The command then waits for a byte from it."""
 TAIL_BYTES = 3000
 _POLL_S = 0.005
 _LAST_BREATH_S = 2
@@ -55,6 +57,8 @@ class Harness:
             if code := self._prepare():
                 return code
             self._announce("command")
+            if not _pass_gate():
+                return 1
             return self._finish(subprocess.Popen(command))
         except Failure as failure:
             server, event = failure.args
@@ -123,6 +127,12 @@ class Harness:
     def _announce(self, stage: str) -> None:
         os.set_blocking(1, True)  # Node, for one, changes that
         os.write(1, f"\n{self._plan['mark']}{stage}\n".encode())
+
+
+def _pass_gate() -> bool:
+    """The supervisor's time limit ends the wait, and so does its death."""
+    gate = os.environ.pop(GATE, "")
+    return not gate or bool(os.read(int(gate), 1))
 
 
 def _start(plan: dict[str, Any], script: str, log: IO[bytes] | None) -> subprocess.Popen[bytes]:

@@ -14,6 +14,7 @@ from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.shell import Log, Shell
 from postroom.runners.supervision.turn import Turn, take_turn
+from postroom.runners.verification.in_place import InPlace
 
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
@@ -28,17 +29,17 @@ class Conversation:
         self._usage = Usage()
         self._used_s = 0.0
 
-    def converse(self, shell: Shell, recipe: Recipe, *, resumed: str, fresh: str) -> Turn:
+    def converse(self, shell: Shell, recipe: Recipe, place: InPlace, *, resumed: str, fresh: str) -> Turn:
         """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
         if self._journal.seen.rounds == 1:
             self._job.files.task.write_text(shell.redactor.text(resumed if self._session else fresh))
         if self._session:
-            turn = self._invoke(shell, recipe, resumed)
+            turn = self._invoke(shell, recipe, place, resumed)
             if not turn.result.session_lost:
                 return turn
             self._journal.warn(["The earlier conversation is gone, so the agent started from a summary."])
         self._session, self._session_usage = None, Usage()
-        return self._invoke(shell, recipe, fresh)
+        return self._invoke(shell, recipe, place, fresh)
 
     def consult(self, shell: Shell, directory: str, prompt: str) -> Turn:
         """Ask the reviewer in a new conversation. It has no token."""
@@ -56,7 +57,7 @@ class Conversation:
         self._observe(self._session, self._usage)
         return turn
 
-    def _invoke(self, shell: Shell, recipe: Recipe, prompt: str) -> Turn:
+    def _invoke(self, shell: Shell, recipe: Recipe, place: InPlace, prompt: str) -> Turn:
         program, policy, started_at = self._program, self._job.policy, time.monotonic()
         proposals = self._heartbeat.directive.proposals
 
@@ -77,6 +78,7 @@ class Conversation:
             variables={"POSTROOM_PROPOSALS": str(proposals)},  # after one more, hooks bring no mail
             observe=observe,
             must_end=self._watch_exit(proposals),
+            begin_prepare=place.begin_prepare,
         )
         result = self._with_remedy(shell, turn.result)
         self._journal.note_refusals(map(str, result.denials))

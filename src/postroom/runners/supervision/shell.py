@@ -2,6 +2,7 @@
 
 import shlex
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal, NamedTuple
@@ -14,7 +15,7 @@ from postroom.runners.redaction import Redactor
 from postroom.runners.sandbox.closed_ports import ClosedPorts
 from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Unavailable
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
-from postroom.runners.supervision.stages import Stages
+from postroom.runners.supervision.stages import Gate, Stages
 from postroom.runners.testing.reports import plain
 
 MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
@@ -167,10 +168,12 @@ class Shell:
         program: Program | None = None,
         needs: Needs = NO_NEEDS,
         enter: Callable[[Check | None], None] = lambda _: None,
+        begin_prepare: Callable[[], Callable[[], None]] | None = None,
     ) -> Execution:
         """Run what `build` makes of the variables; raise Interrupted, MissingTool or Unavailable.
 
         With services, `enter` gets each check whose `prepare` begins, and None when the command does.
+        `begin_prepare` is called before the first `prepare`, and its result after the last, while the command waits.
         """
         folder, contacts, interruption = self.folder(directory), self.isolation.contacts, self.interruption()
 
@@ -184,15 +187,21 @@ class Shell:
             interruption = self.interruption()
             return bool(interruption) or must_end()
 
+        def enter_stage(stage: str) -> None:
+            enter(prepare.get(stage))
+            if stage == "command":
+                gate.open()
+
         if interruption:
             raise Interrupted(interruption)
         self.isolation.require(needs)
         prepare = {f"prepare {number}": each for number, each in enumerate(needs.prepare)}
-        stages = Stages(
-            has_services=bool(needs.services), receive=log_and_receive, enter=lambda stage: enter(prepare.get(stage))
-        )
+        stages = Stages(has_services=bool(needs.services), receive=log_and_receive, enter=enter_stage)
         patience_s = max(1, min(MAX_PATIENCE_S, limits.time_s / 2, (limits.silence_s or limits.time_s) / 2))
-        with self.isolation.enter(self.area, folder, program, needs, patience_s if program else 0) as launch:
+        with (
+            closing(Gate(begin_prepare() if begin_prepare and needs.prepare else None)) as gate,
+            self.isolation.enter(self.area, folder, program, needs, patience_s if program else 0) as launch,
+        ):
             invocation = build(launch.variables)
             command, variables = list(invocation.command), dict(invocation.environment)
             if program:
@@ -205,12 +214,12 @@ class Shell:
             exit = execute(
                 [*launch.prefix, *command],
                 folder=str(folder),
-                environment=variables,
+                environment=variables | gate.variables,
                 stdin=stdin,
                 output=Output(self.redactor, stages.write),
                 limits=limits,
                 is_interrupted=is_interrupted,
-                descriptors=launch.descriptors,
+                descriptors=[*launch.descriptors, *gate.descriptors],
                 is_contained=self.isolation.contains_processes,
             )
         refused, contacts.refused = sorted(contacts.refused), set()

@@ -1,7 +1,9 @@
 """Follow the stages that the sandbox's harness announces in a command's output."""
 
+import os
 from collections.abc import Callable
 
+from postroom.runners.sandbox.harness import GATE
 from postroom.runners.sandbox.isolation import MARK
 
 
@@ -35,3 +37,24 @@ class Stages:
             self.log += text
         elif text:
             self._receive(text)
+
+
+class Gate:
+    """Holds a command back after its `prepare`, until `first` has returned. Without `first`, it does nothing."""
+
+    def __init__(self, first: Callable[[], None] | None) -> None:
+        self._first = first
+        self._pipe = os.pipe() if first else ()
+        self.descriptors = self._pipe[:1]
+        self.variables = {GATE: str(self._pipe[0])} if self._pipe else {}
+
+    def open(self) -> None:
+        """Only the first call counts, since the command can print an announcement too."""
+        first, self._first = self._first, None
+        if first and self._pipe:
+            first()
+            os.write(self._pipe[1], b".")
+
+    def close(self) -> None:
+        for each in self._pipe:
+            os.close(each)

@@ -266,6 +266,7 @@ class Steps:
             turn = self._conversation.converse(
                 stage.own.shell,
                 stage.own.recipe,
+                stage.place,
                 resumed=feedback or stage.prompt,
                 fresh=f"{stage.prompt}{job.task.history}\n{feedback}",
             )
@@ -304,6 +305,7 @@ class Steps:
         if keep_edits and (found.edits or not self.job.policy.clean_check):
             stage.place.saved = (saved := self.save("Apply the changes made by the check")).commit
             if saved.commit != commit:
+                stage.place.note_edits(commit, saved.commit)
                 return course.Edited(saved=saved)
         elif found.edits:
             self._journal.warn([describe_unsaved("check", found.edits)])

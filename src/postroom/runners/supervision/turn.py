@@ -41,6 +41,7 @@ def take_turn(
     needs: Needs = NO_NEEDS,
     observe: Callable[[Parser], None] = lambda _: None,
     must_end: Callable[[], bool] = lambda: False,
+    begin_prepare: Callable[[], Callable[[], None]] | None = None,
 ) -> Turn:
     """`used_s` and `spent` are those of earlier turns. `observe` is called after each piece of output."""
     parser, has_answered, heard_at = program.parser(spent=spent or Usage()), not program.is_known, time.monotonic()
@@ -65,6 +66,7 @@ def take_turn(
         stdin=prompt,
         program=program,
         needs=needs,
+        begin_prepare=begin_prepare,
     )
     result = parser.finish(code)
     if obstacle:  # the program is not to blame

@@ -30,6 +30,8 @@ class InPlace:
         self._shown = commit
         self._installed: str | None = commit
         """The commit whose manifests the environment follows."""
+        self._prepared: set[str] = set()
+        """The files that `prepare` has written before a turn."""
         self.is_visiting = False
 
     @property
@@ -68,6 +70,22 @@ class InPlace:
         self._end("check", keep_edits=keep_edits)
         return []
 
+    def begin_prepare(self) -> Callable[[], None]:
+        """Keep out what `prepare` writes before a turn. Call the result after it, and before the agent starts."""
+        self._workspace.begin_command(is_saved=False)  # the turn may be for a file that is too large
+
+        def end() -> None:
+            if paths := self._workspace.end_command(is_shared=True):
+                self._prepared.update(paths)
+                self._warn([describe_unsaved("prepare", paths)])
+
+        return end
+
+    def note_edits(self, old: str, new: str) -> None:
+        """Warn if the commit with a check's edits has changed a file that `prepare` writes."""
+        if self._prepared and (paths := sorted(self._prepared & self._git.changes("diff-tree", "-r", old, new).keys())):
+            self._warn([f"The check has overwritten files of prepare, with any edit by the agent: {_name(paths)}."])
+
     def renew(self) -> bool:
         return False
 
@@ -84,5 +102,9 @@ class InPlace:
 
 
 def describe_unsaved(step: str, paths: Sequence[str]) -> str:
+    return f"Changes by {step} to unignored files are not saved: {_name(paths)}."
+
+
+def _name(paths: Sequence[str]) -> str:
     rest = f" and {len(paths) - MAX_NAMED} more" if len(paths) > MAX_NAMED else ""
-    return f"Changes by {step} to unignored files are not saved: {', '.join(map(repr, paths[:MAX_NAMED]))}{rest}."
+    return ", ".join(map(repr, paths[:MAX_NAMED])) + rest

@@ -1,4 +1,4 @@
-"""Tell the files that setup and check wrote from the agent's work, by their modification time and size."""
+"""Tell the files that setup, `prepare` and check wrote from the agent's work, by their modification time and size."""
 
 import os
 import re
@@ -45,6 +45,8 @@ class Unstaged:
     files: list[Path] = field(default_factory=list)
     environments: list[Path] = field(default_factory=list)
     """Untracked folders of installed packages. They are ignored from now on, and their files are not listed."""
+    is_shared: bool = False
+    """Whether processes may still write to the git directory. Writing there is then unsafe, so none is ignored."""
 
     def search(self, clone: Clone, *, tracked: bool = True) -> "Unstaged":
         """Add what a clone and its submodules have. `tracked` applies only outside submodules."""
@@ -80,7 +82,8 @@ class Unstaged:
 
     def _add_environments(self, environments: list[Path], folder: Path, git_dir: Path) -> None:
         self.environments += environments
-        ignore(git_dir, [str(each.relative_to(folder)) for each in environments])
+        if not self.is_shared:
+            ignore(git_dir, [str(each.relative_to(folder)) for each in environments])
 
 
 def list_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[str]:

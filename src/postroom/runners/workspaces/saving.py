@@ -59,9 +59,11 @@ class State:
     """Object directories that the submodules borrow from."""
     copied: list[str] = field(default_factory=list)
     generated: dict[str, str] = field(default_factory=dict)
-    """The stamps of the files that setup and check wrote, by path."""
+    """The stamps of the files that setup, `prepare` and check wrote, by path."""
     in_command: bool = False
-    """Whether setup or check has started, and its files are not in `generated` yet."""
+    """Whether such a command has started, and its files are not in `generated` yet."""
+    unsaved: list[str] = field(default_factory=list)
+    """The agent's files that no save had taken when that command started."""
     other_branches: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     snapshots: dict[str, str] = field(default_factory=dict)

@@ -235,23 +235,26 @@ class Workspace:
         state.setup = None
         state.write(self._state_file)
 
-    def begin_command(self) -> None:
-        """Note that what changes from now on is not the agent's work. All its work must be saved."""
+    def begin_command(self, *, is_saved: bool = True) -> None:
+        """Note that what changes from now on is not the agent's work. Say whether all of that `is_saved`."""
         state = self._load()
         state.generated, state.in_command = generated.untouched(self.folder, state.generated), True
+        state.unsaved = [] if is_saved else sorted(self._relative(generated.Unstaged().search(self._clone).files))
         state.write(self._state_file)
 
-    def end_command(self, *, keep_edits: bool = False) -> list[str]:
+    def end_command(self, *, keep_edits: bool = False, is_shared: bool = False) -> list[str]:
         """Leave the command's files out of saves until the agent writes or stages them, and return the new ones.
 
-        With `keep_edits`, its changes to tracked files count as work.
+        With `keep_edits`, its changes to tracked files count as work. If the folder `is_shared` with processes that
+        still run, it is only read.
         """
         state = self._load()
-        self._clone.reclaim()
-        found = generated.Unstaged().search(self._clone, tracked=not keep_edits)
+        if not is_shared:
+            self._clone.reclaim()
+        found = generated.Unstaged(is_shared=is_shared).search(self._clone, tracked=not keep_edits)
         state.environments = sorted({*state.environments, *self._relative(found.environments)})
         omitted = tuple(f"{path}/" for path in state.omitted)
-        paths = self._relative(found.files) - state.generated.keys()
+        paths = self._relative(found.files) - {*state.generated, *state.unsaved}
         new = sorted(path for path in paths if not f"{path}/".startswith(omitted))
         state.generated = {path: generated.stamp(self.folder / path) for path in (*state.generated, *new)}
         state.in_command = False
