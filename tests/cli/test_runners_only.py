@@ -61,3 +61,28 @@ def test_work_that_no_check_tests_is_named(tmp_path):
     expected = ("bare has no check", "half has a part that is not proved: web: no Node", "typo cannot read .postroom")
     for said in screens:
         assert [each in said for each in (*expected, "failed its trial")] == [True, True, True, False], said
+
+
+def test_missing_tools_and_services_are_named_and_not_installed(tmp_path):
+    git(tmp_path, "init", "--quiet")
+    git(tmp_path, "commit", "--allow-empty", "-m", "Begin")
+    (tmp_path / "uv").write_text(f"#!/bin/sh\n: > {tmp_path}/installed\n")
+    (tmp_path / "uv").chmod(0o755)
+    (tmp_path / "python3").symlink_to(sys.executable)
+    own = "{}.{}".format(*sys.version_info)
+    (tmp_path / "postroom.toml").write_text(f"""[[runner]]
+        name = "shop"
+        queues = ["q"]
+        program = "/bin/true"
+        repository = "{tmp_path}"
+        environment = {{ PATH = "{tmp_path}" }}
+        checks = [
+            {{ command = "a", services = ["redis"], tools = {{ python = "3.99", node = "999" }} }},
+            {{ command = "b", tools = {{ python = "{own}" }} }},
+        ]""")
+    with serve(tmp_path):
+        screens = run(tmp_path, "status"), run(tmp_path, "doctor")
+    expected = ("need the sandbox", "sudo apt install redis-server", "needs Python 3.99", "nvm install 999")
+    for said in screens:
+        assert [each in said for each in (*expected, f"Python {own},")] == [True] * 4 + [False], said
+    assert ("✗ checks    shop needs Node" in screens[1], (tmp_path / "installed").exists()) == (True, False)

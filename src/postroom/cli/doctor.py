@@ -155,11 +155,11 @@ def _needs_no_interactive_agent() -> bool:
 
 
 def checks() -> Iterator[Finding]:
-    """Look for work that no check would test, and read each base's `.postroom.toml`."""
+    """Look for work that no check would test, for missing services and tools, and read each `.postroom.toml`."""
     for runner in _configured_runners():
-        from postroom.runners.gaps import find_gap
+        from postroom.runners.gaps import find_gaps
 
-        if gap := find_gap(runner, data_folder()):
+        for gap in find_gaps(runner, data_folder()):
             yield Finding("checks", not gap.stops_runs, gap.what, gap.fix, warns=not gap.stops_runs)
 
 

@@ -47,7 +47,7 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
         blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)
     fixes = [(f"{each['what']}: {output.clean(each['why'])}", each["fix"]) for each in found["problems"]]
-    fixes += dict.fromkeys((gap["what"], gap["fix"]) for each in runners if (gap := each.get("gap")))
+    fixes += dict.fromkeys((gap["what"], gap["fix"]) for each in runners for gap in each.get("gaps", ()))
     problems = [f"{mark} {output.clean(what)}\n  fix: {output.clean(fix)}" for what, fix in fixes]
     return [*blocks, *(["\n".join(problems)] if problems else [])]
 

@@ -15,7 +15,7 @@ from postroom.core.machine import machine_id
 from postroom.core.settings import Runner
 from postroom.runners import sandbox
 from postroom.runners.environment import Secrets, find_unset
-from postroom.runners.gaps import Gap, find_gap
+from postroom.runners.gaps import Gap, find_gaps
 from postroom.runners.job import MIN_FREE_BYTES
 from postroom.runners.lineup import find_account, name_of, tried_commands, variants
 from postroom.runners.model import Pause
@@ -69,7 +69,7 @@ class Member:
     fault: str | None = None
     """Why no run can start."""
     failed_trial: str | None = None
-    gap: Gap | None = None
+    gaps: list[Gap] = field(default_factory=list)
     remotes: list[str] = field(default_factory=list)
     kept: disk.Usage = field(default_factory=disk.Usage)
     choices: list[Choice] = field(default_factory=list)
@@ -120,12 +120,12 @@ class Member:
             self.fault = str(error)
 
     def _inspect_checks(self, data: Path) -> None:
-        """Looking for a gap starts git, so it is done less often, and after a trial."""
+        """Looking for gaps starts git and the tools, so it is done less often, and after a trial."""
         failure, commands = Failure(data, self.settings.name), tried_commands(self.settings)
         reason = failure.reason(commands)
         self.failed_trial = None if failure.is_partial(commands) else reason
         if reason != self._trial_reason or time.monotonic() >= self._gap_due_at:
-            self.gap = find_gap(self.settings, data)
+            self.gaps = find_gaps(self.settings, data)
             self._trial_reason, self._gap_due_at = reason, time.monotonic() + GAPS_EVERY_S
 
     def _inspect_programs(self, data: Path, secrets: Secrets) -> None:

@@ -154,7 +154,7 @@ class RunnerView:
     """What a broken runner lacks, such as its program."""
     failed_trial: str | None = None
     """Why the last trial of its setup and check failed."""
-    gap: Gap | None = None
+    gaps: Sequence[Gap] = ()
     daily_budget_usd: float | None = None
     daily_budget_tokens: int | None = None
     idle_workspaces: int = 0

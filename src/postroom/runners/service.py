@@ -235,7 +235,7 @@ class Runners:
             pause=pause,
             fault=member.fault,
             failed_trial=member.failed_trial,
-            gap=member.gap,
+            gaps=member.gaps,
             daily_budget_usd=runner.daily_budget_usd,
             daily_budget_tokens=runner.daily_budget_tokens,
             idle_workspaces=member.kept.workspaces,

@@ -42,10 +42,7 @@ _MANAGERS = {
     ],
 }
 """For each version manager: the variable with its folder, the default in the home, and its programs there."""
-_ADVICE = {
-    "python": "`uv python install {version}` or `pyenv install {version}`",
-    "node": "`nvm install {version}` or `fnm install {version}`",
-}
+_INSTALLERS = {"python": ("uv python", "pyenv"), "node": ("nvm", "fnm")}
 
 
 class MissingTool(OSError):
@@ -55,7 +52,7 @@ class MissingTool(OSError):
 def installed(name: str, variables: Mapping[str, str]) -> dict[tuple[int, ...], Path]:
     """Return the real executable of each released version of `python` or `node` that starts."""
     found: dict[tuple[int, ...], Path] = {}
-    for program in {os.path.realpath(each): each for each in _candidates(name, variables)}.values():
+    for program in _programs(name, variables):
         if answer := _probe(name, program, variables):
             found.setdefault(*answer)
     return found
@@ -64,6 +61,22 @@ def installed(name: str, variables: Mapping[str, str]) -> dict[tuple[int, ...], 
 def provide(name: str, version: str, variables: Mapping[str, str]) -> Path:
     """Return the newest installed match for a version such as 3.12, or one that uv installs; raise MissingTool."""
     return _resolve(name, version, frozenset(variables.items()))[1]
+
+
+def is_installed(name: str, version: str, variables: Mapping[str, str]) -> bool:
+    """Look without installing. The likeliest programs are started first, and a match ends the search."""
+    programs = sorted(_programs(name, variables), key=lambda each: version not in str(each))
+    answers = (_probe(name, each, variables) for each in programs)
+    return any(each and _matches(each[0], version) for each in answers)
+
+
+def find_installer(name: str, variables: Mapping[str, str]) -> str | None:
+    """Return the uv with which `provide` would try to install a missing version."""
+    return shutil.which("uv", path=variables.get("PATH")) if name == "python" else None
+
+
+def install_command(name: str, version: str) -> str:
+    return f"{_INSTALLERS[name][0]} install {version}"
 
 
 def resolve(tools: Mapping[str, str], variables: Mapping[str, str]) -> dict[str, str]:
@@ -108,19 +121,27 @@ def keep_interpreter(command: list[str], tools: Mapping[str, str], variables: Ma
 
 @cache
 def _resolve(name: str, version: str, items: frozenset[tuple[str, str]]) -> tuple[str, Path]:
-    variables, wanted, problem = dict(items), tuple(map(int, version.split("."))), ""
+    variables, problem = dict(items), ""
     found = installed(name, variables)
-    is_missing = all(each[: len(wanted)] != wanted for each in found)
-    if is_missing and name == "python" and (uv := shutil.which("uv", path=variables.get("PATH"))):
+    if not any(_matches(each, version) for each in found) and (uv := find_installer(name, variables)):
         problem = _install_python(uv, version, variables)
         found = installed(name, variables)
-    if not (matches := [each for each in found if each[: len(wanted)] == wanted]):
+    if not (matches := [each for each in found if _matches(each, version)]):
         others = ", ".join(map(_as_text, sorted(found))) or "none"
-        advice = _ADVICE[name].format(version=version)
+        advice = " or ".join(f"`{each} install {version}`" for each in _INSTALLERS[name])
         raise MissingTool(
             f"{name.title()} {version} is not installed (found: {others}){problem}. Install it, as with {advice}"
         )
     return _as_text(max(matches)), found[max(matches)]
+
+
+def _matches(release: tuple[int, ...], version: str) -> bool:
+    wanted = tuple(map(int, version.split(".")))
+    return release[: len(wanted)] == wanted
+
+
+def _programs(name: str, variables: Mapping[str, str]) -> list[Path]:
+    return list({os.path.realpath(each): each for each in _candidates(name, variables)}.values())
 
 
 def _as_text(version: tuple[int, ...]) -> str:

@@ -60,13 +60,17 @@ def title_of(service: Service) -> str:
 
 def find_program(name: str, variables: Mapping[str, str]) -> Path:
     """Return the real path of a known service's program; raise Unavailable."""
-    programs, patterns, package = _PROGRAMS[name]
+    programs, patterns, _ = _PROGRAMS[name]
     others = [each for pattern in patterns for each in glob(pattern)]
     others.sort(key=lambda each: [*map(int, re.findall(r"\d+", each))], reverse=True)
     for folder, each in product([*variables.get("PATH", os.defpath).split(":"), *others], programs):
         if os.path.isabs(folder) and (found := shutil.which(each, path=folder)):
             return Path(found).resolve().with_name(each) if name == "postgresql" else Path(found)
-    raise Unavailable(f"the service {name} is not installed. Install it, as with: sudo apt install {package}")
+    raise Unavailable(f"the service {name} is not installed. Install it, as with: {install_command(name)}")
+
+
+def install_command(name: str) -> str:
+    return f"sudo apt install {_PROGRAMS[name][2]}"
 
 
 @dataclass(frozen=True)
