@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from postroom.cli import doctor
 from processes import client, serve
 from requirements import require
 
@@ -121,3 +122,14 @@ def test_invalid_settings_are_found_with_and_without_a_daemon(home):
     assert not ok
     assert what.startswith(f"{file}:2: sources: ")
     assert check_settings() == [(ok, what)]
+
+
+def test_no_check_fails_without_a_reason(monkeypatch):
+    def broken():
+        raise ExceptionGroup("tasks", [TimeoutError(), OSError("no room")])
+
+    monkeypatch.setattr(doctor, "server", lambda: ["true"])
+    monkeypatch.setattr(doctor, "DEADLINE_S", 60)
+    silent, raised = doctor.examine(doctor.mcp, broken)
+    assert (silent.ok, "exit code 0 and no answer" in silent.what) == (False, True)
+    assert raised.what == "TimeoutError; no room"

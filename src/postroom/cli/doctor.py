@@ -214,7 +214,9 @@ def mcp() -> Iterator[Finding]:
     line = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": client})
     done = subprocess.run(server(), input=line, capture_output=True, text=True, timeout=DEADLINE_S)
     ok = '"serverInfo"' in done.stdout
-    what = "`postroom mcp` answers" if ok else f"`postroom mcp` fails: {done.stdout or done.stderr}"
+    silence = f"it ended with exit code {done.returncode} and no answer, as when the daemon is busy or just starting"
+    reason = done.stdout.strip() or done.stderr.strip() or silence
+    what = "`postroom mcp` answers" if ok else f"`postroom mcp` fails: {reason}"
     yield Finding("mcp", ok, what, "postroom mcp")
 
 
@@ -265,7 +267,7 @@ def examine(*checks: Check) -> list[Finding]:
             found[check] = list(check())
         except Exception as error:
             fix = getattr(error, "hint", None) or "postroom status"
-            found[check] = [Finding(check.__name__, False, str(error), fix)]
+            found[check] = [Finding(check.__name__, False, _explain(error), fix)]
 
     threads = [Thread(target=run, args=(check,), daemon=True) for check in checks]
     for thread in threads:
@@ -275,6 +277,13 @@ def examine(*checks: Check) -> list[Finding]:
         thread.join(max(0, end - time.monotonic()))
     late = (False, f"no answer in {DEADLINE_S:.0f} s", "postroom serve # after you have ended the daemon that hangs")
     return [finding for check in checks for finding in found.get(check, [Finding(check.__name__, *late)])]
+
+
+def _explain(error: BaseException) -> str:
+    """Some errors have no text, and that of a group only counts its members."""
+    if isinstance(error, BaseExceptionGroup):
+        return "; ".join(map(_explain, error.exceptions))
+    return str(error).strip() or type(error).__name__
 
 
 @click.command(cls=Command)

@@ -44,7 +44,8 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
                 command, env=variables, pass_fds=descriptors, capture_output=True, text=True, timeout=PROBE_TIMEOUT_S
             )
     if done.returncode:
-        return False, f"the sandbox of {runner.name} does not start: {done.stderr[-300:]}", fix
+        reason = done.stderr.strip()[-300:] or f"exit code {done.returncode}"
+        return False, f"the sandbox of {runner.name} does not start: {reason}", fix
     if leaks := done.stdout.strip().splitlines():
         return False, f"the sandbox of {runner.name} can reach {', '.join(leaks)}", "postroom config"
     hint = _advise(runner, settings.data)
