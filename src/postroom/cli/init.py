@@ -118,11 +118,13 @@ def _is_running() -> bool:
 def _start(settings: Settings, terminal: Terminal, env: tuple[str, ...], *, no_service: bool) -> tuple[bool, str]:
     """Offer the service. Return whether the daemon runs, and the words for that."""
     idle = "not running; `postroom serve` starts it"
+    if not no_service and (obstacle := service.find_obstacle()):
+        return False, f"{idle}. {obstacle.capitalize()}."
     if no_service or not (terminal.yes or terminal.confirm("Start Postroom now, and at each login?", default=True)):
         return False, idle
     try:
         dropped = ", ".join(service.start(settings, env, terminal.waiting).dropped)
     except Unavailable as error:
-        return False, f"{idle}. The service was not started: {str(error) or 'its manager failed'}"
+        return False, f"{idle}. The service was not started: {error}"
     lacks = f" It lacks {dropped}; to add one: postroom service install --env NAME" * bool(dropped)
     return True, f"running as a service, which starts at each login.{lacks}"

@@ -57,6 +57,16 @@ def install(env: tuple[str, ...]) -> None:
         output.next_steps("loginctl enable-linger  # to start it with the machine, before you log in")
 
 
+def find_obstacle() -> str | None:
+    """Return why no service can be installed here. Nothing is changed."""
+    if sys.platform != "darwin":
+        try:
+            _run("systemctl --user show-environment", timeout_s=10)
+        except Unavailable:
+            return "this login has no systemd user session, which the service needs"
+    return None
+
+
 def start(
     settings: "Settings", env: Sequence[str], waiting: Callable[[str], AbstractContextManager[Any]] = nullcontext
 ) -> service_environment.Environment:
@@ -64,7 +74,12 @@ def start(
     from postroom.core.settings import write
 
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
-    environment = service_environment.select(settings, extra=env)
+    environment, hint = (
+        service_environment.select(settings, extra=env),
+        f"let your system start this: {shlex.join(command)}",
+    )
+    if obstacle := find_obstacle():
+        raise Unavailable(obstacle, hint=f"postroom serve  # or {hint}")
     _confirm_keys(settings, environment.carried, named=env)
     is_new = not SERVICE.exists()
     write(SERVICE, _describe_service(command, environment.carried))
@@ -74,7 +89,7 @@ def start(
         except Unavailable as error:
             if is_new:
                 SERVICE.unlink()
-            raise Unavailable(str(error), hint=f"let your system start this: {shlex.join(command)}") from None
+            raise Unavailable(str(error), hint=hint) from None
         call_until(lambda _: call("GET", "/health"), 20, bool)
     return environment
 
@@ -87,10 +102,13 @@ def uninstall() -> None:
     output.answer({"removed": str(SERVICE)}, f"Removed {SERVICE}.")
 
 
-def _run(command: str) -> None:
-    ran = subprocess.run(command, shell=True, capture_output=True, text=True, timeout=60)
+def _run(command: str, timeout_s: int = 60) -> None:
+    try:
+        ran = subprocess.run(command, shell=True, capture_output=True, errors="replace", timeout=timeout_s)
+    except subprocess.TimeoutExpired:
+        raise Unavailable(f"`{command}` did not end in {timeout_s} s") from None
     if ran.returncode:
-        raise Unavailable(ran.stderr.strip())
+        raise Unavailable(ran.stderr.strip() or f"`{command}` ended with exit code {ran.returncode}")
 
 
 def _describe_service(command: list[str], environment: dict[str, str]) -> str:

@@ -124,7 +124,9 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
         dialog.say(f"Already set up, so options have no effect. To change it, add --update or edit {plan.file}.")
         return
     saved = f"; it will be saved in {plan.token_file}" * (not credential.reference)
-    hosts = " The sandbox will admit the hosts that they contact." * runner.sandbox
+    hosts = (
+        " They may reach any outside host then, and the sandbox will admit those that they contact." * runner.sandbox
+    )
     rows = [("token", f"from {credential.origin}{saved}")]
     rows += [("first", f"The project's setup and tests are run in a temporary checkout.{hosts}")] * is_tried
     rows.append(
@@ -146,7 +148,10 @@ def _introduce(plan: Plan, credential: Credential, settings: Settings, dialog: D
 
 def _describe_rights(runner: Runner, *, is_tried: bool) -> list[tuple[str, str]]:
     programs = variants(runner)[:1] if runner.sandbox else variants(runner)
-    rows = [("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each)}.") for each in programs]
+    rows = [
+        ("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each, before_trial=is_tried)}.")
+        for each in programs
+    ]
     rows += [("", "It also gets the tools of the setup and tests that are found.")] * (is_tried and not runner.sandbox)
     is_confined = runner.sandbox or runner.wrapper
     return rows + [("", "Without a sandbox, its code runs with all your rights.")] * (not is_confined)

@@ -12,6 +12,7 @@ import pytest
 
 from postroom.onboarding.credentials import VARIABLES
 from processes import client, serve, until
+from requirements import require
 from standins.forges.driver import git
 
 
@@ -129,6 +130,18 @@ async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_toke
         gitea.close(pull.ref)
         await until(lambda: "was closed" in str(gitea.comments(issue)), 60)
     assert (tmp_path / "cart").read_text() == "new\nnew\n"
+
+
+def test_init_promises_neither_a_service_nor_a_sandbox_that_it_will_not_have(github, init, tmp_path):
+    require("bwrap")
+    shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["bot"]}
+    said = init(shop, "--sandbox", typed="n\n", **token)[1]
+    assert "reaches only its model and the hosts that setup and tests contact in the trial" in said
+    code, said = init(shop, "--no-sandbox", "--no-trial", typed="y\n", **token)
+    assert (code, "no systemd user session" in said, "Start Postroom" in said) == (0, True, False), said
+    assert "next: postroom serve" in said
+    assert "no systemd user session" in init(shop, "install", name="service")[1]
+    assert not (tmp_path / ".config/systemd").exists()
 
 
 async def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, tmp_path):
