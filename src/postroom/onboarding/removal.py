@@ -1,6 +1,6 @@
 """Undo `init` for a repository, without asking the forge or the daemon."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,9 +14,8 @@ from postroom.onboarding.dialog import Rows
 from postroom.onboarding.plan import list_names, name_for, read_settings
 from postroom.runners.job import Job, folders_of
 from postroom.runners.trial.model import Failure
-from postroom.runners.workspaces import disk, places
+from postroom.runners.workspaces import branches, disk, places
 from postroom.runners.workspaces.files import Busy, locked
-from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.remotes import Remote, list_remotes
 from postroom.sources import saved_tokens
 from postroom.sources.settings import SettingsFile, Source
@@ -84,7 +83,9 @@ class Removal:
             rows += [("sandbox", f"{box}, with its login, conversations and caches")] * box.exists()
             rows += [("workspaces", f"{count} of {name}; changes in them are saved to a branch first")] * bool(count)
             rows += [("trial", f"the record of {name}")] * Failure(self.data, name).file.exists()
-        return rows
+        return rows + [
+            ("branches", f"in {folder}, which are pushed: {', '.join(found)}") for folder, found in self._list_pushed()
+        ]
 
     def refuse_if_running(self) -> None:
         for job in self._list_jobs():
@@ -107,6 +108,7 @@ class Removal:
         for name in self.names:
             Failure(self.data, name).file.unlink(missing_ok=True)
         warnings = [warning for name in self.names for warning in disk.remove_runner(self.data, name)]
+        warnings += [each for folder, found in self._list_pushed() for each in branches.delete_pushed(folder, found)]
         if not self.leaves_others:  # their runs may be about to use an empty folder
             outside = places.outside(self.data)
             for folder in (*outside.glob("*/*"), *outside.glob("*")):
@@ -117,11 +119,10 @@ class Removal:
 
     def describe_rest(self) -> Rows:
         """List the work and the settings that stay."""
-        prefixes = {"postroom/", *(each.branch.partition("{")[0] or "postroom/" for each in self.sources)}
         rows = [
-            ("unpushed", f"in {folder}, as far as that clone knows: {', '.join(branches)}")
-            for folder in sorted({self.root.resolve(), *(each.repository.resolve() for each in self.runners)})
-            if (branches := _list_unpushed(folder, prefixes))
+            ("unpushed", f"in {folder}, as far as that clone knows: {', '.join(names)}")
+            for folder in self._clones
+            if (names := branches.survey(folder, self._prefixes).unpushed)
         ]
         folders = [*(Path(each.workspace) for each in self._list_jobs()), *disk.list_kept(self.data)]
         rows += [("unsaved", f"the files of an unfinished run, in {each}") for each in folders if each.exists()]
@@ -133,6 +134,21 @@ class Removal:
         ]
         rows += [("runner", f"{each}, which also has other work; edit {self.file}") for each in shared]
         return rows + [("source", f"{each}, which init has not written so; edit {self.file}") for each in self.foreign]
+
+    def _list_pushed(self) -> list[tuple[Path, dict[str, str]]]:
+        """Return the branches to delete. A runner that stays or an unfinished run may need those of its clone."""
+        used = {each.repository.resolve() for each in self.known.runner if each not in self.runners}
+        used |= {Path(each.config.repository).resolve() for each in self._list_jobs()}
+        free = (each for each in self._clones if each not in used)
+        return [(each, found) for each in free if (found := branches.survey(each, self._prefixes).pushed)]
+
+    @property
+    def _clones(self) -> list[Path]:
+        return sorted({self.root.resolve(), *(each.repository.resolve() for each in self.runners)})
+
+    @property
+    def _prefixes(self) -> set[str]:
+        return {"postroom/", *(each.branch.partition("{")[0] or "postroom/" for each in self.sources)}
 
     @property
     def _tables(self) -> dict[str, list[str]]:
@@ -169,12 +185,3 @@ def _polls(source: Source, remotes: Sequence[Remote], here: Sequence[Runner]) ->
         and (is_worked_here or each.host == address.hostname)
         for each in remotes
     )
-
-
-def _list_unpushed(folder: Path, prefixes: Collection[str]) -> list[str]:
-    git = Git(folder)
-    with suppress(OSError):  # the clone is gone
-        names = [ref.removeprefix("refs/heads/") for ref in git.refs("refs/heads")]
-        ours = (name for name in names if name.startswith(tuple(prefixes)))
-        return [name for name in ours if git("rev-list", "-1", f"refs/heads/{name}", "--not", "--remotes")]
-    return []

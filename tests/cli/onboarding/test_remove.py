@@ -45,3 +45,19 @@ async def test_a_run_is_not_disturbed_and_its_work_stays(github, init, tmp_path)
     [branch] = git(shop, "branch", "--list", "postroom/*").split()
     assert (code, branch in said, git(shop, "show", f"{branch}:cart")) == (0, True, "fixed\n"), said
     assert [*tmp_path.glob("d/tokens/*"), *tmp_path.rglob("cart")] == []
+
+
+async def test_a_pushed_branch_goes_and_one_with_a_further_commit_stays(github, init, tmp_path):
+    shop = github.clone(tmp_path / "shop")
+    assert init(shop, *FLAGS, "--program", "../bin/fixer", GH_ENTERPRISE_TOKEN=github.tokens["bot"])[0] == 0
+    github.label(github.open_issue())
+    with serve(tmp_path / "d", PATH=os.environ["PATH"]):
+        await until(lambda: any(not each.suffix for each in shop.glob(".git/postroom-heads/*/*")), 90)
+        await until(lambda: not any(tmp_path.glob("d/runs/*.json")), 60)
+    [branch] = git(shop, "branch", "--list", "postroom/*").split()
+    further = git(shop, "commit-tree", "-p", branch, "-m", "More", f"{branch}^{{tree}}").strip()
+    git(shop, "branch", f"{branch}-next", further)
+    code, said = init(shop, "--remove", "--yes")
+    assert (code, git(shop, "branch", "--list", "postroom/*").split()) == (0, [f"{branch}-next"]), said
+    assert f"which are pushed: {branch} " in said
+    assert f"as far as that clone knows: {branch}-next " in said

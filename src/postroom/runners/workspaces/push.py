@@ -53,7 +53,11 @@ class Leaked(Exception):
 
 def remote_branch(run: Run) -> str:
     """Return the subject's branch, also if the run had to save under another name."""
-    return re.sub(f"({CONTINUATION})+$", "", run.branch or "")
+    return subject_branch(run.branch or "")
+
+
+def subject_branch(name: str) -> str:
+    return re.sub(f"({CONTINUATION})+$", "", name)
 
 
 class Push:

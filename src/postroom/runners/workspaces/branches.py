@@ -1,0 +1,49 @@
+"""Tell the local branches that Postroom has pushed from those with unpushed work, without asking the forge.
+
+Postroom pushes to a URL, which moves no remote-tracking branch. `Heads` has the record.
+"""
+
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from postroom.runners.workspaces.git import Repository
+from postroom.runners.workspaces.heads import Heads
+from postroom.runners.workspaces.push import subject_branch
+
+
+class Branches(NamedTuple):
+    pushed: dict[str, str]
+    """The tips of those that have been on the forge under their own name, and are not checked out."""
+    unpushed: list[str]
+
+
+def survey(folder: Path, prefixes: Collection[str]) -> Branches:
+    git, found = Repository(folder), Branches({}, [])
+    with suppress(OSError):  # the clone is gone
+        for ref, tip in git.refs("refs/heads").items():
+            if not (name := ref.removeprefix("refs/heads/")).startswith(tuple(prefixes)):
+                continue
+            heads = Heads(git, subject_branch(name)).known()
+            if not _has_more(git, tip, *heads):
+                if not git("for-each-ref", "--format=%(worktreepath)", ref):
+                    found.pushed[name] = tip
+            elif _has_more(git, tip, "--remotes", *heads):
+                found.unpushed.append(name)
+    return found
+
+
+def delete_pushed(folder: Path, pushed: dict[str, str]) -> list[str]:
+    """Return warnings. A branch that has moved meanwhile stays."""
+    git, warnings = Repository(folder), []
+    for name, tip in pushed.items():
+        try:
+            git("update-ref", "-d", f"refs/heads/{name}", tip)
+        except OSError as error:
+            warnings.append(f"The branch {name} is kept: {error}")
+    return warnings
+
+
+def _has_more(git: Repository, tip: str, *known: str) -> bool:
+    return bool(git("rev-list", "-1", "--ignore-missing", tip, "--not", *known))
