@@ -137,7 +137,7 @@ def test_init_promises_neither_a_service_nor_a_sandbox_that_it_will_not_have(git
     shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["bot"]}
     said = init(shop, "--sandbox", typed="n\n", **token)[1]
     assert "reaches only its model and the hosts that setup and tests contact in the trial" in said
-    code, said = init(shop, "--no-sandbox", "--no-trial", typed="y\n", **token)
+    code, said = init(shop, "--no-sandbox", "--no-trial", "--check", "true", typed="y\n", **token)
     assert (code, "no systemd user session" in said, "Start Postroom" in said) == (0, True, False), said
     assert "next: postroom serve" in said
     assert "no systemd user session" in init(shop, "install", name="service")[1]
