@@ -47,6 +47,17 @@ def describe(result):
     return wording.description(todo, RUN, closing="Closes #7", block=block)
 
 
+def test_chromiums_own_hosts_are_named_apart_and_only_with_a_sign_of_chromium():
+    def split(*refusals):
+        run = SimpleNamespace(**vars(RUN) | {"refusals": refusals})
+        return evidence.block([run], commit="abc", base="main").split("<details>")
+
+    shown, folded = split("accounts.google.com", "api.stripe.com", "update.googleapis.com")
+    assert ("refused `api.stripe.com`" in shown, "google" in shown) == (True, False)
+    assert "Chromium calls by itself: `accounts.google.com`, `update.googleapis.com`" in folded
+    assert "refused `accounts.google.com`" in split("accounts.google.com")[0]
+
+
 def test_a_description_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
     body = describe(None)
     assert "Written by `claude`. Cost: $0.42, 2,000 tokens (2 runs)" in body

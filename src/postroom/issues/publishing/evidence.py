@@ -7,6 +7,7 @@ from postroom.forges.markup import MAX_BODY, code_block, code_span, quote
 from postroom.issues.publishing import screenshots
 from postroom.runners.evidence.model import VERDICTS, Finding
 from postroom.runners.model import Run, list_authors
+from postroom.runners.sandbox import browser_hosts
 
 START, END = "<!-- postroom evidence -->", "<!-- /postroom evidence -->"
 MARKS = {"failure": "❌", "good": "✅", "warning": "⚠️", "note": "▫️"}
@@ -24,10 +25,12 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
     if not any(each.kind in VERDICTS for each in evidence):
         lines.insert(0, f"{MARKS['warning']} No check was run")
     lines += [f"{MARKS['warning']} {each}" for each in notes]
-    if run.refusals:
-        lines.append(f"{MARKS['note']} The agent was refused {', '.join(map(code_span, run.refusals))}")
+    refused, of_browser = browser_hosts.set_apart(run.refusals)
+    if refused:
+        lines.append(f"{MARKS['note']} The agent was refused {', '.join(map(code_span, refused))}")
     shown = [each for each in evidence if each.output]
     details = [_detail(each, limit=MAX_DETAILS // len(shown)) for each in shown]
+    details += [browser_hosts.describe([*map(code_span, of_browser)])] * bool(of_browser)
     programs = ", ".join(map(code_span, list_authors(runs)))
     details.append(f"Written by {programs}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     items = "\n".join(f"- {each}" for each in lines)

@@ -36,5 +36,5 @@ class Journal(Log):
             self.announce(f"{step} failed: {result.failure}" if result.failure else f"{step} passed")
 
     def refuse(self, hosts: Sequence[str]) -> None:
-        self.warn([describe_refusal(self._runner, hosts)])
+        self.warn(describe_refusal(self._runner, hosts).splitlines())
         self.note_refusals(hosts)

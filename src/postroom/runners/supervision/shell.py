@@ -12,6 +12,7 @@ from postroom.runners import toolchain
 from postroom.runners.programs import Invocation, Program
 from postroom.runners.recipe import Needs, for_agent
 from postroom.runners.redaction import Redactor
+from postroom.runners.sandbox import browser_hosts
 from postroom.runners.sandbox.closed_ports import ClosedPorts
 from postroom.runners.sandbox.isolation import NO_NEEDS, Area, Isolation, Unavailable
 from postroom.runners.supervision.processes import Cutoff, Exit, Limits, Output, execute
@@ -255,8 +256,10 @@ def describe_cutoff(cutoff: Cutoff, limits: Limits, time_limit_s: int) -> str:
 
 def describe_refusal(runner: str, hosts: Sequence[str]) -> str:
     """Name the hosts that the sandbox has refused, if any, with the command that allows them."""
+    hosts, own = browser_hosts.set_apart(hosts)
     command = shlex.join(["postroom", "runner", "allow", runner, *hosts])
-    return f"The sandbox refused {', '.join(hosts)}. To allow that: {command}" if hosts else ""
+    others = f"The sandbox refused {', '.join(hosts)}. To allow that: {command}" * bool(hosts)
+    return "\n".join(filter(None, [others, browser_hosts.describe(own)]))
 
 
 def _exports(environment: Mapping[str, str]) -> str:
