@@ -86,3 +86,11 @@ def test_odd_and_long_texts_in_json(tmp_path):
     assert (odd.function, odd.message, path.function) == ("\ufffd" * 3, "\ufffd" * 3, "reads a.txt")
     assert (len(first.function), len(first.message)) == (MAX_NAME, MAX_MESSAGE)
     assert first.function != second.function
+
+
+@pytest.mark.parametrize("cut", ["truncated", "+2 more lines"])
+def test_a_shortened_message_is_followed_by_the_elements_text_and_not_by_a_pointer_to_it(tmp_path, cut):
+    failure = f'<failure message="assert 1...&#10;[{cut}; full report in element text]">E   assert 1 == 2</failure>'
+    suite = f'<testsuite name="pytest"><testcase classname="test_a" name="test_b">{failure}</testcase></testsuite>'
+    [case] = attempt(tmp_path / "report", f"<testsuites>{suite}</testsuites>".encode()).cases
+    assert case.message == "assert 1...\nE   assert 1 == 2"

@@ -27,6 +27,8 @@ _FORBIDDEN = re.compile(
     rb"|\xef\xbf[\xbe\xbf]",
     re.IGNORECASE,
 )
+_POINTER = re.compile(r"\[[^\[\]\n]{1,40}; full report in element text\]$")
+"""Ends a message that pytest has shortened. The element's text is shown after the message anyway."""
 _CUT_OFF = {
     expat.errors.XML_ERROR_NO_ELEMENTS,
     expat.errors.XML_ERROR_UNCLOSED_TOKEN,
@@ -117,7 +119,7 @@ class Document:
             self._marks = {}
         elif tag in _MARKS and tag not in self._marks and any(parent == "testcase" for parent, _ in self._open):
             reason, trace = _restore(attributes.get("message", "")), _restore("".join(self._text))
-            self._marks[tag] = Mark(tag, attributes.get("type", ""), reason, trace)
+            self._marks[tag] = Mark(tag, attributes.get("type", ""), _POINTER.sub("", reason), trace)
 
     def _count(self, nodes: int) -> None:
         self._nodes += nodes
