@@ -51,9 +51,9 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):  # noqa:
     assert (await colors(hosted, pull))[:2] == [RED, BLUE]
     assert re.findall(r"(?m)^`/.*|^- ▫️.*", pull.body) == [
         "- ▫️ No screenshot of `/broken` with this change: `it answers HTTP 500`",
-        "`/` on `main`, and with this change:",
-        "`/about` looks exactly as on `main`:",
-        "`/new` is new: on `main` it answers 404:",
+        "Screenshots of `/` on `main`, and with this change:",
+        "Screenshots of `/about`, which looks exactly as on `main`:",
+        "Screenshot of `/new`, which is new: on `main` it answers 404:",
     ]
     sources = re.findall(r'<img src="(/runs/.+?)"', await read(browser, f"/issues/{hosted.name}%231"))
     assert (len(sources), describe((await browser.get(sources[1])).content)[2]) == (5, BLUE)
