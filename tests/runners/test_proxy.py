@@ -101,6 +101,19 @@ def test_a_name_of_this_machine_needs_its_address_listed(stack, name):
         Network([], {}, is_open=True).connect(Host(name, port))
 
 
+def test_a_name_is_resolved_once_unless_its_address_fails(stack, monkeypatch):
+    listener = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
+    host = Host("here.example", listener.getsockname()[1])
+    network = Network([host._replace(name="127.0.0.1")], {})
+    network.connect(host).close()
+    monkeypatch.delitem(ADDRESSES, host.name)
+    network.connect(host).close()
+    listener.close()
+    for error in (ConnectionRefusedError, socket.gaierror):
+        with pytest.raises(error):
+            network.connect(host)
+
+
 def test_a_listed_address_admits_its_name(stack):
     port, head = start_server(stack, b"HTTP/1.1 204 Fine\r\n\r\n")
     request = f"GET http://here.example:{port}/a?b HTTP/1.1\r\nHost: other\r\nProxy-Authorization: x"

@@ -32,6 +32,8 @@ class Network:
     ) -> None:
         self.allowed = list(allowed)
         self._is_open = is_open
+        self._resolved: dict[Host, list[str]] = {}
+        """Yarn opens a connection for each package, and a name server drops some of so many queries."""
         lower = {name.lower(): value for name, value in sorted(variables.items())}  # lower case wins, as in curl
         self._proxies = {kind: lower.get(f"{kind}_proxy") or lower.get("all_proxy", "") for kind in ("http", "https")}
         self._bypass = {"no": lower.get("no_proxy", "")}
@@ -76,6 +78,7 @@ class Network:
                 return _dial(host._replace(name=address))
             except OSError as error:
                 errors.append(error)
+        self._resolved.pop(host, None)  # it may have moved
         raise errors[0]
 
     def connect_proxy(self, proxy: SplitResult, host: Host, *, is_trusted: bool = False) -> socket.socket:
@@ -87,7 +90,9 @@ class Network:
 
     def _addresses(self, host: Host) -> list[str]:
         """Resolve a name. An address of this machine counts only if it is listed itself."""
-        found = [str(each[4][0]) for each in socket.getaddrinfo(host.name, host.port, type=socket.SOCK_STREAM)]
+        if not (found := self._resolved.get(host)):
+            answers = socket.getaddrinfo(host.name, host.port, type=socket.SOCK_STREAM)
+            found = self._resolved[host] = [str(each[4][0]) for each in answers]
         listed = [each for each in self.allowed if each.name != "localhost" or host.is_loopback]
         usable = [
             address
