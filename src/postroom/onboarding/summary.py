@@ -22,14 +22,6 @@ VERDICTS: dict[Verdict, str] = {
     "no_setup": "✗ setup fails",
     "no_check": "✗ no check",
 }
-REMEDIES: dict[Verdict, str] = {
-    "unproved": "See for yourself that it runs the tests.",
-    "red": "Mend the tests on the base, or name a check that leaves out those that cannot pass here.",
-    "blind": "Name a check that runs the tests on the workspace's files, not on an installed copy or an old build.",
-    "no_setup": "Install what its output asks for, or name another setup.",
-    "no_check": "Name the command that runs the tests. Until then, pull requests are unchecked.",
-}
-"""For a result that knows no better one."""
 
 
 def describe_checks(outcome: Outcome | None, recipe: Recipe) -> Rows:
@@ -66,7 +58,7 @@ def describe_problems(outcome: Outcome, runner: Runner) -> Rows:
     for each in outcome.results:
         if each.verdict != "proved":
             rows += [(each.name or "problem", _sentence(each.reason))]
-            rows += [("" if each.name else "remedy", each.remedy or REMEDIES.get(each.verdict, ""))]
+            rows += [("" if each.name else "remedy", each.remedy)] * bool(each.remedy)
     if not rows and outcome.verdict != "proved":
         rows.append(("problem", _sentence(outcome.reason)))
     if outcome.refused:
