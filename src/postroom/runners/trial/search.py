@@ -19,6 +19,8 @@ from postroom.runners.trial.remedies import find_remedy
 from postroom.runners.trial.steps import TrialSteps
 
 MAX_PARTS = 12
+_DOUBTFUL = ("partial", "unproved", "blind")
+"""With these, a run's checks could pass without testing the change."""
 _RUNS_HOOK = re.compile(r"pre-commit|prek|lefthook")
 
 
@@ -154,7 +156,7 @@ class _Trial:
             check=project.check or "",
             only=project.only or "",
             checks=[] if self._project.checks else [as_table(each) for each in project.checks or ()],
-            unchecked=sorted({*(project.unchecked or ()), *patterns}) if verdict == "partial" else [],
+            unchecked=sorted({*(project.unchecked or ()), *patterns}) if verdict in _DOUBTFUL else [],
             results=results,
         )
         recipe = Recipe.of(project)
