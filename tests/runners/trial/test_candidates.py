@@ -120,7 +120,7 @@ def test_python_falls_back_to_pip_with_fewer_packages_and_then_to_tox(candidates
             "npx -y pnpm@8 test",
         ),
         (package() | {"bun.lockb": b"\xff\0"}, "bun", "bun install --frozen-lockfile", "bun run test"),
-        ({"package.json": "{}", "bun.lock": ""}, "bun", "bun install --frozen-lockfile", "bun test"),
+        ({"package.json": "{}", "bun.lock": "", "a_spec.ts": ""}, "bun", "bun install --frozen-lockfile", "bun test"),
         ({"package.json": '{"workspaces": ["a/*"]}'}, "", NPM, "npm run test --workspaces --if-present"),
         (package("vitest", devDependencies={"vitest": "1"}), "", NPM, "CI=true npm test"),
         (package("vitest run", devDependencies={"vitest": "1"}), "", NPM, "npm test"),

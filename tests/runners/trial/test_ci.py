@@ -191,6 +191,34 @@ def test_commands_are_fitted_to_a_workspace(propose, steps, expected):
     assert {key: found.get(key) for key in expected} == expected
 
 
+@pytest.mark.parametrize(
+    ("files", "step", "command"),
+    [
+        (SHOP, "flake8 . --count", "flake8 --extend-exclude=.venv . --count"),
+        (web(test="jest"), "biome ci", "npx -y @biomejs/biome ci"),
+    ],
+)
+def test_a_linter_is_fitted_to_a_workspace(propose, files, step, command):
+    assert [each["command"] for each in propose(files | workflow(step)).linters[""]] == [command]
+
+
+def test_a_program_that_the_project_installs_gets_its_setup_and_a_second_checkout_is_named(propose):
+    samples = {"uses": "actions/checkout@v4", "with": {"repository": "acme/samples", "path": "samples"}}
+    found = propose(SHOP | workflow("pip install -e .", samples, "shop-manage test"))
+    assert found.tests[""]["setup"] == f"{VENV} && pip install -e ."
+    assert "the checkout of acme/samples" in found.notes
+
+
+def test_a_django_project_with_a_plain_mixin_is_tested_by_django(propose):
+    files = {"requirements.txt": "django", "manage.py": "", "api/tests.py": "class TestBase:\n    pass\n"}
+    assert propose(files | workflow("gulp coverage")).tests[""]["command"] == ".venv/bin/python manage.py test"
+
+
+def test_a_leftover_lock_file_makes_no_part_of_a_workspace_member(propose):
+    root = {"package.json": json.dumps({"workspaces": ["packages/*"], "scripts": {"test": "jest"}}), "yarn.lock": ""}
+    assert [*propose(root | under("packages/cart", web(test="jest"))).tests] == [""]
+
+
 @pytest.mark.parametrize(("name", "option"), [("Cart", ""), ("my-shop", " --no-root")])
 def test_poetry_is_not_asked_to_install_a_package_that_does_not_exist(propose, name, option):
     files = {"pyproject.toml": f'[tool.poetry]\nname = "{name}"', "poetry.lock": ""}
@@ -290,6 +318,8 @@ def test_a_part_is_a_folder_and_a_language(propose, files, patterns):
         workflow({"run": "npm test", "working-directory": "web"}) | under("web", web(test="tsc && oxfmt --check")),
         under("web", web(test="playwright test")),
         under("web", web(test="tsc", build="vite build")),
+        under("web", {"package.json": "{}", "bun.lock": ""} | {f"test_mail{each}.tsx": "" for each in "12"})
+        | under("web", {f"{each}.ts": "" for each in range(5)}),
     ],
 )
 def test_a_script_called_test_that_runs_no_unit_test_is_none(propose, files):

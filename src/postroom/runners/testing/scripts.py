@@ -6,12 +6,14 @@ from collections.abc import Mapping
 _TESTS = re.compile(
     r"\b(py\.?test|unittest|nose2|tox|nox|jest|vitest|_?mocha|ava|tape?|uvu|jasmine|karma|bnt|rspec|ctest|bats|phpunit"
     r"|nextest|gotestsum)\b(?![.-]\w)|\s--test\b|\b(go|cargo|bun|deno|mix|dotnet|swift|hatch|rake|ng|\w+\.py|mvnw?"
-    r"|gradlew?|npm|pnpm|yarn|\w+-scripts)\)? +(run +)?test\b",
+    r"|gradlew?|npm|pnpm|yarn|\w+-scripts)\)? +(run +)?test\b|\b(manage|django|django-admin)\b.* test\b|\bruntests\b",
     re.IGNORECASE,
 )
 _LINTS = re.compile(
     r"lint|\b(ruff|flake8|pyflakes|pycodestyle|black|isort|mypy|pyright|pre-commit|twine|prettier|biome|xo|standard"
-    r"|tsc|clippy|vet|(go|rust)?fmt|rubocop|shellcheck)\b|\b(cargo|poetry|\w+\.py) check\b",
+    r"|tsc|clippy|vet|(go|rust)?fmt|rubocop|shellcheck|pyrefly|basedpyright|prek|oxfmt|svelte-check|vulture"
+    r"|codespell|bandit|format[:-]check|makemigrations .*--check)\b|\b(cargo|poetry|ty|\w+\.py) check\b"
+    r"|type-?check|check[:-]types",
     re.IGNORECASE,
 )
 _UNFIT = re.compile(r"\b(docker|podman|sudo|tox|nox|audit|playwright|cypress|ptw|nodemon|(xdg-)?open)\b(?![.-])")

@@ -67,7 +67,9 @@ def _explain_lack(options: Options) -> Result:
     if options.needs_sandbox:
         reason = f"its tests need {' and '.join(options.needs_sandbox)}, and services need the sandbox"
         return Result(name=name, verdict="no_check", reason=reason, remedy="Run: postroom init --update --sandbox")
-    result = Result(name=name, verdict="no_check", reason="no tests were found" if name else "no check was found")
+    reason = "no tests were found" if name else "no check was found"
+    reason += ", except end-to-end tests, which are not tried" * options.has_browser_tests
+    result = Result(name=name, verdict="no_check", reason=reason)
     return replace(result, remedy=find_remedy(result))
 
 

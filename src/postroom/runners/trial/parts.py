@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from posixpath import dirname, join, splitext
 
 from postroom.runners.trial import candidates, damage
+from postroom.runners.trial.candidates import node
 from postroom.runners.trial.candidates.folder import Folder
 from postroom.runners.trial.ci.roles import examine
 
@@ -86,7 +87,9 @@ def _find_manifests(paths: Sequence[str], start: str, tested: Collection[Place])
 
 def _includes(root: Folder, outer: Place, inner: Place, tested: Collection[Place]) -> bool:
     """Return whether a project is tested together with the one around it, as in a workspace."""
-    if inner in tested or folder_of(root, inner[0]).first(*_LOCKS):
+    folder = folder_of(root, inner[0])
+    is_member = inner[1] == "node" and node.find_workspace(folder) is not folder
+    if inner in tested or (folder.first(*_LOCKS) and not is_member):
         return False
     has_only_settings = outer[1] == "python" and not folder_of(root, outer[0]).first(*_LOCKS)
     return outer in tested or (not has_only_settings and _has_tests(root, outer))

@@ -23,12 +23,16 @@ _SERVERS = {
     r"\b(vue-cli-service serve|webpack serve|webpack-dev-server)": 8080,
 }
 """With their usual ports."""
+_PAGE = re.compile(r"^(?!docs?/)(.*/)?templates/.*\.html$|\.(vue|svelte|[jt]sx)$")
 
 
 def prove(steps: TrialSteps, parts: Sequence[Part], recipe: Recipe) -> dict[str, Any] | None:
     """Return the settings of a new one that works. One that the user has written is only tried."""
     may_propose = steps.request.adds_report and steps.request.config.sandbox
-    for preview in [recipe.preview] if recipe.preview else _propose(steps.root, parts, recipe) * may_propose:
+    previews = [recipe.preview] if recipe.preview else _propose(steps.root, parts, recipe) * may_propose
+    if may_propose and not previews and any(map(_PAGE.search, steps.place.tracked)):
+        steps.notes.append("No development server was found. For screenshots on pull requests, set `preview`.")
+    for preview in previews:
         steps.progress.tell("part", "preview")
         if not (fault := _find_fault(steps, recipe, preview)):
             return None if recipe.preview else as_table(preview)

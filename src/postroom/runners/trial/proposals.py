@@ -22,6 +22,7 @@ _SIDELINE = re.compile(
     r"(?i)cover|integration|nightly|canary|minim|lowest|oldest|pypy|smoke|bench|docs|[_-](main|dev)\b"
 )
 """Such a job is hardly the project's main test."""
+_BROWSER_SETTINGS = re.compile(r"(playwright|cypress|wdio|nightwatch)\.conf")
 _EXAMPLES = (".env.test.example", ".env.example", ".env.sample", ".env.template", ".env.dist")
 
 
@@ -50,6 +51,7 @@ class Options:
     """Which versions to install."""
     packages: list[str] = field(default_factory=list)
     """The system packages that CI installs."""
+    has_browser_tests: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,6 +73,7 @@ class Proposer:
         tools = self._tools(found, tests[0].run if tests else None)
         guesses = [replace(each, tools=tools) for each in self._guesses(part)]
         found.tests = [Proposal(each) for each in self._with_compose(guesses)]
+        found.has_browser_tests = any(_BROWSER_SETTINGS.match(each.name) for each in self._folder(part).files)
         if uses_ci:
             self._add_ci(found, tests, guesses)
         return found
@@ -162,7 +165,7 @@ class Proposer:
         wanted = {
             tool: version
             if "${{" not in (version := in_ci.get(tool, "${{"))
-            else versions.named(folder_of(self.root, part.directory), tool)
+            else versions.named(self._folder(part), tool)
             for tool in TOOLS
             if tool == part.language or (is_whole and tool in in_ci)
         }
@@ -172,9 +175,12 @@ class Proposer:
         options.missing += [each for each in missing if each not in options.missing]
         return tools
 
+    def _folder(self, part: Part) -> Folder:
+        return folder_of(self.root, part.directory)
+
     def _guesses(self, part: Part) -> list[Check]:
         """Beside other parts, only a command that may test this one's language is worth the time."""
-        folder, is_alone = folder_of(self.root, part.directory), len(self.parts) == 1
+        folder, is_alone = self._folder(part), len(self.parts) == 1
         has_tests = any(is_test(str(each), Recipe([])) for each in folder.files)
         if not (is_alone or has_tests or part.language in ("compiled", "")):
             return []

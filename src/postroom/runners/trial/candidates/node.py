@@ -31,6 +31,7 @@ _IN_ALL_PACKAGES = {
 _PNPM_FOR_LOCK = {"5": "7", "6": "8", "9": "10"}
 _REFERENCE = r"(?<![\w/.-])[\w:*-]+(?![\w/.-])"
 _TEST_NAME = re.compile(r"(tests?|unit|spec|jest|mocha|vitest)([:_-].*)?")
+_BUN_TEST = re.compile(r"[._](test|spec)\.[cm]?[jt]sx?$")
 _WATCH_FLAG = re.compile(r" --watch(All)?(?![\w=-])")
 _ONCE = {
     r"\b(react-scripts|craco) test\b": "CI=true {}",
@@ -52,7 +53,7 @@ class Manager(NamedTuple):
 
 
 def find(folder: Folder) -> list[Commands]:
-    top = _find_workspace(folder)
+    top = find_workspace(folder)
     return [
         Commands(_install(folder, top, manager), check)
         for index, manager in enumerate(_find_managers(top))
@@ -62,7 +63,7 @@ def find(folder: Folder) -> list[Commands]:
 
 def find_installation(folder: Folder) -> tuple[str, Manager]:
     """Return the first choice of a setup, and its manager."""
-    top = _find_workspace(folder)
+    top = find_workspace(folder)
     manager = _find_managers(top)[0]
     return f"({_install(folder, top, manager)})", manager
 
@@ -76,13 +77,13 @@ def find_program(folder: Folder, name: str) -> str:
     """Return how to start a package manager: through npx, in the project's version, if it is not installed."""
     if folder.is_installed(name):
         return name
-    managers = _find_managers(_find_workspace(folder))
+    managers = _find_managers(find_workspace(folder))
     return next((each.program for each in managers if name in each.program), f"npx -y {name}")
 
 
-def _find_workspace(folder: Folder) -> Folder:
-    """Return where the packages are installed."""
-    for parent in [] if folder.first(*NODE_INSTALLS) else folder.parents:
+def find_workspace(folder: Folder) -> Folder:
+    """Return where the packages are installed. A member's own lock file is a leftover, which the manager ignores."""
+    for parent in folder.parents:
         name = str(folder.path.relative_to(parent.path))
         if any(fnmatchcase(name, os.path.normpath(each)) for each in _members(parent)):
             return parent
@@ -137,7 +138,7 @@ def _find_checks(folder: Folder, top: Folder, manager: Manager) -> list[str]:
     if _members(folder) and "test" not in names:
         everywhere = f"{manager.program} {_IN_ALL_PACKAGES[manager.kind]}"
         checks, build = [*checks, everywhere.format("test")], build or everywhere.format("build")
-    if not checks and manager.kind == "bun":
+    if not checks and manager.kind == "bun" and any(_BUN_TEST.search(each.name) for each in folder.files):
         checks = [f"{manager.program} test"]
     if top is not folder and "build" in table(top.json("package.json"), "scripts"):  # it may need its neighbours
         build = f"(cd {os.path.relpath(top.path, folder.path)} && {manager.run('build')})"

@@ -61,7 +61,8 @@ def _find_runs(folder: Folder, needs: list[Need]) -> list[str]:
         folder.first("pytest.ini", "conftest.py")
         or re.search(r"\bpytest\b", settings)
         or any(each.has_pytest for each in needs)
-        or re.search(r"(?m)^((async )?def test|import pytest|from pytest|class Test\w*:)", texts)
+        or re.search(r"(?m)^(import|from) pytest", texts)
+        or (re.search(r"(?m)^((async )?def test|class Test\w*:)", texts) and not folder.first("manage.py"))
     ):
         if files and all(each.stem in ("test", "tests") for each in files):  # pytest does not look for these
             return [shlex.join(["-m", "pytest", *map(str, files)])]

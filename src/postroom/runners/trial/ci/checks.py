@@ -31,6 +31,8 @@ _REWRITES = {
     r"^mv (?=\S*(example|sample|dist|template|test|ci)\S* \S+$)": "cp ",  # or a tracked file would be deleted
     r"^mkdir (?!-p)": "mkdir -p ",
     r"(pip3? install.*) --(system|user|break-system-packages)\b": r"\1",
+    r"^((\w+ run |python\S* -m )?flake8)(?!.*extend-exclude)": r"\1 --extend-exclude=.venv",  # CI has none in the tree
+    r"^biome ": "npx -y @biomejs/biome ",
 }
 
 
@@ -95,7 +97,8 @@ def _leads_to(other: Command, command: Command, is_whole: bool) -> bool:
     role, languages = other.purpose.role, other.purpose.languages
     if role in ("skip", "browser", "test", "lint"):
         return False
-    return is_whole or (role != "build" and (not languages or bool(languages & command.purpose.languages)))
+    own = command.purpose.languages  # unknown for a program that the project itself installs
+    return is_whole or (role != "build" and (not (languages and own) or bool(languages & own)))
 
 
 def _environment(commands: Sequence[Command]) -> dict[str, str]:

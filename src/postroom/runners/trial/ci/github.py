@@ -25,7 +25,9 @@ _DEPLOYS = re.compile(
     r"(?i)autofix|/.*(deploy|publish|release|pages|login|credentials|heroku|netlify|vercel|wrangler|ssh|auto-?commit)"
 )
 _REPORTS = re.compile(r"cov|test-?re(sult|port)|unit-test|junit|artifact|comment|summary|annotat|slack|discord", re.I)
-_NEEDLESS = re.compile(r"checkout|cache|harden-runner|filter|changed|poetry|pnpm|setup-(uv|bun|pdm|just|node|python)")
+_NEEDLESS = re.compile(
+    r"checkout|cache|harden-runner|filter|changed|poetry|pnpm|setup-(uv|bun|pdm|just|node|python|biome)"
+)
 _COMMANDS = {
     r"pre-commit/action|prek-action": "pip install pre-commit && pre-commit install-hooks && pre-commit run -a",
     r"ruff-action": "pip install ruff && ruff check",
@@ -127,6 +129,8 @@ class _Reader:
             job.services.append(_service_of_action(kind, given))
         elif given.get("push") == "true" or (_DEPLOYS.search(uses) and not _REPORTS.search(uses)):
             job.deploys = True
+        elif "checkout" in uses and given.get("path") and "${{" not in given.get("repository", "${{"):
+            job.omitted.append(f"the checkout of {given['repository']}")
         elif not (_NEEDLESS.search(uses) or _REPORTS.search(uses)):
             job.omitted.append(uses)
 

@@ -44,12 +44,9 @@ _INSTALLS = re.compile(
 )
 _BROWSER = re.compile(r"\b(playwright test|cypress run|wdio|nightwatch|testcafe)\b|(\b|_)e2e(\b|_)")
 _DATABASE = re.compile(rf"{_START}(psql|createdb|createuser|mysql|mariadb|redis-cli)\s|\b(migrate|alembic|db:\w+)\b")
+_TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna)\b.* test\b")
+"""What these run is not looked up, so the task's name decides."""
 _FILES = re.compile(r"(cp|mv|mkdir|touch|ln|chmod|echo|cat|printf)\s")
-_MORE_TESTS = re.compile(r"\b(manage|django|django-admin|turbo|nx|lerna)\b.* test\b|\bruntests\b")
-_MORE_LINTS = re.compile(
-    r"type-?check|check[:-]types|\b(pyrefly|basedpyright|ty check|prek|oxfmt|svelte-check|vulture|codespell|bandit"
-    r"|format[:-]check|makemigrations .*--check)\b"
-)
 
 
 class Purpose(NamedTuple):
@@ -81,11 +78,11 @@ def _role(command: str, text: str) -> Role:
         return "skip"
     if re.search(r"\b(tox|nox)\b.* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)", command):
         return "lint"
-    if scripts.runs_tests(_without_names(said)) or _MORE_TESTS.search(said):
+    if scripts.runs_tests(_without_names(said)) or _TASK_RUNNERS.search(said):
         return "test"
     if re.search(r"(?<![\w/-])build(?![\w/])", command) and not scripts.only_lints(command):
         return "build"
-    if any(map(scripts.only_lints, (_without_names(said), command))) or _MORE_LINTS.search(said):
+    if any(map(scripts.only_lints, (_without_names(said), command))):
         return "lint"
     return "database" if _DATABASE.search(said) else "install" if _INSTALLS.search(text) else "other"
 
