@@ -69,6 +69,13 @@ def test_a_check_of_the_users_gets_a_verdict_for_each_part(begin):
     assert runner["unchecked"] == ["*.js"]
 
 
+def test_tests_that_ci_starts_beside_the_code_are_not_tried(begin):
+    require("bubblewrap")
+    steps = "[{run: mkdir apart}, {run: shop-manage test, working-directory: apart}]"
+    said, runner = begin(PYTHON | {WORKFLOW: f"on: push\njobs: {{test: {{steps: {steps}}}}}"}, "--sandbox")
+    assert ("unittest" in runner["check"], "shop-manage" in said) == (True, False), said
+
+
 def test_outside_the_sandbox_no_command_of_ci_runs_unseen(begin, tmp_path):
     steps = f"[{{run: touch {tmp_path}/ran}}, {{run: python -m unittest}}]"
     files = PYTHON | {WORKFLOW: f"on: push\njobs: {{test: {{steps: {steps}}}}}"}

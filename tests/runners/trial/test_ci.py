@@ -214,6 +214,23 @@ def test_a_django_project_with_a_plain_mixin_is_tested_by_django(propose):
     assert propose(files | workflow("gulp coverage")).tests[""]["command"] == ".venv/bin/python manage.py test"
 
 
+def test_tests_that_ci_runs_in_a_container_get_the_database_and_variables_of_compose(propose):
+    files = {
+        "Makefile": "network:\n\tdocker network create shop\ntests:\n\tdocker compose run api pytest\n",
+        "compose.yml": "services: {db: {image: postgres}}",
+        ".env": "DATABASE_HOST=db\n",
+    }
+    checks = [check for check, _ in propose(SHOP | files | workflow("make network", "make tests")).options[""].tests]
+    assert {each.prepare for each in checks} == {""}
+    assert any(each.services and each.environment == {"DATABASE_HOST": "db"} for each in checks)
+
+
+def test_the_job_that_tests_all_workspaces_comes_before_that_for_one(propose):
+    jobs = {"all": {"steps": [{"run": "yarn test"}]}, "one": {"steps": [{"run": "yarn workspace cart test"}]}}
+    files = web(test="yarn workspaces foreach -A run test") | {WORKFLOW: json.dumps({"on": "push", "jobs": jobs})}
+    assert propose(files).tests[""]["command"] == "yarn test"
+
+
 def test_a_leftover_lock_file_makes_no_part_of_a_workspace_member(propose):
     root = {"package.json": json.dumps({"workspaces": ["packages/*"], "scripts": {"test": "jest"}}), "yarn.lock": ""}
     assert [*propose(root | under("packages/cart", web(test="jest"))).tests] == [""]

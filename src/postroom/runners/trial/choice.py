@@ -26,7 +26,8 @@ class Attempt(NamedTuple):
 
 def choose(steps: TrialSteps, options: Options, parts: Sequence[Part]) -> Attempt:
     """Return the best attempt, with a result for each of `parts`."""
-    name, proposals = options.part.name, options.tests
+    name = options.part.name
+    proposals = [each for each in options.tests if not options.part.sources or proof.is_about(each.check, options.part)]
     if not proposals:
         return Attempt(None, [_explain_lack(options)])
     if name:

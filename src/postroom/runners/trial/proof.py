@@ -60,7 +60,7 @@ def prove(steps: TrialSteps, recipe: Recipe, parts: Sequence[Part]) -> list[Resu
             steps.progress.tell("warning", f"the test report of `{each.name}` is not used: {problem}")
     results, rest = [], dict(failures)
     for part in parts:
-        own = [each for each in recipe.checks if _is_about(each, part)]
+        own = [each for each in recipe.checks if is_about(each, part)]
         if failed_names := [each.name for each in own if each.name in failures]:
             results.append(describe_failure(part.name, failures[failed_names[0]]))
             rest.pop(failed_names[0], None)
@@ -106,7 +106,7 @@ def describe_failure(name: str, result: CheckResult) -> Result:
     )
 
 
-def _is_about(check: Check, part: Part) -> bool:
+def is_about(check: Check, part: Part) -> bool:
     return is_within(part.directory, check.directory) or any(covers(check, each) for each in part.sources)
 
 

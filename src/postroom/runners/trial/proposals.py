@@ -202,5 +202,6 @@ class Proposer:
             return guesses
         folder = folder_of(self.root, guesses[0].directory)
         copy = f"test -e .env || cp {example} .env" if (example := folder.first(*_EXAMPLES)) else ""
-        served = [replace(each, services=services.distinct(found.values()), prepare=copy) for each in guesses]
+        needs, variables = services.distinct(found.values()), services.read_variables(folder, ".env")
+        served = [replace(each, services=needs, prepare=copy, environment=variables) for each in guesses]
         return [guesses[0], *served[:2], *guesses[1:]]

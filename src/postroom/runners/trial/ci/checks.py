@@ -95,7 +95,7 @@ def _divide(run: Run, command: Command, is_whole: bool) -> tuple[list[Command], 
 
 def _leads_to(other: Command, command: Command, is_whole: bool) -> bool:
     role, languages = other.purpose.role, other.purpose.languages
-    if role in ("skip", "browser", "test", "lint"):
+    if role in ("skip", "browser", "test", "lint") or re.search(r"(?m)^\W*docker\b", other.purpose.text):
         return False
     own = command.purpose.languages  # unknown for a program that the project itself installs
     return is_whole or (role != "build" and (not (languages and own) or bool(languages & own)))

@@ -44,7 +44,7 @@ _INSTALLS = re.compile(
 )
 _BROWSER = re.compile(r"\b(playwright test|cypress run|wdio|nightwatch|testcafe)\b|(\b|_)e2e(\b|_)")
 _DATABASE = re.compile(rf"{_START}(psql|createdb|createuser|mysql|mariadb|redis-cli)\s|\b(migrate|alembic|db:\w+)\b")
-_TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna)\b.* test\b")
+_TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna|workspaces|pnpm (-r|--recursive))\b.* test\b")
 """What these run is not looked up, so the task's name decides."""
 _FILES = re.compile(r"(cp|mv|mkdir|touch|ln|chmod|echo|cat|printf)\s")
 

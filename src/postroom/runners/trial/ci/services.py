@@ -64,8 +64,8 @@ def from_compose(root: Folder, directory: str, files: Iterable[str] = ()) -> dic
         folders.append(dirname(folders[-1].rstrip("/")))
     usual = root.first(*(join(folder, name) for folder in folders for name in _COMPOSE_FILES))
     names = [join(directory, each) for each in files] or [usual, re.sub(r"(?=\.ya?ml$)", ".override", usual)]
-    dotenv = root.text(root.first(*(join(dirname(names[0]), each) for each in (".env", ".env.example", ".env.sample"))))
-    values = {name: value.strip("\"' ") for name, value in re.findall(r"(?m)^(\w+)=(.*)", dotenv)}
+    dotenv = root.first(*(join(dirname(names[0]), each) for each in (".env", ".env.example", ".env.sample")))
+    values = read_variables(root, dotenv)
     containers: dict[str, dict[str, Any]] = {}
     for file in names:
         with suppress(Unusable):
@@ -82,6 +82,11 @@ def from_compose(root: Folder, directory: str, files: Iterable[str] = ()) -> dic
         return from_container(expand(documents.text(container.get("image")), values), environment, ports, name)
 
     return {name: service for name, each in containers.items() if (service := read(name, each))}
+
+
+def read_variables(folder: Folder, file: str) -> dict[str, str]:
+    """Read a file such as `.env`."""
+    return {name: value.strip("\"' ") for name, value in re.findall(r"(?m)^(\w+)=(.*)", folder.text(file))}
 
 
 def without_host(service: Service) -> Service:
