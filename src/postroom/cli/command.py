@@ -70,6 +70,8 @@ class Group(click.Group):
     """A group that also knows its commands by other names, and names the nearest one for a typing error."""
 
     command_class = Command
+    nested: tuple[str, ...] = ()
+    """Commands of its subgroups that people look for here."""
 
     def get_command(self, context: click.Context, name: str) -> click.Command | None:
         return self.find(name) or self.find(ALIASES.get(name, name))
@@ -98,7 +100,8 @@ class Group(click.Group):
         if not words[0].startswith("-") and self.get_command(context, words[0]) is None:
             from difflib import get_close_matches
 
-            [near] = get_close_matches(words[0], self.list_commands(context), 1) or ["--help"]
+            known = {each.split()[-1]: each for each in (*self.nested, *self.list_commands(context))}
+            [near] = [known[each] for each in get_close_matches(words[0], known, 1)] or ["--help"]
             path = context.command_path
             raise UnknownCommand(f"there is no command {path} {words[0]}", hint=f"{path} {near}")
         return super().resolve_command(context, words)
