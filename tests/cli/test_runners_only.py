@@ -78,11 +78,17 @@ def test_missing_tools_and_services_are_named_and_not_installed(tmp_path):
         environment = {{ PATH = "{tmp_path}" }}
         checks = [
             {{ command = "a", services = ["redis"], tools = {{ python = "3.99", node = "999" }} }},
-            {{ command = "b", tools = {{ python = "{own}" }} }},
+            {{ command = "b {{reprot}}", tools = {{ python = "{own}" }} }},
         ]""")
     with serve(tmp_path):
         screens = run(tmp_path, "status"), run(tmp_path, "doctor")
-    expected = ("need the sandbox", "sudo apt install redis-server", "needs Python 3.99", "nvm install 999")
+    expected = (
+        "need the sandbox",
+        "sudo apt install redis-server",
+        "needs Python 3.99",
+        "nvm install 999",
+        "{report}?",
+    )
     for said in screens:
-        assert [each in said for each in (*expected, f"Python {own},")] == [True] * 4 + [False], said
+        assert [each in said for each in (*expected, f"Python {own},")] == [True] * 5 + [False], said
     assert ("✗ checks    shop needs Node" in screens[1], (tmp_path / "installed").exists()) == (True, False)

@@ -139,3 +139,11 @@ def test_a_runner_with_a_check_of_its_own_takes_none_of_the_repositorys():
     combined, warnings = combine({"check": "mine"}, project)
     assert (combined, len(warnings)) == (Project(setup="s", check="mine"), 2)
     assert Recipe.of(combine({"setup": "mine"}, project)[0]).summary == "theirs"
+
+
+def test_a_mistyped_placeholder_gets_a_warning_and_shell_text_none():
+    def warn(command):
+        return [each.split()[0] for each in combine({"check": command}, Project())[1]]
+
+    assert warn("t --xml={reprot} {Report} {file}") == ["{reprot}", "{Report}", "{file}"]
+    assert warn("t {report} ${REPORT} ${file} {a,b} {port}; find -exec x {} ; awk '{print}' HEAD^{tree}") == []

@@ -3,12 +3,15 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
+from difflib import get_close_matches
 from typing import Any, get_origin
 
 from postroom.core.repository import check_directory
 
 REPORT, FILES = (re.compile(rf"(?<!\$)\{{{name}\}}") for name in ("report", "files"))
 """The placeholders in commands. After a dollar sign, they are the shell's variables."""
+_BRACED = re.compile(r"(?<![$%@^{])\{ *(\w{4,7}) *\}")
+"""Braces after these characters belong to the shell, curl, git or a template."""
 MAX_CHECKS = 50
 MAX_SERVICES = 10
 SERVICE_PORTS = {"postgresql": 5432, "redis": 6379, "mysql": 3306}
@@ -166,6 +169,19 @@ def check_command(command: str) -> str:
     if FILES.search(command):
         raise ValueError("{files} is a placeholder of only; a check runs all tests")
     return command
+
+
+def find_typos(check: Check) -> list[str]:
+    """Return a warning for each near miss of a placeholder. Other braces are the shell's or a program's own."""
+    found = []
+    for braced in _BRACED.finditer(f"{check.command}\n{check.only}"):
+        names = [each for each in ("report", "files") if abs(len(each) - len(braced[1])) <= 1]
+        for name in get_close_matches(braced[1].lower(), names, 1, 0.8):
+            if braced[0] != f"{{{name}}}":
+                found.append(
+                    f"{braced[0]} in a check is no placeholder, and is passed as it is. Did you mean {{{name}}}?"
+                )
+    return found
 
 
 def _is_text(value: object) -> bool:

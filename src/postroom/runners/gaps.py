@@ -35,7 +35,9 @@ def find_gaps(runner: Runner, data: Path) -> list[Gap]:
         return [Gap(f"{runner.name} cannot read {error}", fix, stops_runs=True)]
     except OSError:  # a missing repository or base is a fault of its own
         return []
-    return [*_find_unmet(runner, Recipe.of(project)), *_find_unchecked(runner, project, data)]
+    recipe, fix = Recipe.of(project), f"postroom runner try {runner.name}  # once that is corrected"
+    typos = [Gap(f"{runner.name}: {each}", fix) for each in recipe.typos]
+    return [*_find_unmet(runner, recipe), *typos, *_find_unchecked(runner, project, data)]
 
 
 def _find_unmet(runner: Runner, recipe: Recipe) -> Iterator[Gap]:

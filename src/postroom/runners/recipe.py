@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from typing import Any, Self
 
-from postroom.core.checks import Check, Preview, Service, port_of
+from postroom.core.checks import Check, Preview, Service, find_typos, port_of
 from postroom.runners.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
 from postroom.runners.testing.commands import without_report
 from postroom.runners.workspaces.git import Git
@@ -84,6 +84,10 @@ class Recipe:
         """The commands, as a person would type them."""
         return "; ".join(without_report(each.command) for each in self.checks)
 
+    @property
+    def typos(self) -> list[str]:
+        return list(dict.fromkeys(typo for each in self.entries for typo in find_typos(each)))
+
     def describe(self, *, is_clean: bool) -> list[str]:
         """Return the sentences that tell an agent where it is, and what has to pass."""
         commands = [
@@ -154,11 +158,11 @@ def is_checked(recipe: Recipe, path: str) -> bool:
 
 
 def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:
-    """Return a repository's settings with those `written` in the runner over them, and warnings about conflicts."""
+    """Return a repository's settings with those `written` in the runner over them, and warnings about mistakes."""
     own = Project.of(written)
     names = written.keys() | (_THE_CHECK if written.keys() & {"check", "checks"} else set())
     combined = replace(project, **{name: getattr(own, name) for name in names})
-    return combined, [
+    return combined, Recipe.of(combined).typos + [
         f"The runner's `{name}` is used instead of the one in {FILE}."
         if name in written
         else f"`{name}` in {FILE} is not used, since the runner names its own check."
