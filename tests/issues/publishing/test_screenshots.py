@@ -49,7 +49,7 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):  # noqa:
     await shop.work("echo blue > color; touch new" + complete("/", "/about", "/new", "/broken"))
     [pull] = hosted.pulls()
     assert (await colors(hosted, pull))[:2] == [RED, BLUE]
-    assert re.findall(r"(?m)^`/.*|^- ▫️.*", pull.body) == [
+    assert re.findall(r"(?m)^Screenshot.*|^- ▫️.*", pull.body) == [
         "- ▫️ No screenshot of `/broken` with this change: `it answers HTTP 500`",
         "Screenshots of `/` on `main`, and with this change:",
         "Screenshots of `/about`, which looks exactly as on `main`:",
