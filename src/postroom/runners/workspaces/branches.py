@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.heads import Heads
-from postroom.runners.workspaces.push import subject_branch
+from postroom.runners.workspaces.saving import subject_branch
 
 
 class Branches(NamedTuple):

@@ -15,7 +15,7 @@ from postroom.runners.workspaces.commits import Rewrite
 from postroom.runners.workspaces.git import GitError, Repository
 from postroom.runners.workspaces.heads import Heads, Rewritten
 from postroom.runners.workspaces.leaks import Leak, Search
-from postroom.runners.workspaces.saving import CONTINUATION
+from postroom.runners.workspaces.saving import subject_branch
 
 TIMEOUT_S = 300
 SQUASHED = "An intermediate commit had a secret. It was left out of the history before the push."
@@ -54,10 +54,6 @@ class Leaked(Exception):
 def remote_branch(run: Run) -> str:
     """Return the subject's branch, also if the run had to save under another name."""
     return subject_branch(run.branch or "")
-
-
-def subject_branch(name: str) -> str:
-    return re.sub(f"({CONTINUATION})+$", "", name)
 
 
 class Push:

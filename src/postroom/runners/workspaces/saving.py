@@ -1,6 +1,7 @@
 """Bring everything that an agent left in its clone onto branches of the user's repository."""
 
 import json
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -22,6 +23,11 @@ from postroom.runners.workspaces.submodules import source_of
 CONTINUATION = "-next"
 """Suffix of the branch that takes the work while a person has checked out or changed the run's branch."""
 _UNFINISHED = {"rebase-merge": "rebase", "rebase-apply": "rebase or `git am`", "sequencer": "cherry-pick or revert"}
+
+
+def subject_branch(name: str) -> str:
+    """Return the branch that a continuation stands in for."""
+    return re.sub(f"({CONTINUATION})+$", "", name)
 
 
 class Saved(NamedTuple):
