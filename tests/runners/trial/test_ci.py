@@ -209,8 +209,9 @@ def test_a_program_that_the_project_installs_gets_its_setup_and_a_second_checkou
     assert "the checkout of acme/samples" in found.notes
 
 
-def test_a_django_project_with_a_plain_mixin_is_tested_by_django(propose):
-    files = {"requirements.txt": "django", "manage.py": "", "api/tests.py": "class TestBase:\n    pass\n"}
+@pytest.mark.parametrize("needs", ["django", "django\npytest"])
+def test_a_django_project_without_pytest_django_is_tested_by_django(propose, needs):
+    files = {"requirements.txt": needs, "manage.py": "import django", "api/tests.py": "class TestBase:\n    pass\n"}
     assert propose(files | workflow("gulp coverage")).tests[""]["command"] == ".venv/bin/python manage.py test"
 
 

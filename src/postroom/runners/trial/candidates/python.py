@@ -57,18 +57,19 @@ def _find_runs(folder: Folder, needs: list[Need]) -> list[str]:
     settings = "\n".join(map(folder.text, ("pyproject.toml", "setup.cfg", "tox.ini")))
     if not (folder.first(*MANIFESTS) or home or any(len(each.parts) == 1 for each in files)):
         return []
+    packages = " ".join(name for each in needs for name in each.packages)
+    knows_django = folder.first("pytest.ini", "conftest.py") or re.search(r"pytest.django", settings + packages)
+    if files and folder.first("manage.py") and not knows_django:  # pytest would lack its settings
+        return ["manage.py test"]
     if (
         folder.first("pytest.ini", "conftest.py")
         or re.search(r"\bpytest\b", settings)
         or any(each.has_pytest for each in needs)
-        or re.search(r"(?m)^(import|from) pytest", texts)
-        or (re.search(r"(?m)^((async )?def test|class Test\w*:)", texts) and not folder.first("manage.py"))
+        or re.search(r"(?m)^((async )?def test|import pytest|from pytest|class Test\w*:)", texts)
     ):
         if files and all(each.stem in ("test", "tests") for each in files):  # pytest does not look for these
             return [shlex.join(["-m", "pytest", *map(str, files)])]
         return ["-m pytest", *([f"-m pytest {home}"] if home and "testpaths" not in settings else [])]
-    if files and folder.first("manage.py"):
-        return ["manage.py test"]
     return [_discover(folder, files[0])] if "unittest" in texts or "TestCase" in texts else []
 
 
