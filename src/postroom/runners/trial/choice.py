@@ -79,7 +79,8 @@ def _explain_change(first: Attempt, chosen: Attempt, options: Options) -> list[s
     assert first.check
     assert chosen.check
     result = first.best
-    cause = f"{as_sentence(result.reason)[:-1]}: {as_sentence(find_error(result.output))}"
+    error = f": {as_sentence(find_error(result.output))}" if result.step else "."
+    cause = as_sentence(result.reason)[:-1] + error
     if result.verdict == "no_setup" and chosen.check.setup != first.check.setup:
         instead = f"Instead, `{chosen.check.setup}` is used, which may install other versions."
         return [f"{cause} {instead} {name_lack(result, options.packages)}".strip()]
