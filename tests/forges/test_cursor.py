@@ -5,8 +5,7 @@ from contextlib import suppress
 
 import pytest
 
-from postroom.forges import errors
-from postroom.forges import forge as forge_module
+from postroom.forges import errors, tracker
 from standins.forges.web import Reply
 
 
@@ -20,7 +19,7 @@ def hosted(request):
 async def test_each_comment_is_reported_once_despite_errors_pauses_and_concurrent_writes(
     hosted, forge, seed, monkeypatch
 ):
-    monkeypatch.setattr(forge_module, "BATCH", 2)
+    monkeypatch.setattr(tracker, "BATCH", 2)
     chance, written, reported = random.Random(seed), [], []
     refs = [hosted.open_issue() for _ in range(5)]
     changes = await forge.changes(None)

@@ -1,1 +1,1 @@
-"""Clients for GitHub, GitLab and Gitea/Forgejo behind one interface, `forge.Forge`. Start at `connect.py`."""
+"""Clients for GitHub, GitLab and Gitea/Forgejo as a `Tracker` and a `CodeHost`. Start at `connect.py`."""

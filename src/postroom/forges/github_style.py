@@ -5,7 +5,7 @@ from typing import Any
 from urllib.parse import quote
 
 from postroom.forges.forge import Forge, login
-from postroom.forges.model import Check, CheckState, Comment, Issue, PullRequest, Ref, Repository
+from postroom.forges.model import Check, CheckState, Comment, CommentId, Issue, PullRequest, Ref, Repository
 
 _STATES = {
     "pending": CheckState.PENDING,
@@ -64,7 +64,7 @@ class GitHubStyle(Forge):
     def _comments_path(self, ref: Ref) -> str:
         return f"issues/{ref.number}/comments"
 
-    def _comment_path(self, ref: Ref, comment_id: int) -> str:
+    def _comment_path(self, ref: Ref, comment_id: CommentId) -> str:
         return f"issues/comments/{comment_id}"
 
     def _repository(self, raw: Any) -> Repository:

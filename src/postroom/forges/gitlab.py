@@ -12,7 +12,7 @@ from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_ci import GitLabCi
 from postroom.forges.gitlab_notes import note_activities, read_note, with_parents
-from postroom.forges.model import Action, Activity, Comment, Issue, Location, PullRequest, Ref, Repository
+from postroom.forges.model import Action, Activity, Comment, CommentId, Issue, Location, PullRequest, Ref, Repository
 
 DEVELOPER = 30
 TOUCH_INTERVAL = timedelta(minutes=1)
@@ -150,7 +150,7 @@ class GitLab(Forge):
     def _comments_path(self, ref: Ref) -> str:
         return f"{_path(ref)}/notes"
 
-    def _comment_path(self, ref: Ref, comment_id: int) -> str:
+    def _comment_path(self, ref: Ref, comment_id: CommentId) -> str:
         return f"{_path(ref)}/notes/{comment_id}"
 
     async def _react(self, ref: Ref, action: Action, key: int) -> None:

@@ -8,6 +8,8 @@ from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict
 from postroom.core.text import clean
 
 ForgeKind = Literal["github", "gitlab", "gitea"]
+CommentId = int | str
+"""A number on a forge. Other trackers use UUIDs."""
 Text = Annotated[str, BeforeValidator(lambda value: "" if value is None else clean(value))]
 
 
@@ -112,7 +114,7 @@ class PullRequest(Record):
 
 
 class Comment(Record):
-    id: int
+    id: CommentId
     author: Text
     body: Text
     url: Text
@@ -177,7 +179,7 @@ class Activity(Record):
     text: Text = ""
     url: Text = ""
     """The link to a comment or review."""
-    comment_id: int | None = None
+    comment_id: CommentId | None = None
     verdict: Verdict | None = None
     line_comments: tuple[LineComment, ...] = ()
 

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from dataclasses import dataclass
 
-from postroom.forges.forge import Forge
+from postroom.forges.code_host import CodeHost
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FOLLOW_UPS, Record, Work
 from postroom.issues.publishing.origin import Origin
@@ -37,7 +37,7 @@ class Admission:
         await ledger.wait(origin.subject, todo.id, reason)
         return reason
 
-    async def find_rival(self, forge: Forge, record: Record, todo: Todo) -> str:
+    async def find_rival(self, host: CodeHost, record: Record, todo: Todo) -> str:
         """A label that is set again after Postroom has said so overrules the other pull request."""
         ledger, issue = Ledger(self.todos.db), record.forge.issue
         if not (record.source.yield_to_pull_requests and issue) or issue.ref.pull or record.forge.pull_state == "open":
@@ -46,13 +46,13 @@ class Admission:
         labels = [each.decided_at for each in record.requests.values() if each.kind == "label" and each.todo_id]
         if todo.kind in FOLLOW_UPS or (entry and entry.yielded_at and max(labels, default=0) > entry.yielded_at):
             return ""
-        if not (rivals := await forge.closing_pulls(issue.ref)):
+        if not (rivals := await host.closing_pulls(issue.ref)):
             return ""
         reason = f"{rivals[0]}, which would close this issue. To start anyway, remove the label and set it again"
         await ledger.wait(record.origin.subject, todo.id, reason, yields=True)
         return reason
 
-    async def admit(self, forge: Forge, record: Record, work: Work) -> str:
+    async def admit(self, host: CodeHost, record: Record, work: Work) -> str:
         """Return the name of the subject's branch, or "" for the runner's own. It never changes."""
         ledger, origin = Ledger(self.todos.db), record.origin
         if (entry := await ledger.get(origin.subject)) and entry.waiting_id:
@@ -63,7 +63,7 @@ class Admission:
         name = ""
         if record.source.branch and origin.item and origin.name == origin.thread and not record.pull:
             name = name_branch(record.source.branch, origin.item, prose(work.facts, "title") or work.todo.title)
-            name = "" if await (forge.fork or forge).branch_head(name) else name  # it is somebody else's
+            name = "" if await (host.fork or host).branch_head(name) else name  # it is somebody else's
         return await ledger.name_branch(origin.subject, name)
 
 

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from postroom.core.db import Database, Transaction
+from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import Missing, Moved
 from postroom.forges.forge import Forge
 from postroom.forges.model import Action, Activity, CheckState, PullRequest, Quoted, Ref
@@ -40,28 +41,28 @@ async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks:
         try:
             issue, history = await forge.thread(origin.ref)
         except (Missing, Moved):
-            await forge.repository()  # raises if it is the repository that has become invisible
+            await forge.require_visible()
         else:
             view = replace(view, issue=issue, history=history)
     return view
 
 
-async def read_pull(forge: Forge, own: OwnPull) -> PullRequest | None:
+async def read_pull(host: CodeHost, own: OwnPull) -> PullRequest | None:
     try:
-        return await forge.pull_request(own.number)
+        return await host.pull_request(own.number)
     except Missing:
-        await forge.repository()
+        await host.repository()
         return None
 
 
-async def with_checks(view: View, forge: Forge, source: Source) -> View:
+async def with_checks(view: View, host: CodeHost, source: Source) -> View:
     """Add the results of an open pull request's head and, if any has failed, those of its base."""
     if not (view.pull and view.pull.open):
         return view
-    found = await forge.check_results(view.head, pull=view.pull.number)
+    found = await host.check_results(view.head, pull=view.pull.number)
     red_on_base = set()
-    if (red := decide.red_checks(source, found.checks)) and (base := await forge.branch_head(view.pull.base)):
-        on_base = (await forge.check_results(base)).checks
+    if (red := decide.red_checks(source, found.checks)) and (base := await host.branch_head(view.pull.base)):
+        on_base = (await host.check_results(base)).checks
         red_on_base = {each.name for each in on_base if each.state == CheckState.FAILED} & {each.name for each in red}
     return replace(view, checks=Checks(results=found.checks, refused=found.refused, red_on_base=sorted(red_on_base)))
 
@@ -191,11 +192,11 @@ async def visible(poll: Poll, activity: Activity) -> Activity:
     return await asyncio.to_thread(clean)
 
 
-async def _current_pull(forge: Forge, pulls: Sequence[OwnPull]) -> OwnPull | None:
+async def _current_pull(host: CodeHost, pulls: Sequence[OwnPull]) -> OwnPull | None:
     """Return the subject's open pull request, which may be an older one that was reopened, or else its latest."""
     if found := [each for each in pulls if each.state == "open"]:
         return found[-1]
     for each in pulls[:-1]:
-        if each.state == "closed" and (pull := await read_pull(forge, each)) and pull.open:
+        if each.state == "closed" and (pull := await read_pull(host, each)) and pull.open:
             return each
     return pulls[-1] if pulls else None

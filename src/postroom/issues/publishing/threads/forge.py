@@ -2,8 +2,8 @@
 
 from typing import ClassVar
 
-from postroom.forges.forge import Forge
 from postroom.forges.model import Ref
+from postroom.forges.tracker import Tracker
 from postroom.issues.publishing.threads.base import Reply
 from postroom.issues.publishing.wording import markdown
 
@@ -11,15 +11,15 @@ from postroom.issues.publishing.wording import markdown
 class ForgeThread:
     finds_by_marker: ClassVar[bool] = True
 
-    def __init__(self, forge: Forge, ref: Ref) -> None:
-        self._forge, self._ref = forge, ref
+    def __init__(self, tracker: Tracker, ref: Ref) -> None:
+        self._tracker, self._ref = tracker, ref
 
     async def find(self, reply: Reply) -> str | None:
-        comment = await self._forge.find_comment(self._ref, reply.marker)
+        comment = await self._tracker.find_comment(self._ref, reply.marker)
         return str(comment.id) if comment else None
 
     async def post(self, reply: Reply) -> str:
-        return str((await self._forge.create_comment(self._ref, markdown(reply.message), marker=reply.marker)).id)
+        return str((await self._tracker.create_comment(self._ref, markdown(reply.message), marker=reply.marker)).id)
 
     async def edit(self, id: str, reply: Reply) -> None:
-        await self._forge.edit_comment(self._ref, int(id), markdown(reply.message), marker=reply.marker)
+        await self._tracker.edit_comment(self._ref, id, markdown(reply.message), marker=reply.marker)
