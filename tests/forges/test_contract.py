@@ -302,3 +302,12 @@ async def test_git_pushes_with_the_token_and_failures_are_classified(hosted, tmp
     assert await push(hosted.tokens["bot"], "HEAD~:refs/heads/work") is errors.Rejected
     hosted.protect("main")
     assert await push(hosted.tokens["bot"], "HEAD:main") is errors.Rejected
+
+
+async def test_a_description_is_replaced_with_or_without_the_title(hosted, forge):
+    hosted.commit("work", {"cart": "new"})
+    number = hosted.open_pull("work", "Old", by="bot").number
+    await forge.describe_pull_request(number, "First")
+    assert [(each.title, each.body) for each in hosted.pulls()] == [("Old", "First")]
+    await forge.describe_pull_request(number, "Second", title="New")
+    assert [(each.title, each.body) for each in hosted.pulls()] == [("New", "Second")]

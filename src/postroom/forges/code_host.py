@@ -67,8 +67,8 @@ class CodeHost(ABC):
         """Change the base branch of a pull request. Idempotent."""
 
     @abstractmethod
-    async def describe_pull_request(self, number: int, body: str) -> None:
-        """Replace the description."""
+    async def describe_pull_request(self, number: int, body: str, *, title: str | None = None) -> None:
+        """Replace the description, and the title if one is given. Its prefix marks a draft on GitLab and Gitea."""
 
     @abstractmethod
     async def request_review(self, number: int, account: str) -> None:

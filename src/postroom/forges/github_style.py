@@ -28,8 +28,8 @@ class GitHubStyle(Forge):
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PATCH", f"pulls/{number}", dict, {"base": base})
 
-    async def describe_pull_request(self, number: int, body: str) -> None:
-        await self._http.write("PATCH", f"pulls/{number}", dict, {"body": body})
+    async def describe_pull_request(self, number: int, body: str, *, title: str | None = None) -> None:
+        await self._http.write("PATCH", f"pulls/{number}", dict, {"body": body} | ({"title": title} if title else {}))
 
     async def request_review(self, number: int, account: str) -> None:
         await self._http.request("POST", f"pulls/{number}/requested_reviewers", body={"reviewers": [account]})

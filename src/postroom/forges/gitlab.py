@@ -112,8 +112,9 @@ class GitLab(Forge):
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PUT", f"merge_requests/{number}", dict, {"target_branch": base})
 
-    async def describe_pull_request(self, number: int, body: str) -> None:
-        await self._http.write("PUT", f"merge_requests/{number}", dict, {"description": body})
+    async def describe_pull_request(self, number: int, body: str, *, title: str | None = None) -> None:
+        content = {"description": body} | ({"title": title} if title else {})
+        await self._http.write("PUT", f"merge_requests/{number}", dict, content)
 
     async def request_review(self, number: int, account: str) -> None:
         """The list replaces the reviewers, so any that there are stay as they are."""

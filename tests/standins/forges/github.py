@@ -247,6 +247,7 @@ class GitHubServer(StandIn):
         if "base" in call.body:
             self.change_base(call, item, call.body["base"])
         call.repository.edit(item.ref, by=call.account, body=call.body.get("body", item.body))
+        call.repository.edit(item.ref, by=call.account, title=call.body.get("title", item.title))
         return Reply(200, show_pull(call, item))
 
     @route("POST", "pulls/{pull_number}/requested_reviewers")

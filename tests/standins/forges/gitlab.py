@@ -156,6 +156,7 @@ class GitLabServer(StandIn):
         for id in call.body.get("reviewer_ids", ()):
             call.repository.request_review(item.ref, USERS[id - 1], by=call.account)
         call.repository.edit(item.ref, by=call.account, body=call.body.get("description", item.body))
+        call.repository.edit(item.ref, by=call.account, title=call.body.get("title", item.title))
         return Reply(200, show_item(call, item))
 
     @route("GET", "issues/{iid}/closed_by")
