@@ -249,7 +249,8 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
     else:
         if file.exists():
             yield Finding("settings", True, f"{file} is valid")
-        if deaf := ", ".join(name for name, source in sources.items() if source.publish and not source.respond_to):
+        hosts = [each for each in sources.values() if each.is_forge and each.publish]
+        if deaf := ", ".join(each.name for each in hosts if not each.respond_to):
             yield Finding(
                 "settings", True, f'optional for {deaf}: respond_to = "comments" lets the agent hear comments on issues'
             )

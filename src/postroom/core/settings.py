@@ -167,6 +167,8 @@ class Runner(Table):
     """Git repository in which each subject gets its own branch."""
     serves: list[str] = []
     """Repositories whose todos the runner takes, as `owner/name` or `*`. By default, those of its git remotes."""
+    publish_to: str = ""
+    """The source on whose forge the work gets a pull request, also if no issue there has asked for it."""
     base: Annotated[str, Field(pattern="^[^-]")] = "HEAD"
     """Revision that each branch starts from."""
     fetch: bool = True
@@ -415,7 +417,7 @@ def check(
         for wrong in error.errors():
             path = wrong["loc"]
             key = ".".join(part for part in path if isinstance(part, str))
-            place = (origin or {}).get(str(path[0])) or f"{file}:{_line(text, path)}: {key}"
+            place = ((origin or {}).get(str(path[0])) or f"{file}:{_line(text, path)}: {key}") if path else file
             mistakes.append(f"{place}: {_explain(wrong, key, model)}")
         raise ValueError("\n".join(mistakes)) from None
 

@@ -1,5 +1,6 @@
 """Keep an issue from starting while its pull request would only waste a reviewer's time, and name its branch."""
 
+import hashlib
 import re
 import unicodedata
 from dataclasses import dataclass
@@ -61,8 +62,10 @@ class Admission:
         if entry and entry.branch is not None:
             return entry.branch
         name = ""
-        if record.source.branch and origin.item and origin.name == origin.thread and not record.pull:
-            name = name_branch(record.source.branch, origin.item, prose(work.facts, "title") or work.todo.title)
+        is_plain = origin.name == origin.thread if origin.item else work.todo.source != origin.source
+        if record.source.branch and is_plain and not record.pull:
+            number = origin.item or "x" + hashlib.sha256(origin.subject.encode()).hexdigest()[:6]  # no issue's number
+            name = name_branch(record.source.branch, number, prose(work.facts, "title") or work.todo.title)
             name = "" if await (host.fork or host).branch_head(name) else name  # it is somebody else's
         return await ledger.name_branch(origin.subject, name)
 

@@ -49,7 +49,9 @@ def pull_withdrawal(record: Record, work: Work) -> str:
     else:
         ended_at = record.pull and record.pull.closed_at
         is_about_pull = work.todo.kind in FOLLOW_UPS and "branch" in work.facts
-        starts_over = bool(ended_at and work.todo.created_at >= ended_at and not is_about_pull)
+        is_own_task = work.todo.source != record.source.name and work.todo.kind not in FOLLOW_UPS  # as a schedule's
+        began_at = (work.todo.claimed_at if work.is_started else record.now) if is_own_task else work.todo.created_at
+        starts_over = bool(ended_at and (began_at or 0) >= ended_at and not is_about_pull)
     return "" if starts_over else _ending(record)
 
 

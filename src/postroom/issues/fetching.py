@@ -52,6 +52,15 @@ def remote_of(runner: Runner, source: Source, origin: Origin) -> str | None:
     return found.remote if found else checkout.default_remote()
 
 
+def repository_of(runner: Runner, source: Source) -> str:
+    """Return the repository on a source's forge that a runner works for, or "". Blocks."""
+    remotes = Checkout(runner.repository).hosted_remotes()
+    found = [each for each in _on_forge(remotes, runner, source) if not has_name([source.fork], each.repository)]
+    base = Checkout(runner.repository).remote_with(runner.base) if found[1:] else None
+    found.sort(key=lambda each: (not has_name(source.repositories, each.repository), each.remote != base))
+    return found[0].repository if found else ""
+
+
 def _read_remotes(runner: Runner) -> tuple[dict[Remote, str], set[str | None]]:
     """Return the remotes, and the names of those that a run fetches from by itself: the first, and the base's."""
     checkout = Checkout(runner.repository)
@@ -63,7 +72,7 @@ def _read_remotes(runner: Runner) -> tuple[dict[Remote, str], set[str | None]]:
 def _on_forge(remotes: Mapping[Remote, str], runner: Runner, source: Source) -> list[_Found]:
     """Any SSH host may be an alias of the forge, if the settings connect its repository with the runner."""
     address, found = urlsplit(source.base_url), []
-    known = [*runner.serves, source.fork] if source.queue in runner.queues else []
+    known = [*runner.serves, source.fork] if source.queue in runner.queues or source.name == runner.publish_to else []
     for remote, url in remotes.items():
         name = remote.repository.removeprefix(f"{address.path.strip('/')}/")
         if remote.host == address.hostname or (has_name(known, name) and not re.match("https?:", url)):

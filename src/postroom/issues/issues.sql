@@ -70,6 +70,8 @@ where id in (
     where subject in (
       select cast(:subject as text) union select subject from todos where id in (select todo_id from linked)
     ) and substr(subject, 1, length(:subject)) = :subject
+    union
+    select substr(:subject, 6) where substr(:subject, 1, 5) = 'todo:'
   ) as found
 )
 order by id desc;
@@ -165,6 +167,26 @@ from {rows: name text, provider text, publish boolean, replies boolean, responds
 
 -- name: was_run
 select 1 from runs where todo_id = :todo_id and lease_id = :lease_id;
+
+-- name: parents
+select * from todos where id in (
+  select after_id from dependencies where todo_id {in ids}
+  union
+  select id from todos where subject {in threads}
+  union
+  select substr(subject, 6) from todos where id {in ids} and substr(subject, 1, 5) = 'todo:'
+  union
+  select todo_id from todos
+  join runs on agent = created_by and created_at between started_at and coalesce(ended_at, created_at)
+  where todos.id {in ids}
+);
+
+-- name: orphans
+select 1 from todos
+where id {in ids} and exists (select 1 from runs where agent = created_by)
+  and not exists (
+    select 1 from runs where agent = created_by and created_at between started_at and coalesce(ended_at, created_at)
+  );
 
 -- name: is_effect
 select 1 from todos where id = :id and queue = '_outbox';

@@ -11,7 +11,7 @@ from postroom.issues.outlets import Outlets
 from postroom.issues.publishing import merges, wording
 from postroom.issues.publishing.delivery import PostedReply
 from postroom.issues.publishing.effects import COMMENT, PUBLISH, NewComment, Publication, Submission
-from postroom.issues.publishing.origin import Origin, origin_of
+from postroom.issues.publishing.origin import Origin, origin_of, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies, reply_target
 from postroom.issues.publishing.status import is_reported
@@ -39,27 +39,42 @@ class _Effects:
     replies: Replies
 
     async def on_todos(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
+        origins = {each.todo.id: self._origin_of(each.todo) for each in transitions}
+        elsewhere = [
+            each.todo.id for each in transitions if each.todo.owner and not self._is_host(origins[each.todo.id])
+        ]
+        routed = await Ledger(tx).routed(elsewhere)
         for each in transitions:
-            todo, outlet = each.todo, self.outlets.get(each.todo.source)
-            if not (outlet and (origin := origin_of(outlet, todo))):
-                continue
-            if outlet.responds and each.kind != "created":
-                await _pass_on_requests(tx, origin, each)
-            if not is_reported(todo):
-                continue
-            if outlet.provider in FORGE_KINDS:
-                await Ledger(tx).note_todo(origin, todo)
-            if each.kind == "done" and outlet.publish:
+            source, repository = routed.get(each.todo.id, ("", ""))
+            host = self.outlets.get(source)
+            if origin := parse_origin(host, each.todo.thread, repository) if host else origins[each.todo.id]:
+                await self._follow(tx, origin, each)
+
+    def _origin_of(self, todo: Todo) -> Origin | None:
+        return origin_of(outlet, todo) if (outlet := self.outlets.get(todo.source)) else None
+
+    def _is_host(self, origin: Origin | None) -> bool:
+        return bool(origin and (outlet := self.outlets.get(origin.source)) and outlet.provider in FORGE_KINDS)
+
+    async def _follow(self, tx: TodoTransaction, origin: Origin, transition: Transition) -> None:
+        todo, kind, outlet = transition.todo, transition.kind, self.outlets.get(origin.source)
+        assert outlet
+        if outlet.responds and kind != "created":
+            await _pass_on_requests(tx, origin, transition)
+        if not is_reported(todo):
+            return
+        if self._is_host(origin):
+            await Ledger(tx).note_todo(origin, todo)
+            if kind == "done" and outlet.publish:
                 await self._submit(tx, origin, todo)
-            await self.replies.refresh(tx, origin)
-            if each.kind == "asked":
-                target = await reply_target(OwnPulls(tx), origin, todo)
-                await self.replies.comment(tx, target, wording.question(todo, on_forge=outlet.provider in FORGE_KINDS))
-            elif each.kind == "dead":
-                target = await reply_target(OwnPulls(tx), origin, todo)
-                await self.replies.comment(
-                    tx, target, wording.failure(todo, responds=outlet.responds, on_forge=outlet.provider in FORGE_KINDS)
-                )
+        await self.replies.refresh(tx, origin)
+        if kind in ("asked", "dead"):
+            target = await reply_target(OwnPulls(tx), origin, todo)
+            on_forge = self._is_host(origin) and bool(target.item)
+            failure = wording.failure(todo, responds=outlet.responds and on_forge, on_forge=on_forge)
+            await self.replies.comment(
+                tx, target, wording.question(todo, on_forge=on_forge) if kind == "asked" else failure
+            )
 
     async def on_effects(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
         for each in transitions:
@@ -91,7 +106,7 @@ class _Effects:
         if kind == "dead":
             message, outlet = wording.unpublished(effect), self.outlets.get(origin.source)
             if (entry := await Ledger(tx).get(origin.subject)) and entry.hold:
-                can_mend = bool(outlet and outlet.responds) and entry.hold != CONFIDENTIAL
+                can_mend = bool(outlet and outlet.responds and origin.item) and entry.hold != CONFIDENTIAL
                 message = wording.held(origin.name, entry.held_for, can_mend=can_mend)
             await self.replies.comment(tx, origin, message)
         elif publication and (comment := publication.comment):

@@ -7,7 +7,7 @@ from postroom.core.settings import Runner
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Attachment, Ref
-from postroom.issues import decide, fetching, state, task
+from postroom.issues import decide, fetching, routing, state, task
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.ledger.store import Ledger
@@ -46,6 +46,11 @@ class Starter:
         source = self.sources.all.get(todo.source or "")
         origin = origin_of(source, todo) if source and source.is_forge else None
         decision = StartDecision()
+        if not origin and isinstance(
+            host := await routing.find_host(self.todos.db, self.sources, runner, todo), Origin
+        ):
+            source, origin = self.sources.all[host.source], host
+            await self.todos.transaction(lambda tx: _note_route(tx, host, todo))
         if source and source.token and origin:
             try:
                 decision = await self._confirm(runner, source, origin, todo)
@@ -120,6 +125,13 @@ class Starter:
 
         if remarks:
             await self.todos.transaction(include)
+
+
+async def _note_route(tx: TodoTransaction, host: Origin, todo: Todo) -> None:
+    """From now on, the todo's transitions lead to its code host."""
+    await Ledger(tx).note_todo(host, todo)
+    if todo.source and todo.source != host.source:
+        await Ledger(tx).set_tracker(host.subject, todo.source)
 
 
 async def _with_target(decision: StartDecision, runner: Runner, forge: Forge, record: Record) -> StartDecision:

@@ -8,21 +8,21 @@ from postroom.issues import state, wording
 from postroom.issues.model import FEEDBACK, FOLLOW_UPS, ISSUE, Record, Work
 from postroom.issues.state import UNTRUSTED
 from postroom.issues.thread import Entry, Thread
-from postroom.runners.markdown import fenced, quoted
+from postroom.runners.markdown import describe_payload, fenced, quoted
 from postroom.sources.providers.provider import prose
 
 MAX_BODY = 60_000
 MAX_LINKED_BODY = 4_000
 MAX_TEMPLATES = 3
 _TEMPLATE = "The repository's template for pull requests"
-_SHOWN_ELSEWHERE = ("text", "title", "repository", "number", "kind", "action", "item", "changed", "labels")
+_SHOWN_ELSEWHERE = ("title", "repository", "number", "kind", "action", "item", "changed", "labels")
 
 
 def write_task(
     record: Record, work: Work, thread: Thread, *, templates: Mapping[str, str], subjects: Sequence[str] = ()
 ) -> str:
     """The todo's own request comes first. The repository's `templates` and commit `subjects` come last."""
-    parts = [*_request(work), *_issue(record, thread), *_conversation(record, work, thread)]
+    parts = [*_request(record, work), *_issue(record, thread), *_conversation(record, work, thread)]
     for each in thread.linked:
         parts += [f"## Linked: {each.title} ({each.url})", f"By {each.author}; {'open' if each.open else 'closed'}."]
         parts.append(quoted(_cut(each.body, MAX_LINKED_BODY)))
@@ -68,16 +68,13 @@ def _purpose(record: Record, work: Work) -> str:
     return text
 
 
-def _request(work: Work) -> Iterator[str]:
-    if work.todo.kind == ISSUE:
-        return
-    text = prose(work.facts, "text")
-    if work.todo.kind in FOLLOW_UPS:
-        yield text
-        return
-    yield quoted(text)
-    if rest := {name: value for name, value in work.facts.items() if name not in _SHOWN_ELSEWHERE}:
-        yield fenced(json.dumps(rest, indent=2, ensure_ascii=False), "json")
+def _request(record: Record, work: Work) -> Iterator[str]:
+    if work.todo.source != record.source.name:
+        yield describe_payload(json.loads(work.todo.payload or "null"))
+    elif work.todo.kind in FOLLOW_UPS:
+        yield prose(work.facts, "text")
+    elif work.todo.kind != ISSUE:
+        yield describe_payload({name: value for name, value in work.facts.items() if name not in _SHOWN_ELSEWHERE})
 
 
 def _issue(record: Record, thread: Thread) -> Iterator[str]:

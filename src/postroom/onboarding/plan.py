@@ -82,11 +82,15 @@ class Plan:
         """Add to existing tables the settings that `init` would write today. What the user has written stays."""
         for kind, table, newer in (
             ("source", self.source, NEWER_FOR_SOURCE),
-            ("runner", self.runner, NEWER_FOR_RUNNER),
+            ("runner", self.runner, NEWER_FOR_RUNNER | self._host),
         ):
             if table:
                 missing = {key: value for key, value in newer.items() if key not in table.model_fields_set}
                 self.tables[kind] = {"name": table.name, **missing}
+
+    @property
+    def _host(self) -> dict[str, str]:
+        return {} if self.source and not self.source.publish else {"publish_to": (self.source or self).name}
 
     @property
     def planned_runner(self) -> Runner:
@@ -146,6 +150,7 @@ class Plan:
             "protocol": program_for(found).protocol == "acp" and "acp",  # so that it stays with `arguments`
             "arguments": program_for(found).suggest_arguments(commands.check, commands.setup),
             "directory": checkout.directory,
+            **self._host,
             **NEWER_FOR_RUNNER,
             **commands._asdict(),
         }

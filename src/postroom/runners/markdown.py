@@ -1,5 +1,6 @@
 """Set other people's text apart in a task, so that it cannot pass for the task's own structure."""
 
+import json
 import re
 
 
@@ -12,3 +13,25 @@ def fenced(text: str, language: str = "") -> str:
     """Return a code block that the text cannot close."""
     fence = "`" * max([3, *(len(run) + 1 for run in re.findall("`+", text))])
     return f"{fence}{language}\n{text.strip(chr(10))}\n{fence}"
+
+
+def to_json(value: object) -> str:
+    return json.dumps(value, indent=2, ensure_ascii=False)
+
+
+def describe_payload(payload: object) -> str:
+    """Show a todo's texts as they were written, `text` first, and the rest as JSON."""
+    if isinstance(payload, str):
+        return quoted(payload)
+    if not isinstance(payload, dict):
+        return "" if payload is None else fenced(to_json(payload), "json")
+    texts = {name: each for name, each in payload.items() if isinstance(each, str) and _is_prose(name, each)}
+    parts = [quoted(texts.get("text", ""))]
+    parts += [f"{to_json(name)}:\n\n{quoted(each)}" for name, each in texts.items() if name != "text"]
+    if rest := {name: each for name, each in payload.items() if name not in texts}:
+        parts.append(fenced(to_json(rest), "json"))
+    return "\n\n".join(filter(None, parts))
+
+
+def _is_prose(name: str, value: str) -> bool:
+    return name == "text" or "\n" in value or len(value.split()) > 10

@@ -162,6 +162,9 @@ class RunnerView:
     """The size of the runner's idle workspaces and package caches, as measured after its last run."""
     disk_limit_bytes: int = 0
     programs: Sequence[ProgramView] = ()
+    repository: str = ""
+    """Its clone's path on the daemon's machine."""
+    publish_to: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,7 +9,7 @@ from postroom.forges.model import Attachment
 from postroom.queue.todos.model import Todo
 from postroom.runners.job import TASK_FOLLOWS
 from postroom.runners.lineup import program_of
-from postroom.runners.markdown import fenced, quoted
+from postroom.runners.markdown import describe_payload, to_json
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.permissions import describe_permissions
 
@@ -45,13 +45,13 @@ def write_prompt(todo: Todo, runner: Runner, start: StartDecision, *, branch: st
     program, payload = program_of(runner), json.loads(todo.payload or "null")
     task, rules = start.task + _describe_images(start.images, images), [runner.instructions]
     if program.is_known:
-        task = task or _describe_payload(payload)
+        task = task or describe_payload(payload)
         rules[:0] = [
             start.guidance,
             f"Allowed without asking, and nobody can allow more now: {describe_permissions(runner)}.",
         ]
     else:
-        task = _to_json({**payload, "context": task} if task and isinstance(payload, dict) else payload)
+        task = to_json({**payload, "context": task} if task and isinstance(payload, dict) else payload)
     return PROMPT.format(
         todo=todo,
         task_follows=TASK_FOLLOWS,
@@ -78,17 +78,6 @@ def _describe_images(images: Sequence[Attachment], folder: Path) -> str:
         for each in images
     ]
     return "\n".join(["\n\n## Attachments\n", *lines]) if lines else ""
-
-
-def _describe_payload(payload: object) -> str:
-    if isinstance(payload, dict) and isinstance(payload.get("text"), str):
-        rest = {name: value for name, value in payload.items() if name != "text"}
-        return quoted(payload["text"]) + (f"\n\n{fenced(_to_json(rest), 'json')}" if rest else "")
-    return "" if payload is None else fenced(_to_json(payload), "json")
-
-
-def _to_json(value: object) -> str:
-    return json.dumps(value, indent=2, ensure_ascii=False)
 
 
 def _describe_predecessors(todo: Todo) -> str:

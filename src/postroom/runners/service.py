@@ -125,6 +125,10 @@ class Runners:
         statement, limit = ("page_for_todo", limit or ALL) if todo_id else ("page", limit or PAGE)
         return await self._store.find(statement, todo_id=todo_id, runner=runner, cursor=cursor, limit=limit)
 
+    async def list_runs_of(self, subject: str) -> list[Run]:
+        """Return a subject's runs, oldest first."""
+        return await self._store.find("for_subject", subject=subject)
+
     async def get(self, id: str) -> Run:
         """Return a run. The last six characters of a recent run's id are enough."""
         found = await self._store.find("get", id=id)
@@ -155,6 +159,11 @@ class Runners:
             authorship=Authorship(programs=list_authors(runs), **settings),
             search=Search(secrets=redactor.secrets, scanner=scanner) if searches else None,
         )
+
+    def host_of(self, run: Run) -> str:
+        """Return the present `publish_to` of a run's runner."""
+        member = self._scheduler.fleet.members.get(run.runner)
+        return member.settings.publish_to if member else ""
 
     async def replace_commit(self, run: Run, commit: str) -> None:
         """Record the published form of a run's commit, which has the same files. Other machines can fetch only that."""
@@ -228,6 +237,8 @@ class Runners:
             runner=runner.name,
             program=runner.program,
             queues=runner.queues,
+            repository=str(runner.repository),
+            publish_to=runner.publish_to,
             status=status,
             state=state,
             permissions=describe_permissions(runner),

@@ -64,7 +64,9 @@ class ApiSettings(BaseModel):
     replies: bool = False
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
-    """Whether to push a finished run and open a pull request."""
+    """Whether to push a finished run and open a pull request: on this forge, or else on the runner's `publish_to`."""
+    disclose: bool = False
+    """Whether the work for this source's private requests goes to a public repository without a person's release."""
     fork: Annotated[str, AfterValidator(_check_fork)] = ""
     """A fork of the source's one repository, as `owner/name`, to which branches are pushed instead."""
     branch: Annotated[str, AfterValidator(_check_branch)] = ""
@@ -80,7 +82,7 @@ class ApiSettings(BaseModel):
 
     def check_api(self, provider: str) -> None:
         """Raise ValueError if these settings cannot work together, or with the provider."""
-        for name in ("poll", "publish", "replies", "respond_to", "fork"):
+        for name in ("poll", "replies", "respond_to", "fork", *["publish"] * (provider in FORGE_KINDS)):
             supported = {*FORGE_KINDS, *(DEFAULT_URLS if name == "replies" else ())}
             if getattr(self, name) and provider not in supported:
                 raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")

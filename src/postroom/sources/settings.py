@@ -118,7 +118,7 @@ class Source(ApiSettings, BaseModel):
     ignore_authors: list[str] = []
     """Authors whose events create no todos."""
     trusted_authors: list[Annotated[str, AfterValidator(check_author)]] | None = None
-    """Accounts whose work needs no approval, or `["*"]`. Unset, a source without public authors trusts everyone."""
+    """Accounts that need no approval, or `["*"]`. Unset, a source without public authors or `publish` trusts all."""
     bots: list[str] = []
     """Trusted accounts that are programs, although the forge does not say so. Their remarks use automatic rounds."""
     trigger_label: str = "postroom"
@@ -176,8 +176,9 @@ class Source(ApiSettings, BaseModel):
 
     @cached_property
     def trust(self) -> TrustPolicy:
-        """Whose events may start a runner."""
-        return TrustPolicy(authors=self.trusted_authors, accounts=self.accounts, label=self.trigger_label.strip())
+        """Whose events may start a runner. Only a forge can say who is a member, so elsewhere `publish` needs names."""
+        authors = self.trusted_authors or [] if self.publish and not self.is_forge else self.trusted_authors
+        return TrustPolicy(authors=authors, accounts=self.accounts, label=self.trigger_label.strip())
 
     @cached_property
     def issues(self) -> IssuePolicy:
@@ -300,6 +301,14 @@ class SettingsFile(settings.Settings):
 
     source: Annotated[list[Source], settings.UNIQUE_NAMES] = []  # type: ignore[assignment]  # noqa: RUF012
     """Sources of incoming webhooks."""
+
+    @model_validator(mode="after")
+    def _check_hosts(self) -> Self:
+        hosts = [each.name for each in self.source if each.is_forge and each.publish]
+        for each in self.runner:
+            if each.publish_to and each.publish_to not in hosts:
+                raise ValueError(f"publish_to of the runner {each.name} must name a forge's source with publish = true")
+        return self
 
     @property
     def sources(self) -> dict[str, Source]:

@@ -142,7 +142,7 @@ class GitHubServer(StandIn):
         rights = {"admin": repository.name.startswith(f"{call.account}/"), "pull": True}
         rights["push"] = repository.lets_push(call.account) and call.account != INSTALLATION
         shown = {"id": repository.id, "full_name": repository.name, "html_url": f"{self.url}/{repository.name}"}
-        shown["has_issues"] = repository.has_issues
+        shown |= {"has_issues": repository.has_issues, "private": repository.private}
         if repository.parent:
             shown |= {"fork": True, "parent": {"id": repository.parent.id, "full_name": repository.parent.name}}
         return Reply(200, shown | {"default_branch": "main", "archived": repository.archived, "permissions": rights})

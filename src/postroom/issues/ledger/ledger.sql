@@ -7,6 +7,15 @@ on conflict (subject) do update
 set updated_at = {now}, source = :source, title = case when :url <> '' then :title else ledger_issues.title end,
     url = case when :url <> '' then :url else ledger_issues.url end;
 
+-- name: set_tracker
+update ledger_issues set tracker = :tracker where subject = :subject;
+
+-- name: routed
+-- The entries of those todos that a runner has started for a pull request.
+select todo_id, source, repository from ledger_rounds
+join ledger_issues on ledger_issues.subject = ledger_rounds.subject
+where todo_id {in ids};
+
 -- name: get
 select * from ledger_issues where subject = :subject;
 
@@ -110,5 +119,9 @@ select * from pull_requests where subject {in subjects}
 order by created_at, number;
 
 -- name: todos
--- The work on some subjects, and its publications.
-select * from todos where subject {in subjects} and (queue <> '_outbox' or kind = 'publish');
+-- The work on some subjects, and its publications. A todo without a source counts once it is meant for a pull request.
+select * from todos
+where subject {in subjects} and case when queue = '_outbox' then kind = 'publish' else source is not null end
+union all
+select * from todos where id in (select todo_id from ledger_rounds where subject {in subjects})
+  and (source is null or subject is null);

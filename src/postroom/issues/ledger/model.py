@@ -9,7 +9,7 @@ from postroom.runners.evidence.model import Finding
 from postroom.runners.model import read_findings
 
 CONFIDENTIAL = "confidential"
-"""The key of the hold on a confidential issue. That of a secret has its todo's id."""
+"""The key of the hold on a private request. That of a secret has its todo's id."""
 
 
 @dataclass(frozen=True)
@@ -35,6 +35,8 @@ class Entry:
     """The key of the hold on its publication, and the reason."""
     released: str
     """The keys of the holds that a person has released."""
+    tracker: str = ""
+    """The source whose thread has asked for the work, if that is not the code host."""
 
 
 @dataclass

@@ -80,7 +80,7 @@ class Board:
 
         views = []
         for entry, name in zip(entries, effects, strict=True):
-            work = about(entry.subject, todos)
+            work = [each for each in todos if each.thread == entry.subject]
             standing = judge(work, about(name, todos), about(entry.subject, pulls), entry)
             views.append(_view(entry, standing, work, about(entry.subject, rounds)))
         return views

@@ -2,6 +2,7 @@
 
 import json
 from collections import defaultdict
+from collections.abc import Sequence
 from pathlib import PurePath
 
 from postroom.core.db import Database, Transaction
@@ -63,6 +64,14 @@ class Ledger:
         for name, cost in sorted(costs.items()):
             if added := cost - counted.get(name, 0):
                 await self._add_totals(origin.repository, name, cost_usd=added)
+
+    async def set_tracker(self, subject: str, source: str) -> None:
+        await self._db.run("ledger.set_tracker", subject=subject, tracker=source)
+
+    async def routed(self, ids: Sequence[str]) -> dict[str, tuple[str, str]]:
+        """Return the code host and the repository of those todos that a runner has started for a pull request."""
+        rows = await self._db.run("ledger.routed", ids=ids) if ids else []
+        return {id: (source, repository) for id, source, repository in rows}
 
     async def note_pull(self, pull: OwnPull, state: PullState, *, at: int) -> None:
         """Count the change of a pull request from its stored state to a new one."""

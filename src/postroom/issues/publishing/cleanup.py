@@ -6,13 +6,11 @@ from pathlib import Path
 
 from postroom.forges.errors import Denied, Missing
 from postroom.forges.forge import Forge
-from postroom.issues.publishing.effects import DAEMON
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.outbox.model import Attempt, RetryAfter
 from postroom.queue.outbox.service import Outbox
-from postroom.queue.todos.requests import TodoFilter
 from postroom.runners.checkout import FETCH_TIMEOUT_S, Checkout
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
@@ -35,8 +33,7 @@ class Cleanup:
         pull = (await OwnPulls(self.outbox.db).of_subject(origin.subject))[-1]
         if pull.number != origin.ref.number or not self.connections.source(origin.source).publish:
             return {"kept": [pull.branch]}
-        page = await self.outbox.todos.find(DAEMON, TodoFilter(subject=pull.subject))
-        runs = [run for todo in page.todos for run in await self.runners.list_runs(todo.id)]
+        runs = await self.runners.list_runs_of(pull.subject)
         if any(not run.ended_at for run in runs):  # a cancelled run still saves its work to the branch
             raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
         kept = await self.runners.remove_workspaces(pull.branch)

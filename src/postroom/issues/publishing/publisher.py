@@ -14,7 +14,7 @@ from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge
 from postroom.forges.markup import code_span, inert_line, marker_of, with_marker
 from postroom.forges.model import PullRequest, Repository
-from postroom.issues import decide, state
+from postroom.issues import decide, routing, state
 from postroom.issues.follow_ups import pull_news
 from postroom.issues.ledger.model import CONFIDENTIAL
 from postroom.issues.ledger.store import Ledger
@@ -98,6 +98,8 @@ class Publisher:
         runs = await self._runners.list_runs(todo.id)
         if not runs or runs[0].lease_id != submission.lease_id or not runs[0].commit:
             return Publication(outcome="skipped", reason="the todo was not finished by a runner")
+        if todo.source != origin.source and (reason := await self._find_objection(origin, todo, runs[0])):
+            return Publication(outcome="skipped", reason=reason)
         forge, repository = await open_forge(self._connections, origin)
         work = _Work(
             effect_id=attempt.effect_id, origin=origin, todo=todo, runs=runs, forge=forge, repository=repository
@@ -112,6 +114,12 @@ class Publisher:
         if reason := decide.withdrawal(record, record.work_of(todo)):
             return Publication(outcome="withdrawn", reason=reason)
         return await self._publish(work, record)
+
+    async def _find_objection(self, origin: Origin, todo: Todo, run: Run) -> str:
+        """Another runner may have made the last attempt, or the settings may have changed since the start."""
+        if self._runners.host_of(run) != origin.source:
+            return f"the runner {run.runner} does not publish to {origin.source}"
+        return (await routing.read_lineage(self._todos.db, todo)).objection(self._connections)
 
     async def _publish(self, work: _Work, record: Record) -> Publication:
         pull = record.forge.pull if record.forge.pull_state == "open" else None
@@ -182,6 +190,10 @@ class Publisher:
             await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
         if issue and issue.confidential and not pull and CONFIDENTIAL not in released:
             raise await self._hold(work, CONFIDENTIAL, "the issue is confidential, and a merge request is not")
+        if CONFIDENTIAL not in released and (work.todo.source != origin.source or not origin.item):
+            lineage = await routing.read_lineage(self._todos.db, work.todo)
+            if reason := await routing.find_secrecy(self._connections, lineage, origin, target):
+                raise await self._hold(work, CONFIDENTIAL, reason)
         title = wording.written(work.todo, "title") or ("" if pull else _default_title(work, record))
         message = wording.written(work.todo, "commit_message") or " ".join(title.split())
         try:

@@ -61,4 +61,5 @@ where source = :source and lower(repository) = lower(:repository) and number = :
 
 -- name: unmerged_todos
 select id from todos
-where subject = :subject and (merge_state = 'open' or merge_state = 'closed' and :with_closed);
+where (subject = :subject or id = substr(:subject, 6) and substr(:subject, 1, 5) = 'todo:')
+  and (merge_state = 'open' or merge_state = 'closed' and :with_closed);

@@ -1,9 +1,10 @@
 """Status comments, new comments and reactions as outbox effects."""
 
 from postroom.forges.model import Action
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.outlets import Outlets
 from postroom.issues.publishing.effects import COMMENT, REACT, STATUS, Message, NewComment, Reaction
-from postroom.issues.publishing.origin import Origin, facts_of
+from postroom.issues.publishing.origin import Origin, facts_of, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.outbox.model import Effect
 from postroom.queue.outbox.service import Outbox
@@ -19,6 +20,7 @@ class Replies:
 
     async def refresh(self, tx: TodoTransaction, origin: Origin) -> None:
         """Bring the status comment of a subject's issue or thread up to date."""
+        origin = await self._place_of(tx, origin)
         await self._add(tx, origin, STATUS, f"Update the status of {origin.subject}", origin.model_dump())
 
     async def say(self, tx: TodoTransaction, origin: Origin, text: str) -> None:
@@ -27,6 +29,7 @@ class Replies:
 
     async def comment(self, tx: TodoTransaction, origin: Origin, message: Message) -> None:
         """Post a new comment, which unlike an edit notifies people."""
+        origin = await self._place_of(tx, origin)
         payload = NewComment(origin=origin, message=message).model_dump(exclude_defaults=True)
         await self._add(tx, origin, COMMENT, f"Comment on {origin.subject}", payload)
 
@@ -34,6 +37,12 @@ class Replies:
         """Show that a comment or review was taken up."""
         payload = Reaction(origin=origin, action=action, key=key).model_dump()
         await self._add(tx, origin, REACT, f"React to a comment on {origin.subject}", payload)
+
+    async def _place_of(self, tx: TodoTransaction, origin: Origin) -> Origin:
+        """Work without an issue on its code host is answered in its tracker's thread, if it has one."""
+        entry = None if origin.item else await Ledger(tx).get(origin.subject)
+        tracker = self._outlets.get(entry.tracker) if entry else None
+        return (tracker and parse_origin(tracker, origin.subject)) or origin
 
     async def _add(self, tx: TodoTransaction, origin: Origin, kind: str, title: str, payload: object) -> None:
         """An issue's replies are ordered among themselves, also across queues, and never hold up a push."""

@@ -92,7 +92,7 @@ def _began_after(todo: Todo, pull: OwnPull) -> bool:
 
 def _counts(todo: Todo) -> bool:
     """A repair that is no longer needed is cancelled, and the pull request stays ready for review."""
-    return bool(todo.source) and is_reported(todo) and (todo.kind, todo.reason) != (REPAIR, "cancelled")
+    return is_reported(todo) and (todo.kind, todo.reason) != (REPAIR, "cancelled")
 
 
 def _relevance(todo: Todo) -> tuple[bool, bool, int]:

@@ -86,11 +86,14 @@ def advance(schedule: Stored, now: int) -> list[int]:
 
 async def create_todos(todos: Todos, tx: TodoTransaction, runs: Sequence[Run]) -> None:
     """Create one todo for each of these schedules, and note it as the last run."""
+    last_ids = [each.last_todo_id or "" for each, _ in runs]
+    unmerged: dict[str | None, str] = dict(await tx.run("schedules.unmerged", ids=last_ids))
     drafts = [
         Draft(
             todo=schedule.definition.make_todo(
                 key=f"schedule:{schedule.name}:{to_datetime(planned).isoformat(timespec='milliseconds')[:-6]}Z",
                 follows=None if schedule.definition.overlap else schedule.unfinished_id,
+                subject=unmerged.get(schedule.last_todo_id),
             ),
             created_by=schedule.created_by,
         )

@@ -35,9 +35,10 @@ class Definition(Content):
         """Raises Invalid."""
         return read_timing(cron=self.cron, timezone=self.timezone, every_s=self.every_s)
 
-    def make_todo(self, *, key: str, follows: str | None) -> NewTodo:
-        """Return the todo of one run."""
+    def make_todo(self, *, key: str, follows: str | None, subject: str | None = None) -> NewTodo:
+        """Return the todo of one run. The schedule's own subject comes before `subject`."""
         content = {name: value for name, value in self if name in NewTodo.model_fields}
+        content["subject"] = self.subject or subject
         return NewTodo(**content, idempotency_key=key, follows=follows)
 
 

@@ -28,6 +28,15 @@ delete from series
 where todo_id in (select todo_id from series where name {in names} order by todo_id {for update})
   and coalesce((select state from todos where id = todo_id), 'done') = 'done';
 
+-- name: unmerged
+-- The subjects of these todos, if they have an open pull request. A schedule's next todo continues that.
+select id, coalesce(subject, 'todo:' || id) from todos as last
+where id {in ids} and (
+  merge_state = 'open'
+  or exists (select 1 from todos where subject = last.subject and merge_state = 'open')
+  or exists (select 1 from todos where id = substr(last.subject, 6) and merge_state = 'open')
+);
+
 -- name: extend_series
 insert into series (todo_id, name)
 select todo_id, name from {rows: todo_id text, name text}

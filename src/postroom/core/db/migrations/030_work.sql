@@ -1,0 +1,2 @@
+-- The source whose thread has asked for the work, if that is not the code host.
+alter table ledger_issues add column tracker text not null default '';

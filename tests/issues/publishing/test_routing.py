@@ -1,0 +1,170 @@
+"""Work that no issue has asked for reaches a reviewer through the runner's `publish_to`."""
+
+import sys
+from dataclasses import replace
+
+import pytest
+import tomlkit
+
+from issues.feedback.followed import on, sqlite
+from issues.publishing.project import FIX, configure, settle
+from issues.publishing.test_threads import Linear, Slack
+from postroom.issues.publishing.effects import DAEMON
+from postroom.queue.schedules.model import Definition
+from postroom.queue.todos.requests import NewTodo
+from postroom.sources.settings import load_settings_file
+
+
+class Desk:
+    """A runner with `publish_to`, and perhaps a source `chat` that feeds it."""
+
+    def __init__(self, post, hosted):
+        self.post, self.hosted, self.state, self.data = post, hosted, post.app.state, post.settings.data
+
+    async def configure(self, chat=None, **runner):
+        polling = {"repositories": [self.hosted.name], "poll": True, "poll_interval_s": 3600, "respond_to": "comments"}
+        runner = {"publish_to": "forge", "base": "origin/main"} | runner
+        configure(self.data, self.hosted, runner=runner, branch="postroom/{number}-{topic}", **polling)
+        settings = tomlkit.parse(self.post.settings.config.read_text())
+        settings["source"].extend([chat] if chat else [])
+        self.post.settings.config.write_text(tomlkit.dumps(settings))
+        await self.post.let_pass(0)
+        await self.look()
+
+    async def connect(self, service, monkeypatch, runner=(), **settings):
+        monkeypatch.setenv("CHAT_TOKEN", service.authorization.split()[-1])
+        chat = {"name": "chat", "provider": type(service).__name__.lower(), "secrets": ["secret"], "url": service.url}
+        chat |= {"token": "env:CHAT_TOKEN", "replies": True, "rule": [{"name": "everything"}]}
+        await self.configure(chat | settings, **dict(runner))
+
+    async def add(self, script=FIX, **fields):
+        (self.data / "agent").write_text(script)
+        [created] = await self.state.todos.create(DAEMON, [NewTodo(queue="inbox", title="Fix the cart", **fields)])
+        return created.todo.id
+
+    async def look(self):
+        await self.state.polling.poll_now("forge")
+        return await settle(self.post)
+
+    async def issue(self):
+        [issue] = (await self.state.board.find(DAEMON)).issues
+        return issue
+
+
+@pytest.fixture
+async def desk(post, hosted):
+    desk = Desk(post, hosted)
+    await desk.configure()
+    return desk
+
+
+async def ask(service):
+    [todo] = await service.send(service.event(**{service.text_field: "Paint the cart"}))
+    return todo
+
+
+@on("gitea")
+async def test_a_plain_todo_gets_a_pull_request_and_the_loop_after_it(desk, hosted):
+    first = await desk.add(payload={"how": "In two steps:\n1. Count"})
+    second = await desk.add(after=[first])
+    assert await desk.look() == []
+    [pull] = hosted.pulls()
+    assert (pull.title, pull.head.endswith("-fix-cart"), "Checked by Postroom" in pull.body) == ("Fix the cart", 1, 1)
+    assert ((issue := await desk.issue()).state, issue.todo_id) == ("ready for review", first)
+
+    hosted.review(pull.ref, "Round it")
+    assert await desk.look() == []
+    assert len(hosted.read(pull.head, "cart").split()) == 2
+    assert len((await desk.issue()).rounds) == 2
+    assert (await desk.state.todos.get(DAEMON, second)).blocked == "dependency"
+
+    hosted.merge(pull.ref)
+    assert await desk.look() == []
+    [later] = [each for each in hosted.pulls() if each.state == "open"]
+    assert (len(hosted.read(later.head, "cart").split()), pull.head in hosted.branches()) == (3, False)
+
+
+@sqlite
+@on("github")
+async def test_without_publish_to_nothing_is_pushed(desk, hosted):
+    await desk.configure(publish_to="")
+    await desk.add()
+    assert (await desk.look(), [*hosted.branches()]) == ([], ["main"])
+
+
+@on("github")
+async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
+    admin = replace(DAEMON, token="admin")
+    await desk.state.schedules.set(admin, "nightly", Definition(queue="inbox", title="Tidy", every_s=3600))
+
+    async def fire():
+        await desk.post.let_pass(3600)
+        await desk.look()
+        return [len(hosted.read(each.head, "cart").split()) for each in hosted.pulls() if each.state == "open"]
+
+    assert await fire() == [1]
+    (desk.data / "agent").write_text("exit 0")
+    assert await fire() == [1]
+    (desk.data / "agent").write_text(FIX)
+    assert await fire() == [2]
+    hosted.merge(hosted.pulls()[0].ref)
+    await desk.look()
+    assert (await fire(), len(hosted.pulls())) == ([3], 2)
+
+
+@sqlite
+@on("gitea")
+@pytest.mark.parametrize("kind", [Slack, Linear])
+async def test_a_thread_gets_the_link_and_hears_of_the_merge(desk, hosted, kind, monkeypatch):
+    async with kind(desk.post) as service:
+        await desk.connect(service, monkeypatch, publish=True, disclose=True, trusted_authors=["U1", "Ann"])
+        await ask(service)
+        assert await desk.look() == []
+        [pull], url = hosted.pulls(), (await desk.issue()).pull.url
+        assert service.texts() == [f"Postroom: ready for review.\n\nPull request: {url}"]
+        hosted.merge(pull.ref)
+        assert await desk.look() == []
+        assert service.texts() == [f"Postroom: merged.\n\nPull request: {url}"]
+
+
+@sqlite
+@on("github")
+async def test_a_source_that_publishes_trusts_only_those_that_it_names(desk, monkeypatch):
+    async with Slack(desk.post) as service:
+        await desk.connect(service, monkeypatch, publish=True)
+        assert not (await desk.state.todos.get(DAEMON, await ask(service))).trusted
+
+
+DELEGATE = f"""
+test -e {{data}}/asked && {{{{ {FIX}; exit; }}}}
+touch {{data}}/asked; {sys.executable} -m postroom todo create inbox "Do the rest"
+"""
+
+
+@sqlite
+@on("github")
+@pytest.mark.parametrize("delegates", [False, True])
+@pytest.mark.parametrize(("publish", "is_private"), [(False, True), (True, False), (True, True)])
+async def test_what_comes_of_a_private_request(desk, hosted, monkeypatch, delegates, publish, is_private):
+    if is_private:
+        hosted.make_private()
+    (desk.data / "agent").write_text(DELEGATE.format(data=desk.data) if delegates else FIX)
+    async with Slack(desk.post) as service:
+        await desk.connect(service, monkeypatch, {"delegate_to": ["inbox"]}, publish=publish, trusted_authors=["U1"])
+        await ask(service)
+        failures = await desk.look()
+        assert len(await desk.state.runners.list_runs()) == 1 + delegates
+        assert len(hosted.branches()) == 1 + (publish and is_private)
+        if not is_private:
+            assert "is public, and the request in chat is not" in failures[0]
+            [held] = [each for each in (await desk.state.board.find(DAEMON)).issues if each.is_held]
+            await desk.state.board.release(DAEMON, held.name)
+            assert (await desk.look(), len(hosted.pulls())) == ([], 1)
+
+
+def test_publish_to_must_name_a_forge_that_publishes(tmp_path):
+    runner = {"name": "a", "queues": ["inbox"], "program": "sh", "repository": ".", "publish_to": "chat"}
+    source = {"name": "chat", "provider": "slack", "secrets": ["secret"], "publish": True}
+    (file := tmp_path / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner], "source": [source]}))
+    with pytest.raises(ValueError, match="publish_to of the runner a must name"):
+        load_settings_file(file)
