@@ -8,6 +8,7 @@ import pytest
 
 from postroom.forges.model import Activity, Check, Issue, LineComment, PullRequest, Ref
 from postroom.issues import decide
+from postroom.issues.event_state import record_of, remark_of
 from postroom.issues.model import (
     Answer,
     Checks,
@@ -26,6 +27,7 @@ from postroom.issues.model import (
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin
 from postroom.queue.todos.model import Todo
+from postroom.sources.model import Facts, IssueState, Provenance
 from postroom.sources.settings import Source
 
 SUBJECT = "github:acme/shop#7"
@@ -101,6 +103,16 @@ JOINED = {
 UNSET, MENTIONS = {"respond_to": None}, {"respond_to": "mentions"}
 TWO_TODAY = [work("feedback", counts_today=True), work(counts_today=True)]
 
+ASSIGNED, UNASSIGNMENT = work(was_assigned=True), activity("unassigned", 40, target="bot")
+LABELLED = work(payload={"labels": ["postroom"]})
+
+
+def after(action, todo=WAITING, **state):
+    """Return the record that one event shows."""
+    event = Facts(number="#7", issue=IssueState(actions=[action], **state))
+    return record_of(record().source, event, [todo])
+
+
 WITHDRAWALS = {
     "labelled": (record(WAITING), ""),
     "closed": (record(WAITING, issue={"open": False}), "#7 was closed"),
@@ -115,6 +127,24 @@ WITHDRAWALS = {
         record(work("feedback", created_at=40_000), DONE, history=[REMOVAL], pull={}, **UNLABELLED),
         "the label postroom was removed",
     ),
+    "unassigned": (record(ASSIGNED, history=[UNASSIGNMENT], **UNLABELLED), "#7 was unassigned"),
+    "unassigned, but labelled": (record(ASSIGNED, history=[UNASSIGNMENT]), ""),
+    "assigned again": (record(ASSIGNED, history=[UNASSIGNMENT], issue={"labels": (), "assignees": ["bot"]}), ""),
+    "no assignment asked for it": (record(WAITING, history=[UNASSIGNMENT], **UNLABELLED), ""),
+    "unassigned before a catch-up": (
+        record(work("catch-up"), ASSIGNED, history=[UNASSIGNMENT], **UNLABELLED),
+        "#7 was unassigned",
+    ),
+    "event: closed": (after("closed"), "#7 was closed"),
+    "event: deleted": (after("edited", is_deleted=True), "#7 was deleted or transferred"),
+    "event: label removed": (after("unlabelled", removed=["postroom"]), "the label postroom was removed"),
+    "event: label removed, and back": (
+        after("unlabelled", removed=["postroom"], labels=["postroom"]),
+        "the label postroom was removed",
+    ),
+    "event: late, from before the label": (after("unlabelled", LABELLED, removed=["bug"]), ""),
+    "event: unassigned": (after("unassigned", ASSIGNED, assignees=["ann"]), "#7 was unassigned"),
+    "event: another unassigned": (after("unassigned", ASSIGNED, assignees=["bot"]), ""),
     "pull request merged": (record(WAITING, pull=CLOSED | {"merged": True}), "the pull request was merged"),
     "asked for before the close": (record(work(requested_at=49_000), pull=CLOSED), "the pull request was closed"),
     "asked for after the close": (record(work(requested_at=50_000), pull=CLOSED), ""),
@@ -182,6 +212,67 @@ def test_what_becomes_of_a_remark(case):
     given, remark, expected = REMARKS[case]
     decision = decide.remark(given, remark)
     assert expected in decision.reason if isinstance(expected, str) else decision == expected
+
+
+@pytest.mark.parametrize(
+    ("author", "text", "at", "answers"),
+    [
+        ("ann", "Blue", None, True),
+        ("bot", "Blue", None, True),  # the token may be a person's own
+        ("ann", "Blue", 80_000, False),
+        ("ann", "@bob blue?", None, False),
+        ("eve", "Blue", None, False),
+        ("ci[bot]", "Coverage fell", None, False),
+    ],
+)
+def test_does_an_events_comment_answer(author, text, at, answers):
+    source = record(settings={"trusted_authors": ["ann", "bot", "ci[bot]"]}).source
+    state, who = IssueState(actions=["comment"], at=at), Provenance(is_public=True, actor=author)
+    event = Facts(number="#7", author=author, text=text, issue=state, provenance=who)
+    found = decide.answer(record_of(source, event, [ASKING]), remark_of(source, event))
+    assert found == (Answer(ASKING) if answers else None)
+
+
+@pytest.mark.parametrize(
+    ("action", "target", "expected"),
+    [
+        ("comment", "", True),
+        ("review", "", True),
+        ("review_requested", "ann", True),
+        ("review_requested", "bot", False),
+        ("labelled", "bug", False),
+    ],
+)
+def test_is_it_feedback(action, target, expected):
+    assert decide.is_feedback(record().source, [action], [target]) == expected
+
+
+YIELDING = {"settings": {"yield_to_pull_requests": True}}
+LABEL = {"l": replace(JOINED["k"], kind="label", decided_at=20)}
+
+
+@pytest.mark.parametrize(
+    ("given", "yielded_at", "expected"),
+    [
+        (record(WAITING, **YIELDING), None, True),
+        (record(WAITING, requests=LABEL, **YIELDING), 30, True),
+        (record(WAITING, requests=LABEL, **YIELDING), 10, False),
+        (record(WAITING, pull={}, **YIELDING), None, False),
+        (record(work("feedback"), **YIELDING), None, False),
+        (record(WAITING), None, False),
+    ],
+)
+def test_does_it_yield_to_another_pull_request(given, yielded_at, expected):
+    assert decide.yields(given, given.work[0], yielded_at=yielded_at) == expected
+
+
+@pytest.mark.parametrize(
+    ("limit", "pulls", "others", "expected"),
+    [(2, [], 1, False), (2, [], 2, True), (2, [OWN], 2, False), (None, [], 9, False)],
+)
+def test_are_too_many_pull_requests_open(limit, pulls, others, expected):
+    source = record(settings={"max_open_pull_requests": limit}).source
+    assert decide.is_crowded(source, pulls, others) == expected
 
 
 RED = {"results": [check()]}

@@ -126,9 +126,9 @@ async def test_unassigning_unlabelling_and_closing_cancel(post, anna, issue):
     ids += await issue.comment("docs")
     ids.append((await anna.request("POST", f"/v1/todos/{ids[-1]}/follow-up", {"text": "More"}))["id"])
     await issue.change("closed", state="closed")
-    reasons = ["was unassigned", "lost the label postroom", "was closed", "was closed"]
+    reasons = ["#7 was unassigned", "the label postroom was removed", "#7 was closed", "#7 was closed"]
     assert [(await anna.get(id))["note"] for id in ids] == [
-        f"cancelled by {issue.provider}:ann: #7 {why}" for why in reasons
+        f"cancelled by {issue.provider}:ann: {why}" for why in reasons
     ]
     assert await issue.change("labeled", labels=["wontfix"]) == []
 

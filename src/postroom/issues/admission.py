@@ -6,8 +6,9 @@ import unicodedata
 from dataclasses import dataclass
 
 from postroom.forges.code_host import CodeHost
+from postroom.issues import decide
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FOLLOW_UPS, Record, Work
+from postroom.issues.model import Record, Work
 from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
@@ -30,24 +31,19 @@ class Admission:
     async def find_crowd(self, source: Source, origin: Origin, todo: Todo) -> str:
         """Needs no request to the forge, since many issues may wait for this."""
         ledger, limit = Ledger(self.todos.db), source.max_open_pull_requests
-        if not limit or any(each.state == "open" for each in await OwnPulls(self.todos.db).of_subject(origin.subject)):
-            return ""
-        if await ledger.count_open(origin) < limit:
+        pulls = await OwnPulls(self.todos.db).of_subject(origin.subject)
+        if not decide.is_crowded(source, pulls, await ledger.count_open(origin) if limit else 0):
             return ""
         reason = f"a review of its other pull requests, of which at most {limit} may be open"
         await ledger.wait(origin.subject, todo.id, reason)
         return reason
 
     async def find_rival(self, host: CodeHost, record: Record, todo: Todo) -> str:
-        """A label that is set again after Postroom has said so overrules the other pull request."""
-        ledger, issue = Ledger(self.todos.db), record.forge.issue
-        if not (record.source.yield_to_pull_requests and issue) or issue.ref.pull or record.forge.pull_state == "open":
-            return ""
+        ledger = Ledger(self.todos.db)
         entry = await ledger.get(record.origin.subject)
-        labels = [each.decided_at for each in record.requests.values() if each.kind == "label" and each.todo_id]
-        if todo.kind in FOLLOW_UPS or (entry and entry.yielded_at and max(labels, default=0) > entry.yielded_at):
+        if not decide.yields(record, record.work_of(todo), yielded_at=entry.yielded_at if entry else None):
             return ""
-        if not (rivals := await host.closing_pulls(issue.ref)):
+        if not (rivals := await host.closing_pulls(record.origin.ref)):
             return ""
         reason = f"{rivals[0]}, which would close this issue. To start anyway, remove the label and set it again"
         await ledger.wait(record.origin.subject, todo.id, reason, yields=True)

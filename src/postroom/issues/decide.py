@@ -1,14 +1,16 @@
 """The rules about an issue, each in one place. Pure functions from a record to a decision; other files act."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from postroom.forges.model import Action, Activity, Check, CheckState, Verdict
 from postroom.issues.model import (
+    CATCH_UP,
     FEEDBACK,
     FOLLOW_UPS,
     ISSUE,
     MAX_ROUNDS,
+    MENTION,
     SECOND_MS,
     Answer,
     Decline,
@@ -22,9 +24,10 @@ from postroom.issues.model import (
     Work,
     milliseconds,
 )
-from postroom.issues.publishing.model import REPAIR
-from postroom.sources.model import IssueState
-from postroom.sources.providers.provider import prose
+from postroom.issues.publishing.model import REPAIR, OwnPull
+from postroom.queue.todos.requests import NewTodo
+from postroom.sources.model import Facts
+from postroom.sources.providers.provider import prose, text
 from postroom.sources.rules import matches
 from postroom.sources.settings import NAME, Source, find_mentions
 from postroom.sources.trust import has_name
@@ -37,7 +40,7 @@ _IMAGE = re.compile(r"!\[|<img\s", re.IGNORECASE)
 
 def withdrawal(record: Record, work: Work) -> str:
     """Return why a todo is no longer wanted, or an empty string."""
-    return pull_withdrawal(record, work) or issue_withdrawal(record)
+    return pull_withdrawal(record, work) or issue_withdrawal(record) or _unassignment(record, work)
 
 
 def pull_withdrawal(record: Record, work: Work) -> str:
@@ -81,10 +84,28 @@ def _lost_label(record: Record, labels: Sequence[str]) -> bool:
     if is_reassigned and not source.require_label:
         return False
     opening = next((each for each in record.work if each.todo.trusted and each.todo.kind not in FOLLOW_UPS), None)
-    if opening and isinstance(had := opening.facts.get("labels"), list) and has_name(list(map(str, had)), label):
+    had = opening.facts.get("labels") if opening and record.forge.is_complete else None
+    if isinstance(had, list) and has_name(list(map(str, had)), label):
         return True  # also if the label itself was deleted, which leaves no activity
     asked_at = opening.todo.created_at if opening else record.pull.created_at if record.pull else 0
     return removed_at is not None and removed_at + SECOND_MS > asked_at
+
+
+def _unassignment(record: Record, work: Work) -> str:
+    """Work that an assignment asked for ends with the last of them, unless the label asks for it too."""
+    issue, policy = record.forge.issue, record.source.issues
+    is_unpublished = work.todo.kind == CATCH_UP and not record.pull
+    if not (issue and any(each.was_assigned for each in (record.work if is_unpublished else [work]))):
+        return ""
+    remaining = [name for name in issue.assignees if not policy.accounts or policy.is_agent(name)]
+    was_removed = any(each.action == Action.UNASSIGNED for each in record.forge.history)
+    is_wanted = remaining or has_name(issue.labels, policy.label) or not was_removed
+    return "" if is_wanted else f"{record.origin.item} was unassigned"
+
+
+def is_left_to_finish(source: Source, work: Work, actor: str) -> bool:
+    """An agent may close its issue just before it reports the todo as done. A run has no token to do so."""
+    return (source.issues.is_agent(actor) or source.ignores(actor)) and work.is_started and not work.in_run
 
 
 def _is_after_pull(record: Record, at: int) -> bool:
@@ -99,20 +120,50 @@ def _ending(record: Record) -> str:
     return f"the pull request was {record.forge.pull_state if record.forge.pull else 'deleted'}"
 
 
+# May it start now?
+
+
+def is_crowded(source: Source, pulls: Sequence[OwnPull], others: int) -> bool:
+    """Return whether a subject would open one pull request too many, beside the `others` of its repository."""
+    limit = source.max_open_pull_requests
+    return bool(limit and others >= limit) and not any(each.state == "open" for each in pulls)
+
+
+def is_beginning(record: Record, work: Work) -> bool:
+    """Return whether a todo is to bring an issue's pull request, and not to continue anything."""
+    issue = record.forge.issue
+    return bool(issue and not issue.ref.pull) and record.forge.pull_state != "open" and work.todo.kind not in FOLLOW_UPS
+
+
+def yields(record: Record, work: Work, *, yielded_at: int | None) -> bool:
+    """Return whether another person's pull request goes first. A label set again after we said so overrules it."""
+    labels = [each.decided_at for each in record.requests.values() if each.kind == "label" and each.todo_id]
+    is_overruled = yielded_at and max(labels, default=0) > yielded_at
+    return record.source.yield_to_pull_requests and is_beginning(record, work) and not is_overruled
+
+
 # Is this a new request?
 
 
-def is_repeat(source: Source, issue: IssueState, payload: object, work: Sequence[Work]) -> bool:
-    """Return whether the presets' todo for an issue would start again what is under way or finished."""
-    if source.issues.withdrawal(issue):
+def is_repeat(record: Record, event: Facts, new: NewTodo) -> bool:
+    """Return whether a preset's todo for an event would start again what is under way or finished."""
+    source, issue = record.source, event.issue
+    if new.kind == MENTION and issue.did(Action.EDITED, Action.COMMENT_EDITED):
+        return any(text(each.facts, "item") == event.item for each in record.work)
+    if new.kind == MENTION and issue.did(Action.COMMENT):  # the conversation takes it
+        is_ours = has_name(issue.labels, source.trust.label) and any(each.todo.trusted for each in record.work)
+        return bool(source.respond_to and is_ours)
+    if new.kind != ISSUE:
+        return False
+    if issue_withdrawal(record):
         return True
-    same = [each for each in work if each.todo.kind == ISSUE]
+    same = [each for each in record.work if each.todo.kind == ISSUE]
     live = next((each for each in same if each.is_live), None)
     if live and not live.is_started:
         return False  # the event only updates it
     if not source.issues.is_request(issue):
         return bool(same) or source.require_label
-    return live is not None and all(prose(live.facts, name) == prose(payload, name) for name in ("title", "text"))
+    return live is not None and all(prose(live.facts, name) == prose(new.payload, name) for name in ("title", "text"))
 
 
 def is_capped(source: Source, work: Sequence[Work]) -> bool:
@@ -140,11 +191,23 @@ def conversation_start(record: Record) -> int:
     return max(record.since, milliseconds(first.at)) if first else record.since
 
 
-def answer(source: Source, work: Sequence[Work], text: str, *, at: int | None, account: str = "") -> Answer | None:
-    """Return the oldest question that a trusted comment answers. `at` is the latest time that it can be from."""
-    if not (source.replies and text) or (source.is_forge and addresses_other(source, text, account)):
+def is_feedback(source: Source, actions: Collection[Action], targets: Collection[str]) -> bool:
+    """Return whether something that happened on our pull request is for a look to judge, and so skips the rules.
+
+    Postroom itself asks people for reviews. Without `accounts`, the presets would take that for a request to it.
+    """
+    asks_person = Action.REVIEW_REQUESTED in actions and not any(map(source.issues.is_agent, targets))
+    return asks_person or any(each in actions for each in (Action.COMMENT, Action.COMMENT_EDITED, Action.REVIEW))
+
+
+def answer(record: Record, remark: Remark) -> Answer | None:
+    """Return the oldest question that a remark answers."""
+    source, said = record.source, remark.activity
+    if not (source.replies and said.action == Action.COMMENT and said.text) or remark.is_bot or unheard(record, remark):
         return None
-    asking = [each for each in work if each.is_live and each.asked_at and each.asked_at <= (at or each.asked_at)]
+    if source.is_forge and addresses_other(source, said.text, record.forge.account):
+        return None
+    asking = [each for each in record.live if each.asked_at and each.asked_at <= milliseconds(said.at) + SECOND_MS]
     return Answer(min(asking, key=lambda each: each.asked_at or 0)) if asking else None
 
 
@@ -159,8 +222,8 @@ def asks_for_changes(activity: Activity) -> bool:
 
 def is_muted(record: Record, account: str) -> bool:
     """With a person's own token, that account's comments without our marker are the person's."""
-    source = record.source
-    owns_token = source.respond_to and has_name([record.forge.account], account)
+    source, view = record.source, record.forge
+    owns_token = not view.is_complete or (source.respond_to and has_name([view.account], account))
     return source.ignores(account) or (source.issues.is_agent(account) and not owns_token)
 
 
@@ -185,10 +248,8 @@ def remark(record: Record, remark: Remark) -> Decline | Answer | Join | Mail | F
         return declined
     if not (activity.text or activity.line_comments):
         return Decline("it has no text")
-    if activity.action == Action.COMMENT and not remark.is_bot:
-        at = milliseconds(activity.at) + SECOND_MS
-        if found := answer(source, record.work, activity.text, at=at, account=record.forge.account):
-            return found
+    if found := answer(record, remark):
+        return found
     if declined := _not_for_us(record, remark):
         return declined
     if remark.is_bot:

@@ -1,11 +1,12 @@
-"""What an event does to the existing work on its issue or thread: cancel, answer, update, approve, or add to it."""
+"""Carry out what an event does to the work on its issue or thread: cancel, answer, update, approve, or add to it."""
 
 from dataclasses import replace
 from functools import cached_property
 
 from postroom.forges.model import Action
 from postroom.issues import decide
-from postroom.issues.model import ISSUE, SECOND_MS, Disposition, Request, Work
+from postroom.issues.event_state import record_of, remark_of
+from postroom.issues.model import ISSUE, MENTION, SECOND_MS, Disposition, Record, Request, Work
 from postroom.issues.publishing.origin import parse_origin
 from postroom.issues.publishing.replies import Replies
 from postroom.issues.state import comment_key
@@ -61,7 +62,8 @@ class Lifecycle:
     def only_creates(self, planned: list[RuleTodo]) -> bool:
         """Return whether, on an issue without earlier todos, `apply` would create these todos and do nothing else."""
         is_special = self.source.trust.approves(self.facts.provenance) or (self.is_followed and self.sets_label)
-        return not (is_special or any(self._is_repeat(each, []) for each in planned))
+        record = record_of(self.source, self.facts, [])
+        return not (is_special or any(self._is_repeat(each, record) for each in planned))
 
     async def apply(self, decision: Decision) -> list[EventTodo]:
         """Return the todos that the event has created or given new content."""
@@ -70,8 +72,9 @@ class Lifecycle:
             return []
         await self.issues.lock(facts.subject)
         earlier = [each for each in await self.issues.work(facts.subject) if each.todo.source == self.source.name]
-        await self._cancel([each for each in earlier if each.is_live])
-        links = [] if await self._answer(earlier) else await self._create(decision, earlier)
+        record = record_of(self.source, facts, earlier)
+        await self._cancel(record)
+        links = [] if await self._answer(record) else await self._create(decision, record)
         if not links and facts.issue.did(Action.EDITED, Action.COMMENT_EDITED):
             links = await self._update(earlier)
         if self.notes:
@@ -82,41 +85,36 @@ class Lifecycle:
                 await look_soon(self.tx, self.source.name, subject)
         return links
 
-    async def _cancel(self, live: list[Work]) -> None:
-        policy, facts = self.source.issues, self.facts
-        reason = policy.withdrawal(facts.issue)
-        if not reason and policy.is_unassigned(facts.issue):
-            reason, live = "was unassigned", [each for each in live if each.was_assigned]
-        by_agent = policy.is_agent(facts.author) or self.source.ignores(facts.author)
-        for each in live if reason else ():
-            # An agent may close its issue just before it reports the todo as done. A run has no token to do so.
-            if each.is_about(facts.subject) and not (by_agent and each.is_started and not each.in_run):
-                await self.changes.cancel(each.todo.id, note=f"cancelled by {self.actor}: {facts.number} {reason}")
-                self.notes.append(f"cancels the work: {facts.number} {reason}")
+    async def _cancel(self, record: Record) -> None:
+        for each in record.live:
+            is_spared = decide.is_left_to_finish(self.source, each, self.facts.author)
+            if each.is_about(self.facts.subject) and not is_spared and (reason := decide.withdrawal(record, each)):
+                await self.changes.cancel(each.todo.id, note=f"cancelled by {self.actor}: {reason}")
+                self.notes.append(f"cancels the work: {reason}")
 
-    async def _answer(self, earlier: list[Work]) -> bool:
-        """Take a trusted comment as the answer to a question."""
+    async def _answer(self, record: Record) -> bool:
+        """Take a comment as the answer to a question."""
         facts, source = self.facts, self.source
-        is_reply = source.replies and facts.issue.did(Action.COMMENT) and not source.ignores(facts.author)
-        if not (is_reply and source.trust.trusts_actor(facts.provenance)):
+        if not (source.replies and facts.issue.did(Action.COMMENT)):
             return False
         if self.is_followed and await self.issues.known([comment_key(facts.repository, facts.number, facts.item)]):
             return False  # a look was faster
-        answer = self.visible.text.strip()
-        found = decide.answer(source, earlier, answer, at=facts.issue.at)
+        remark = remark_of(source, self.visible)
+        answer, found = remark.activity.text, decide.answer(record, remark)
         if found and await self.changes.answer((todo := found.work.todo).id, answer, by=self.actor):
             self.notes.append(f"answers the question of {todo.id}")
             await self._dispose("answered", todo_id=todo.id, subject=todo.subject)
             if source.respond_to and (origin := parse_origin(source, facts.subject)):
                 await self.replies.react(self.tx, origin, Action.COMMENT, facts.item)
             return True
-        if is_repeated := await self.issues.was_answered([each.todo.id for each in earlier if each.is_live], answer):
+        asked = [] if decide.unheard(record, remark) else [each.todo.id for each in record.live]
+        if is_repeated := await self.issues.was_answered(asked, answer):
             self.notes.append("repeats an answer")  # Slack sends a mention as two events
         return is_repeated
 
-    async def _create(self, decision: Decision, earlier: list[Work]) -> list[EventTodo]:
-        wanted = plan(decision, event_id=self.event_id, source=self.source.name)
-        planned = [each for each in wanted if not self._is_repeat(each, earlier)]
+    async def _create(self, decision: Decision, record: Record) -> list[EventTodo]:
+        earlier, wanted = record.work, plan(decision, event_id=self.event_id, source=self.source.name)
+        planned = [each for each in wanted if not self._is_repeat(each, record)]
         if len(planned) < len(wanted):
             self.notes.append(f"asks for no new work on {self.facts.number}")
         is_capped = decide.is_capped(self.source, earlier)
@@ -160,17 +158,8 @@ class Lifecycle:
         )
         await self.issues.dispose(request)
 
-    def _is_repeat(self, new: RuleTodo, earlier: list[Work]) -> bool:
-        """Return whether a preset rule would start again what is under way or finished."""
-        source, issue = self.source, self.facts.issue
-        if not source.is_preset(new.rule):
-            return False
-        if new.todo.kind == "mention" and issue.did(Action.EDITED, Action.COMMENT_EDITED):
-            return any(text(each.facts, "item") == self.facts.item for each in earlier)
-        if new.todo.kind == "mention" and issue.did(Action.COMMENT):  # the conversation takes it
-            is_ours = has_name(issue.labels, source.trust.label) and any(each.todo.trusted for each in earlier)
-            return bool(source.respond_to and is_ours)
-        return new.todo.kind == ISSUE and decide.is_repeat(source, issue, new.todo.payload, earlier)
+    def _is_repeat(self, new: RuleTodo, record: Record) -> bool:
+        return self.source.is_preset(new.rule) and decide.is_repeat(record, self.facts, new.todo)
 
     async def _approve(self) -> None:
         """Approve the todos that have the labelled text, whichever rules created them."""
@@ -185,7 +174,7 @@ class Lifecycle:
         is_trusted, links = not self.source.trust.objection(self.facts.provenance), []
         for each in earlier:
             todo = each.todo
-            if not (each.is_live and todo.kind in (ISSUE, "mention") and text(each.facts, "item") == self.facts.item):
+            if not (each.is_live and todo.kind in (ISSUE, MENTION) and text(each.facts, "item") == self.facts.item):
                 continue
             waiting = await self.store.waiting(todo.queue, todo.idempotency_key)
             if waiting is None or (waiting.trusted and not is_trusted):

@@ -17,6 +17,8 @@ SECOND_MS = 1000
 """Forges give times in whole seconds."""
 ISSUE = "issue"
 """The kind of the presets' todo for an issue."""
+MENTION = "mention"
+"""The kind of the presets' todo for a text that mentions us."""
 FEEDBACK = "feedback"
 """The kind of the todo for reviews and comments."""
 CATCH_UP = "catch-up"
@@ -118,6 +120,8 @@ class View:
     checks: Checks = Checks()
     account: str = ""
     """The token's account."""
+    is_complete: bool = True
+    """False for what one event says. It may be late, so only its own changes count, and it names no `account`."""
 
     @property
     def pull_state(self) -> PullState | None:

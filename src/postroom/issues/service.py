@@ -13,8 +13,8 @@ from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
 from postroom.forges.markup import marker_of
-from postroom.forges.model import Action, Activity, Issue
-from postroom.issues import state
+from postroom.forges.model import Issue
+from postroom.issues import decide, state
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.follow_ups import FollowUps
@@ -45,7 +45,6 @@ from postroom.sources.trust import has_name
 
 SWEEP_S = 300.0
 """How often the open labelled issues and our open pull requests are compared with what is stored."""
-FEEDBACK_ACTIONS = (*state.REMARKS, Action.COMMENT_EDITED)
 
 logger = logging.getLogger(__name__)
 
@@ -85,12 +84,12 @@ class Issues:
         if not pull or pull.state == "merged":  # after a fast-forward, its head's checks are the base branch's
             return False
         await self._todos.transaction(lambda tx: look_soon(tx, source.name, pull.subject))
-        asks_person = facts.issue.did(Action.REVIEW_REQUESTED) and not any(map(source.issues.is_agent, facts.targets))
-        return facts.provenance.is_check or facts.issue.did(*FEEDBACK_ACTIONS) or asks_person
+        return facts.provenance.is_check or decide.is_feedback(source, facts.issue.actions, facts.targets)
 
     async def find_feedback(self, poll: Poll) -> Collection[str]:
         """Return the ids of the activities that are feedback on our pull requests, and so skip the rules."""
-        remarks = [each for each in poll.activities if each.issue.ref.pull and _is_feedback(poll.source, each)]
+        on_pulls = [each for each in poll.activities if each.issue.ref.pull]
+        remarks = [each for each in on_pulls if decide.is_feedback(poll.source, [each.action], [each.target])]
         pulls = {each.issue.ref: each.issue for each in remarks} if poll.source.publish else {}
         ours = {ref for ref, pull in pulls.items() if await self._is_ours(poll, pull)}
         return {each.id for each in remarks if each.issue.ref in ours}
@@ -185,12 +184,6 @@ class Issues:
                 return pull
             number = await IssueStore(self._db, name).find_number(repository, facts.ref)
         return await self._pulls.by_number(name, repository, number) if number else None
-
-
-def _is_feedback(source: Source, activity: Activity) -> bool:
-    """Postroom itself asks people for reviews. Without `accounts`, the presets would take that for a request to it."""
-    asks_person = activity.action == Action.REVIEW_REQUESTED and not source.issues.is_agent(activity.target)
-    return asks_person or activity.action in FEEDBACK_ACTIONS
 
 
 async def _wake_issues(store: IssueStore, poll: Poll, issues: dict[Issue, int | None]) -> None:

@@ -20,7 +20,7 @@ def is_own(action: Action, text: str) -> bool:
 
 @dataclass(frozen=True, kw_only=True)
 class IssuePolicy:
-    """The settings of a source that start and stop work on issues."""
+    """The settings of a source that start work on issues."""
 
     label: str
     require_label: bool
@@ -47,21 +47,6 @@ class IssuePolicy:
             or (issue.did(Action.LABELLED) and has_name(issue.added, self.label))
             or (issue.did(Action.ASSIGNED) and any(map(self.is_agent, issue.added)))
         )
-
-    def withdrawal(self, issue: IssueState) -> str:
-        """Return why an event ends all work on its issue, or an empty string."""
-        if issue.is_deleted:
-            return "was deleted or transferred"
-        if issue.did(Action.CLOSED, Action.MERGED):
-            return "was closed"
-        if issue.did(Action.UNLABELLED) and has_name(issue.removed, self.label):
-            return f"lost the label {self.label}"
-        return ""
-
-    def is_unassigned(self, issue: IssueState) -> bool:
-        """Return whether an event took away the last assignment that asks for work, and no label asks for it."""
-        remaining = [name for name in issue.assignees if not self.accounts or self.is_agent(name)]
-        return issue.did(Action.UNASSIGNED) and not remaining and not has_name(issue.labels, self.label)
 
     def is_agent(self, name: str) -> bool:
         """Return whether an account is one of the source's `accounts`."""

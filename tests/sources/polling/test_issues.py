@@ -33,7 +33,7 @@ async def test_the_label_starts_and_stops_work(polled, hosted):
     assert [todo["trusted"] for todo in await polled.poll()] == [True]
     hosted.unlabel(issue)
     [todo] = await polled.poll()
-    assert todo["note"] == "cancelled by forge:owner: #1 lost the label postroom"
+    assert todo["note"] == "cancelled by forge:owner: the label postroom was removed"
     hosted.label(issue)
     assert [todo["reason"] for todo in await polled.poll()] == ["cancelled", None]
     await polled.client.claim_next()
