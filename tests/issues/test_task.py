@@ -1,6 +1,7 @@
 """What the agent reads of an issue."""
 
 import re
+import sys
 from pathlib import Path
 
 from issues.feedback.followed import on, sqlite
@@ -89,3 +90,38 @@ async def test_a_line_comment_comes_with_its_range_and_the_finding_that_it_answe
     task = talk.tasks()[-1]
     assert "In reply to stranger, who has no write access:\n\n> This leaks" in task
     assert ("On `cart:10-18`" in task, "SECRET" in task) == (True, False)
+
+
+CLAUDE = """#!/bin/sh
+cat > {data}/prompt-$POSTROOM_RUN; set -- $(grep -o 'td_[^ ]*' {data}/prompt-$POSTROOM_RUN)
+if test -e {data}/asked; then echo $POSTROOM_RUN >> cart
+else touch {data}/asked; {python} -m postroom todo ask $1 "Which colour?" >&2; fi
+echo '{{"type": "result", "result": "Painted.", "is_error": false, "session_id": "1"}}'
+"""
+
+
+@on("github")
+async def test_a_resumed_conversation_gets_only_what_is_new(talk, hosted):
+    (program := talk.data / "claude").write_text(CLAUDE.format(data=talk.data, python=sys.executable))
+    program.chmod(0o700)
+    hosted.edit(talk.issue, body="It is grey")
+    await talk.begin(runner={"program": str(program), "arguments": []})
+    await talk.rest()
+    for act in (
+        lambda: hosted.comment(talk.issue, "Blue"),
+        lambda: hosted.review(hosted.pulls()[0].ref, "Darker"),
+        lambda: hosted.review(hosted.pulls()[0].ref, "Glossy"),
+    ):
+        await talk.next_second()
+        act()
+        await talk.rest()
+    prompts = [file.read_text() for file in sorted(talk.data.glob("prompt-*"))]
+    words = ("It is grey", "Blue", "Darker", "Glossy")
+    assert [[prompt.count(each) for each in words] for prompt in prompts] == [
+        [1, 0, 0, 0],
+        [0, 1, 0, 0],
+        [0, 0, 1, 0],
+        [0, 0, 0, 1],
+    ], prompts
+    assert all(each in prompts[0] for each in ("pull request into main", "- An answer", "`remaining`", "`ask`"))
+    assert ("`description`" in prompts[2], "AGENTS.md" in prompts[2]) == (True, True)

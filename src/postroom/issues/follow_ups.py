@@ -4,14 +4,18 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from postroom.issues import decide, wording
-from postroom.issues.model import FEEDBACK, MAX_ROUNDS, FollowUp, Record, Remark
+from postroom.issues import decide, parts, wording
+from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import FEEDBACK, MAX_ROUNDS, PART, Decline, FollowUp, Record, Remark
+from postroom.issues.publishing import merges
 from postroom.issues.publishing.model import REPAIR, OwnPull
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
+from postroom.issues.publishing.wording import unfinished
 from postroom.issues.store import IssueStore
 from postroom.queue.notifications.model import Item, excerpt
 from postroom.queue.notifications.service import Notifications
+from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
@@ -52,6 +56,24 @@ class FollowUps:
         facts = {"text": wording.repair(record, failures, reports), "url": url, "ref": record.forge.head}
         new = _new_todo(record, REPAIR, wording.repair_title(record, failures), facts, on_pull=True)
         await self.todos.create_in(tx, [Draft(todo=new, created_by=f"source:{name}", source=name)], replace=True)
+
+    async def for_next_part(self, tx: TodoTransaction, record: Record) -> None:
+        """After the merge of a part, create the todo for the rest, or say why there is none."""
+        pull, origin, ledger = record.pull, record.origin, Ledger(tx)
+        pulls = await OwnPulls(tx).of_subject(origin.subject) if pull and pull.remaining else []
+        if not (pull and (decision := parts.next_part(record, pulls))):
+            return
+        await IssueStore(tx, origin.source).see(pull, [parts.DECIDED])
+        if isinstance(decision, Decline):
+            await merges.record_state(TodoChanges(self.todos, tx), origin.subject, "closed")
+            await self.replies.comment(tx, origin, unfinished(decision.reason, pull.remaining))
+            await self.notify(tx, record, f"{origin.name} is left unfinished, since {decision.reason}")
+            return
+        number, entry = parts.number_after(pulls), await ledger.get(origin.subject)
+        await ledger.set_branch(origin.subject, parts.name_branch(pull.branch, number))
+        title = f"{(entry.title if entry else pull.title)[:400]} (part {number})"
+        new = _new_todo(record, PART, title, {"text": wording.next_part(pull)}, on_pull=False)
+        await self.todos.create_in(tx, [Draft(todo=new, created_by=f"source:{origin.source}", source=origin.source)])
 
     async def stop(self, tx: TodoTransaction, record: Record, *, is_unheard: bool = False) -> None:
         """Wait for a person, and say so once. `is_unheard` means that a bot's review is left unaddressed."""

@@ -82,6 +82,8 @@ class Looks:
             for request in found.bygones:
                 await store.dispose(request)
             record = await self._hear(tx, poll, origin, found)
+            if is_current:
+                await self.follow_ups.for_next_part(tx, record)
             decision = decide.repair(record) if is_current else Wait()
             if isinstance(decision, Stop):
                 await self.follow_ups.stop(tx, record)
@@ -163,7 +165,8 @@ class Looks:
         if has_moved := view.head != own.head:
             await pulls.set_head(own, view.head)
         if has_changed := view.pull_state != own.state and await pulls.set_state(own, view.pull_state):
-            await merges.record_state(changes, own.subject, view.pull_state)
+            if not (own.remaining and view.pull_state == "merged"):  # dependents wait for the last part
+                await merges.record_state(changes, own.subject, view.pull_state)
             await self.replies.refresh(tx, origin)
             if view.pull_state == "merged":
                 await self.outbox.add(tx, cleanup_effect(own))

@@ -23,7 +23,9 @@ FEEDBACK = "feedback"
 """The kind of the todo for reviews and comments."""
 CATCH_UP = "catch-up"
 """The kind of the todo that takes in what a person pushed during a run."""
-FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP)
+PART = "part"
+"""The kind of the todo for what a merged pull request has left."""
+FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP, PART)
 
 Disposition = Literal["started", "joined", "answered", "declined"]
 

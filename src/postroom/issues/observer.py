@@ -109,7 +109,7 @@ class _Effects:
                 can_mend = bool(outlet and outlet.responds and origin.item) and entry.hold != CONFIDENTIAL
                 message = wording.held(origin.name, entry.held_for, can_mend=can_mend)
             await self.replies.comment(tx, origin, message)
-        elif publication and (comment := publication.comment):
+        for comment in filter(None, [publication.comment, *publication.notices] if publication else ()):
             await self.replies.comment(tx, comment.origin, comment.message)
         if publication and publication.outcome in ("opened", "updated"):
             await look_soon(tx, origin.source, origin.subject)  # people may have spoken before it was stored

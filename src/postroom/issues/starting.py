@@ -7,11 +7,11 @@ from postroom.core.settings import Runner
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Attachment, Ref
-from postroom.issues import decide, fetching, routing, state, task
+from postroom.issues import decide, fetching, guidance, routing, state, task
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FEEDBACK, Record, Work
+from postroom.issues.model import FEEDBACK, PART, Record, Work
 from postroom.issues.publishing.effects import describe
 from postroom.issues.publishing.model import REPAIR
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge, origin_of
@@ -46,9 +46,10 @@ class Starter:
         source = self.sources.all.get(todo.source or "")
         origin = origin_of(source, todo) if source and source.is_forge else None
         decision = StartDecision()
-        if not origin and isinstance(
-            host := await routing.find_host(self.todos.db, self.sources, runner, todo), Origin
-        ):
+        host = origin or await routing.find_host(self.todos.db, self.sources, runner, todo)
+        if isinstance(host, str):
+            decision = StartDecision(guidance=guidance.for_local_work(host))
+        elif not origin:
             source, origin = self.sources.all[host.source], host
             await self.todos.transaction(lambda tx: _note_route(tx, host, todo))
         if source and source.token and origin:
@@ -76,11 +77,11 @@ class Starter:
         await self._await_push(origin)
         if reason := await self.admission.find_crowd(source, origin, todo):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
-        forge, _ = await open_forge(self.sources.forges, origin)
+        forge, repository = await open_forge(self.sources.forges, origin)
         view = await state.read_view(db, forge, origin)
         view = await state.with_checks(view, forge, source) if todo.kind == REPAIR else view
         record = await state.load(db, source, origin, view)
-        work = record.work_of(todo)
+        work = replace(record.work_of(todo), todo=todo)  # with its questions
         if reason := decide.withdrawal(record, work) or decide.outdated(record, work):
             return StartDecision(veto=reason)
         if reason := await self.admission.find_rival(forge, record, todo):
@@ -92,8 +93,8 @@ class Starter:
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         decision = StartDecision(
             merge=await asyncio.to_thread(_base_to_merge, runner, record, work),
-            task=task.write_task(record, work, thread, templates=templates, subjects=subjects),
-            guidance=task.guidance(record, work),
+            task=task.write_request(record, work),
+            context=task.write_context(record, work, thread, templates=templates, subjects=subjects),
             images=await _read_images(forge, record, thread),
             may_decline=todo.kind == FEEDBACK,
             published=await state.published_commits(db, source.name, origin.subject),
@@ -102,7 +103,11 @@ class Starter:
             branch=await self.admission.admit(forge, record, work),
         )
         await self._include(poll, record, thread, todo)
-        return await _with_target(decision, runner, forge, record)
+        decision = await _with_target(decision, runner, forge, record)
+        base = decision.target_name or await asyncio.to_thread(
+            checkout.name_base, runner.base, repository.default_branch
+        )
+        return replace(decision, guidance=guidance.for_subject(record, work, base=base))
 
     async def _await_push(self, origin: Origin) -> None:
         """A publication rewrites the local branch, so a run that starts meanwhile would have to save to another."""
@@ -150,12 +155,13 @@ async def _with_target(decision: StartDecision, runner: Runner, forge: Forge, re
 
 
 def _base_to_merge(runner: Runner, record: Record, work: Work) -> list[str]:
-    """A follow-up gets a conflicting base merged, since the agent may not be allowed to do that."""
+    """The next part needs the merge of the last. A follow-up gets a conflicting base, which the agent may not fetch."""
     pull, kind = record.forge.pull, work.todo.kind
-    if not (pull and pull.open and kind in (REPAIR, FEEDBACK)):
+    if not (pull and (kind in (REPAIR, FEEDBACK) if pull.open else kind == PART)):
         return []
+    is_needed = kind == PART or (kind == REPAIR if pull.conflict is None else pull.conflict)
     remote = fetching.remote_of(runner, record.source, record.origin)
-    return [f"{remote}/{pull.base}"] if remote and (kind == REPAIR if pull.conflict is None else pull.conflict) else []
+    return [f"{remote}/{pull.base}"] if remote and is_needed else []
 
 
 async def _read_images(forge: Forge, record: Record, thread: Thread) -> list[Attachment]:

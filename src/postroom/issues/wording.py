@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from postroom.forges.model import Activity, Check, LineComment, Ref, Verdict
 from postroom.issues import decide
 from postroom.issues.model import MAX_ROUNDS, Record, Remark
+from postroom.issues.publishing.model import OwnPull
 from postroom.issues.state import item_of
 from postroom.queue.todos.model import Todo
 from postroom.runners.markdown import fenced, quoted
@@ -48,6 +49,13 @@ def mail(new: Remark, todo: Todo) -> str:
     return (
         f"News on {place} that you work on (todo {todo.id}). Take it into account before you finish; "
         f"if it asks for nothing, carry on. It needs no reply by message.\n\n{remark(new.activity)}"
+    )
+
+
+def next_part(merged: OwnPull) -> str:
+    return (
+        f"Your last part is merged: {merged.url}\n\nYou are on a new branch, which starts from {merged.base} as it is "
+        f"now. Go on with what you have left:\n\n{quoted(merged.remaining)}"
     )
 
 

@@ -104,9 +104,13 @@ class Checkout:
 
     def bases(self, run: Run, default: str) -> list[str]:
         """Return the branches that the runner's `base` may mean, best first."""
-        upstream = remotes.find_upstream(self._git, run.base or "HEAD")
-        named = upstream[1] if upstream else run.base or default
+        named = self.name_base(run.base or "HEAD", default)
         return [default, named] if run.base == "HEAD" else [named, default]  # HEAD may have moved since
+
+    def name_base(self, base: str, default: str) -> str:
+        """Return the branch on the forge that a revision stands for."""
+        upstream = remotes.find_upstream(self._git, base)
+        return upstream[1] if upstream else default if base == "HEAD" else base
 
     def push(
         self,

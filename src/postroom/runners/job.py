@@ -86,6 +86,10 @@ class Task:
     """What the agent is told, and the conversation that it continues."""
 
     prompt: str = ""
+    news: str = ""
+    """Stands for `prompt` in `session`, which has had an earlier one."""
+    sections: list[str] = field(default_factory=list)
+    """The keys of the sections of `prompt`."""
     history: str = ""
     """A summary of the subject's earlier runs, for a new conversation."""
     attachments: str = ""
@@ -230,6 +234,8 @@ class RunFiles:
         """The report, until the daemon has it."""
         self.task = self.job.with_suffix(".task")
         """What the agent was told at first."""
+        self.sections = self.job.with_suffix(".sections")
+        """The keys of what its conversation knows after that."""
         self.images = self.job.with_suffix(".images")
         """A folder with the images of the task, outside the workspace."""
         self.screenshots = self.job.with_suffix(".screenshots")
@@ -238,6 +244,7 @@ class RunFiles:
     def write_job(self, job: Job) -> None:
         self.job.parent.mkdir(exist_ok=True)
         self.log.touch()
+        self.sections.write_text(" ".join(job.task.sections))
         _write(self.job, asdict(job))
 
     def write_report(self, report: dict[str, Any]) -> None:

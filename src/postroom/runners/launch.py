@@ -51,4 +51,5 @@ def delete_old_files(data: Path) -> None:
                 shutil.rmtree(RunFiles(data, log.stem).images, ignore_errors=True)
                 shutil.rmtree(RunFiles(data, log.stem).screenshots, ignore_errors=True)
                 RunFiles(data, log.stem).task.unlink(missing_ok=True)
+                RunFiles(data, log.stem).sections.unlink(missing_ok=True)
                 log.unlink()

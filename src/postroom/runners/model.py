@@ -1,11 +1,12 @@
 """Runs, runners, their costs, and what supervisors report."""
 
+import hashlib
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from pathlib import PurePath
-from typing import Annotated, Literal
+from typing import Annotated, Literal, NamedTuple
 
 from pydantic import Field
 
@@ -206,6 +207,18 @@ class Unroutable:
     since: int
 
 
+class Section(NamedTuple):
+    """A piece of a task. A conversation gets each one once."""
+
+    text: str
+    identity: str = ""
+    """Stands for the text in that comparison, if the same thing can be worded differently."""
+
+    @property
+    def key(self) -> str:
+        return hashlib.sha256((self.identity or self.text).encode(errors="replace")).hexdigest()[:16]
+
+
 @dataclass(frozen=True, kw_only=True)
 class StartDecision:
     """The answer of `Runners.before_start`."""
@@ -219,7 +232,9 @@ class StartDecision:
     fetch_variables: dict[str, str] = field(default_factory=dict, repr=False)
     """Credentials for `git fetch`, which only the supervisor gets."""
     task: str = ""
-    """The todo with its context, as Markdown."""
+    """The todo's request, as Markdown."""
+    context: Sequence[Section] = ()
+    """What follows it, such as the issue and its comments."""
     guidance: str = ""
     """Postroom's own words about this todo, such as what the result will be used for."""
     images: Sequence[Attachment] = field(default=(), repr=False)

@@ -3,6 +3,7 @@
 import hashlib
 import re
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import fields
 from pathlib import Path
 
@@ -15,7 +16,7 @@ from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, 
 from postroom.runners.lineup import config_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
-from postroom.runners.prompt import summarize, write_prompt
+from postroom.runners.prompt import list_sections, summarize, write_prompt
 from postroom.runners.workspaces import places
 
 
@@ -36,6 +37,7 @@ def build_job(
     workspace = _choose_workspace(data, Path(_digest(repository), name), earlier)
     runs = [run for run in _since_handover(earlier, runner.program) if run.workspace == str(workspace)]
     session = _choose_session(runs)
+    told = _read_told(data, runs, session)
     assert todo.lease_s
     id, branch = new_id("run"), start.branch or f"postroom/{name}"
     images = RunFiles(data, id).images
@@ -55,6 +57,8 @@ def build_job(
         ),
         task=Task(
             prompt=write_prompt(todo, runner, start, branch=branch, images=images),
+            news=write_prompt(todo, runner, start, branch=branch, images=images, told=told) if told else "",
+            sections=[each.key for sections in list_sections(todo, start, images=images) for each in sections],
             history=summarize(earlier),
             attachments=str(images) if any(each.content for each in start.images) else "",
             session=session,
@@ -112,6 +116,14 @@ def _since_handover(earlier: Sequence[Run], program: str) -> list[Run]:
         elif run.changed or run.outcome in ("done", "asked"):
             runs = []
     return runs
+
+
+def _read_told(data: Path, runs: Sequence[Run], session: str | None) -> list[str]:
+    """Return the keys of the sections that a conversation has had. A run that broke off may not have read its task."""
+    heard = [run for run in runs if session and run.session == session and run.outcome in ("done", "asked")]
+    with suppress(FileNotFoundError):
+        return RunFiles(data, heard[-1].id).sections.read_text().split() if heard else []
+    return []
 
 
 def _choose_session(runs: Sequence[Run]) -> str | None:

@@ -1,7 +1,7 @@
 """The text that an agent reads at the start of a run."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from pathlib import Path
 
 from postroom.core.settings import Runner
@@ -10,7 +10,7 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.job import TASK_FOLLOWS
 from postroom.runners.lineup import program_of
 from postroom.runners.markdown import describe_payload, to_json
-from postroom.runners.model import Run, StartDecision
+from postroom.runners.model import Run, Section, StartDecision
 from postroom.runners.permissions import describe_permissions
 
 PROMPT = """\
@@ -27,38 +27,56 @@ Stay on the branch {branch}. Postroom commits what you leave uncommitted.
 {task}
 {earlier}
 """
+_ONLY_NEWS = "This has only what is new. What you were told earlier in this conversation still holds."
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
 MAX_PREDECESSORS = 20
 MAX_QUOTE = 2000
 
 
-def write_prompt(todo: Todo, runner: Runner, start: StartDecision, *, branch: str, images: Path) -> str:
-    """An agent program reads Markdown. A program of the user's own finds the payload's JSON, with that as `context`."""
+def list_sections(todo: Todo, start: StartDecision, *, images: Path) -> tuple[list[Section], list[Section]]:
+    """Return the task, and what has become of the todo so far."""
+    request = start.task or ("" if start.context else describe_payload(json.loads(todo.payload or "null")))
+    task = [Section(request, f"{todo.id} {request}"), *start.context, Section(_describe_images(start.images, images))]
     attempts = [attempt for attempt in todo.attempts if attempt.outcome != "asked"][-RECENT:]
-    earlier = list(dict.fromkeys(f"\nAn earlier attempt {attempt.outcome}: {attempt.note}" for attempt in attempts))
-    earlier += [
-        f"\nYou asked: {each.question}\n{each.answered_by} answered: {each.answer}"
+    notes = {f"An earlier attempt {each.outcome}: {each.note}": each.ended_at for each in attempts}
+    notes |= {
+        f"You asked: {each.question}\n{each.answered_by} answered: {each.answer}": each.asked_at
         for each in todo.questions
         if each.answer
-    ]
-    program, payload = program_of(runner), json.loads(todo.payload or "null")
-    task, rules = start.task + _describe_images(start.images, images), [runner.instructions]
+    }
+    earlier = [*(Section(text, f"{at} {text}") for text, at in notes.items()), Section(_describe_predecessors(todo))]
+    return task, earlier
+
+
+def write_prompt(
+    todo: Todo, runner: Runner, start: StartDecision, *, branch: str, images: Path, told: Collection[str] = ()
+) -> str:
+    """An agent program reads Markdown. A program of the user's own finds the payload's JSON, with that as `context`.
+
+    The sections whose keys are `told` are left out.
+    """
+    task, earlier = (
+        "\n\n".join(each.text for each in sections if each.text and each.key not in told)
+        for sections in list_sections(todo, start, images=images)
+    )
+    program, payload, rules = program_of(runner), json.loads(todo.payload or "null"), [runner.instructions]
     if program.is_known:
-        task = task or describe_payload(payload)
+        task = f"{_ONLY_NEWS}\n\n{task}" if told else task
         rules[:0] = [
             start.guidance,
             f"Allowed without asking, and nobody can allow more now: {describe_permissions(runner)}.",
         ]
     else:
-        task = to_json({**payload, "context": task} if task and isinstance(payload, dict) else payload)
+        has_context = (start.task or start.context) and isinstance(payload, dict)
+        task = to_json({**payload, "context": task} if has_context else payload)
     return PROMPT.format(
         todo=todo,
         task_follows=TASK_FOLLOWS,
         branch=branch,
         instructions="\n".join(filter(None, rules)),
         task=task,
-        earlier="".join(earlier) + _describe_predecessors(todo),
+        earlier=earlier and f"\n{earlier}",
     )
 
 
@@ -77,7 +95,7 @@ def _describe_images(images: Sequence[Attachment], folder: Path) -> str:
         else f"- {each.url} is left out: {each.problem}"
         for each in images
     ]
-    return "\n".join(["\n\n## Attachments\n", *lines]) if lines else ""
+    return "\n".join(["## Attachments\n", *lines]) if lines else ""
 
 
 def _describe_predecessors(todo: Todo) -> str:
@@ -88,7 +106,7 @@ def _describe_predecessors(todo: Todo) -> str:
         lines.append(f"- {each.title} ({each.id}, {each.standing}): {quote}\n")
     if more := len(todo.after[MAX_PREDECESSORS:]):
         lines.append(f"- and {more} more\n")
-    heading = "\n\n# Earlier steps and their results\n\nThe tool `get_todo` shows them in full.\n"
+    heading = "# Earlier steps and their results\n\nThe tool `get_todo` shows them in full.\n"
     return heading + "".join(lines) if lines else ""
 
 

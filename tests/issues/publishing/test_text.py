@@ -8,7 +8,7 @@ from markdown_it import MarkdownIt
 
 from postroom.forges.markup import MAX_BODY
 from postroom.issues.admission import name_branch
-from postroom.issues.publishing import evidence, wording
+from postroom.issues.publishing import description, evidence, wording
 from postroom.runners.workspaces.commits import defuse
 
 
@@ -44,7 +44,8 @@ RUN = SimpleNamespace(
 
 def describe(result):
     todo, block = SimpleNamespace(result=json.dumps(result)), evidence.block([RUN, RUN], commit="abc", base="main")
-    return wording.description(todo, RUN, closing="Closes #7", block=block)
+    words = wording.written(todo, "description") or wording.summary_of(todo) or RUN.summary
+    return f"{description.write(words, title='Fix', ending=description.Ending(issue='#7'))}\n\n{block}"
 
 
 def test_chromiums_own_hosts_are_named_apart_and_only_with_a_sign_of_chromium():
@@ -84,7 +85,7 @@ def test_an_agent_can_neither_forge_nor_hide_the_evidence(text):
 def test_code_can_be_copied_and_issues_stay_linked():
     text = "As in #1, `@cache` and `a<b>`!!1\n\n1. Run:\n   ```py\n   @cache\n   x = f(<T>) # 1 &amp;\n   ```"
     assert describe({"title": "T", "summary": f"<!-- Describe it -->{text}\n\ncloses #7."}).startswith(
-        f"{text}\n\nCloses #7\n"
+        f"{text}\n\ncloses #7.\n"
     )
 
 

@@ -45,6 +45,9 @@ set branch = coalesce(branch, case when exists (select 1 from runs where subject
 where subject = :subject
 returning branch;
 
+-- name: set_branch
+update ledger_issues set branch = :branch where subject = :subject;
+
 -- name: wait
 update ledger_issues
 set waiting_id = :todo_id, waits_for = :reason, yielded_at = case when :yields then coalesce(yielded_at, {now}) else yielded_at end

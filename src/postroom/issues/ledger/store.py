@@ -88,6 +88,9 @@ class Ledger:
         [(name,)] = await self._db.run("ledger.name_branch", subject=subject, branch=branch)
         return str(name)
 
+    async def set_branch(self, subject: str, branch: str) -> None:
+        await self._db.run("ledger.set_branch", subject=subject, branch=branch)
+
     async def wait(self, subject: str, todo_id: str | None, reason: str = "", *, yields: bool = False) -> None:
         await self._db.run("ledger.wait", subject=subject, todo_id=todo_id, reason=reason, yields=yields)
 

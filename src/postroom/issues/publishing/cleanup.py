@@ -6,6 +6,7 @@ from pathlib import Path
 
 from postroom.forges.errors import Denied, Missing
 from postroom.forges.forge import Forge
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
@@ -34,9 +35,15 @@ class Cleanup:
         if pull.number != origin.ref.number or not self.connections.source(origin.source).publish:
             return {"kept": [pull.branch]}
         runs = await self.runners.list_runs_of(pull.subject)
-        if any(not run.ended_at for run in runs):  # a cancelled run still saves its work to the branch
+        goes_on = (entry := await Ledger(self.outbox.db).get(pull.subject)) and entry.branch not in (
+            None,
+            "",
+            pull.branch,
+        )
+        on_branch = [run for run in runs if not goes_on or run.started_at < (pull.closed_at or 0)]
+        if any(not run.ended_at for run in on_branch):  # a cancelled run still saves its work to the branch
             raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
-        kept = await self.runners.remove_workspaces(pull.branch)
+        kept = [] if goes_on else await self.runners.remove_workspaces(pull.branch)
         forge, repository = await open_forge(self.connections, origin)
         folders = self.runners.repositories() & {Path(run.repository) for run in runs if run.repository}
         folders |= {Path(pull.folder)} if pull.daemon == self.outbox.daemon else set()

@@ -58,6 +58,8 @@ class Publication(Record):
     url: str = ""
     comment: NewComment | None = None
     fails_check: bool = False
+    notices: tuple[NewComment, ...] = ()
+    """Further comments."""
 
 
 def cleanup_effect(pull: OwnPull) -> Effect:

@@ -43,3 +43,5 @@ class OwnPull:
     """Since when it has needed a person, because its automatic follow-ups are used up."""
     program: str = ""
     """The agent program whose work opened it."""
+    remaining: str = ""
+    """What is left for a further pull request, in the agent's words."""

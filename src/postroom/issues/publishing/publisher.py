@@ -1,10 +1,11 @@
 """The effect that turns a done todo into a push and a pull request. Every step is safe to repeat."""
 
 import asyncio
+import re
 import shlex
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import PurePath
 from typing import Any
 
@@ -12,16 +13,17 @@ from postroom.errors import NotFound
 from postroom.forges.accounts import has_bot_name
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge
-from postroom.forges.markup import code_span, inert_line, marker_of, with_marker
+from postroom.forges.markup import code_span, inert, inert_line, marker_of, prose, with_marker
 from postroom.forges.model import PullRequest, Repository
-from postroom.issues import decide, routing, state
+from postroom.issues import decide, parts, routing, state
 from postroom.issues.follow_ups import pull_news
 from postroom.issues.ledger.model import CONFIDENTIAL
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import CATCH_UP, FEEDBACK, Record
-from postroom.issues.publishing import evidence, screenshots, wording
+from postroom.issues.model import CATCH_UP, FEEDBACK, PART, Record
+from postroom.issues.publishing import description, evidence, screenshots, wording
+from postroom.issues.publishing.description import Ending
 from postroom.issues.publishing.effects import DAEMON, PULL_MARKER, Message, NewComment, Publication, Submission
-from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.model import REPAIR, OwnPull
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import reply_target
@@ -51,6 +53,7 @@ class _Work:
     """The todo's runs, newest first."""
     forge: Forge
     repository: Repository
+    ending: Ending = field(default_factory=Ending)
 
     @property
     def run(self) -> Run:
@@ -104,13 +107,14 @@ class Publisher:
         work = _Work(
             effect_id=attempt.effect_id, origin=origin, todo=todo, runs=runs, forge=forge, repository=repository
         )
+        db = self._todos.db
+        await IssueStore(db, origin.source).track(origin)
+        record = await state.load(db, source, origin, await state.read_view(db, forge, origin, with_remarks=False))
+        work = replace(work, ending=await self._ending_of(record, todo))
         if attempt.is_repeat and work.run.branch:
             pull = await forge.find_pull_request(remote_branch(work.run), include_closed=True)
             if pull and marker_of(pull.body) == work.marker:
                 return await self._announce(work, pull, pull.head_sha)
-        db = self._todos.db
-        await IssueStore(db, origin.source).track(origin)
-        record = await state.load(db, source, origin, await state.read_view(db, forge, origin, with_remarks=False))
         if reason := decide.withdrawal(record, record.work_of(todo)):
             return Publication(outcome="withdrawn", reason=reason)
         return await self._publish(work, record)
@@ -120,6 +124,16 @@ class Publisher:
         if self._runners.host_of(run) != origin.source:
             return f"the runner {run.runner} does not publish to {origin.source}"
         return (await routing.read_lineage(self._todos.db, todo)).objection(self._connections)
+
+    async def _ending_of(self, record: Record, todo: Todo) -> Ending:
+        origin, issue, remaining = record.origin, record.forge.issue, parts.remainder(record, todo)
+        if issue and not issue.ref.pull:
+            return Ending(issue=origin.item, remaining=remaining)
+        if issue:
+            return Ending(link=f"Follows up on {origin.item}", remaining=remaining)
+        entry = await Ledger(self._todos.db).get(origin.subject)
+        is_linked = entry and entry.tracker and re.fullmatch(r"https?://\S+", entry.url)
+        return Ending(link=prose(f"Requested in {entry.url}") if entry and is_linked else "", remaining=remaining)
 
     async def _publish(self, work: _Work, record: Record) -> Publication:
         pull = record.forge.pull if record.forge.pull_state == "open" else None
@@ -134,7 +148,28 @@ class Publisher:
         await self._runners.replace_commit(work.run, pushed.commit)
         if not pull:
             return await self._open(work, record, pushed)
+        pull, notices = await self._revise(work, record, pull)
         await self._record(work, pull, pushed.head)
+        publication = await self._update(work, record, pull, pushed)
+        return publication.model_copy(update={"notices": tuple(notices)})
+
+    async def _revise(self, work: _Work, record: Record, pull: PullRequest) -> tuple[PullRequest, list[NewComment]]:
+        """Bring the description up to date. A title alone is that of the commit."""
+        words = wording.written(work.todo, "description")
+        has_new_ending = bool(record.pull and record.pull.remaining != work.ending.remaining)
+        if not (words or has_new_ending):
+            return pull, []
+        present = await work.forge.pull_request(pull.number)
+        title = _title(work, wording.written(work.todo, "title")) if words else ""
+        new = description.revise(present, words=words, title=title, ending=work.ending, has_new_ending=has_new_ending)
+        if (new.title, new.body) != (present.title, present.body):
+            await work.forge.describe_pull_request(
+                pull.number, new.body, title=new.title * (new.title != present.title)
+            )
+        notice = NewComment(origin=work.origin.at_pull(pull.number), message=wording.unrevised(new.unused))
+        return pull.model_copy(update={"title": new.title}), [notice] * bool(new.unused)
+
+    async def _update(self, work: _Work, record: Record, pull: PullRequest, pushed: Pushed) -> Publication:
         is_unchanged = pushed.head == pull.head_sha and not any(run.changed for run in work.runs)
         if is_unchanged and not _has_pages([work.run]):  # a reviewer may have asked just for screenshots
             return await self._unchanged(work, record)
@@ -156,7 +191,9 @@ class Publisher:
         return Publication(outcome="updated", url=pull.url, comment=comment, fails_check=work.fails_check)
 
     async def _all_runs(self, work: _Work, record: Record) -> list[Run]:
-        others = [each.todo.id for each in record.work if each.todo.id != work.todo.id]
+        """Return the runs for the present pull request. Each part has its own."""
+        end = next((number + 1 for number, each in enumerate(record.work) if each.todo.kind == PART), None)
+        others = [each.todo.id for each in record.work[:end] if each.todo.id != work.todo.id]
         return [*work.runs, *[run for id in others for run in await self._runners.list_runs(id)]]
 
     async def _agent_changed(self, work: _Work, record: Record) -> bool:
@@ -204,7 +241,7 @@ class Publisher:
                 target.clone_url,
                 base_url=work.repository.clone_url,
                 bases=bases,
-                issue=origin.item,
+                issue="" if work.ending.remaining else origin.item,
                 is_update=bool(pull),
                 published=await state.published_commits(self._todos.db, origin.source, origin.subject),
                 manner=await self._runners.manner_of(work.runs, message=message, searches=hold not in released),
@@ -220,14 +257,15 @@ class Publisher:
         return PermanentFailure(f"it is held, since {reason}. To publish it as it is: {command}")
 
     async def _open(self, work: _Work, record: Record, pushed: Pushed) -> Publication:
-        issue, runs = record.forge.issue, await self._all_runs(work, record)
-        closing = f"{'Follows up on' if issue.ref.pull else 'Closes'} {work.origin.item}" if issue else ""
+        runs, title = await self._all_runs(work, record), wording.written(work.todo, "title")
+        title = _title(work, title or _default_title(work, record))
+        words = wording.written(work.todo, "description") or wording.summary_of(work.todo) or work.run.summary
         block = evidence.block(runs, commit=pushed.commit, base=pushed.base, notes=pushed.notes)
         pull = await work.forge.create_pull_request(
             head=remote_branch(work.run),
             base=pushed.base,
-            title=inert_line(wording.written(work.todo, "title") or _default_title(work, record)),
-            body=with_marker(wording.description(work.todo, work.run, closing=closing, block=block), work.marker),
+            title=title,
+            body=with_marker(f"{description.write(words, title=title, ending=work.ending)}\n\n{block}", work.marker),
             draft=work.fails_check,
         )
         return await self._announce(work, pull, pushed.head)
@@ -249,17 +287,20 @@ class Publisher:
                     await work.forge.request_review(pull.number, each)
 
     async def _unchanged(self, work: _Work, record: Record) -> Publication:
-        """A comment that needs no change gets a reply only if the agent has written one."""
+        """An answer is posted as it is. A comment that needs no change gets one only if the agent has written it."""
         requests = [each for each in record.requests.values() if each.todo_id == work.todo.id]
-        if work.todo.kind == FEEDBACK and all(each.kind == "comment" for each in requests):
-            text, summary = "The agent replies:", wording.reply(work.todo, work.run)
-            if not summary:
-                return Publication(outcome="unchanged")
+        answer, limit = wording.reply(work.todo, work.run), wording.MAX_QUOTE // 2
+        is_chat = work.todo.kind == FEEDBACK and all(each.kind == "comment" for each in requests)
+        if answer and work.todo.kind != REPAIR:
+            message = Message(text=prose(wording.clip(answer, limit)))
         else:
-            text, summary = "The agent finished without changing any files.", wording.summary_of(work.todo)
-        message = Message(text=text, quote=wording.clip(summary or work.run.summary, wording.MAX_QUOTE // 2))
+            summary = wording.clip(wording.summary_of(work.todo) or work.run.summary, limit)
+            message = Message(text="The agent finished without changing any files.", quote=summary)
         target = await reply_target(self._pulls, work.origin, work.todo)
-        return Publication(outcome="unchanged", comment=NewComment(origin=target, message=message))
+        left = "" if record.forge.pull_state == "open" else wording.written(work.todo, "remaining")
+        notice = NewComment(origin=target, message=wording.unfinished("there is no change to merge", left))
+        comment = NewComment(origin=target, message=message) if answer or not is_chat else None
+        return Publication(outcome="unchanged", comment=comment, notices=(notice,) * bool(left))
 
     async def _catch_up(self, work: _Work, pushed: Pushed, *, is_update: bool) -> Publication:
         """Have a new run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
@@ -299,6 +340,7 @@ class Publisher:
             head=head,
             daemon=self._daemon,
             folder=work.run.repository or "",
+            remaining=work.ending.remaining,
             program=PurePath(work.run.program or "").name,
         )
 
@@ -315,8 +357,13 @@ def _has_pages(runs: Sequence[Run]) -> bool:
     return any(each.kind in PAGES for run in runs for each in run.evidence)
 
 
+def _title(work: _Work, text: str) -> str:
+    """A tracker's key in the title would have its integration end the request at the first merge."""
+    return inert_line(inert(text) if work.ending.remaining else text)
+
+
 def _default_title(work: _Work, record: Record) -> str:
-    return (record.forge.issue and _approved_title(record)) or work.todo.title
+    return (record.forge.issue and work.todo.kind != PART and _approved_title(record)) or work.todo.title
 
 
 def _approved_title(record: Record) -> str:

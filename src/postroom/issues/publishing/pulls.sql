@@ -3,13 +3,14 @@
 -- name: record
 insert into pull_requests (
   source, repository, number, subject, todo_id, queue, title, url, branch, base, head, daemon, folder, created_at,
-  program
+  program, remaining
 ) values (
   :source, :repository, :number, :subject, :todo_id, :queue, :title, :url, :branch, :base, :head, :daemon, :folder, {now},
-  :program
+  :program, :remaining
 )
 on conflict (source, lower(repository), number) do update
-set todo_id = :todo_id, title = :title, url = :url, base = :base, head = :head, daemon = :daemon, folder = :folder
+set todo_id = :todo_id, title = :title, url = :url, base = :base, head = :head, daemon = :daemon, folder = :folder,
+    remaining = :remaining
 returning *;
 
 -- name: of_subject

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from postroom.issues.ledger.model import Entry
 from postroom.issues.ledger.store import Ledger
+from postroom.issues.parts import list_parts
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.effects import Message, Publication, Submission
 from postroom.issues.publishing.model import REPAIR, OwnPull
@@ -14,6 +15,7 @@ from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 
+UNFINISHED = "a part is merged, and the rest is not begun"
 _STATES = {
     "waiting": "queued",
     "running": "working on it",
@@ -51,9 +53,14 @@ async def read_status(todos: Todos, origin: Origin) -> Status:
     db, subject = todos.db, origin.subject
     rows = [Todo(*row) for row in await db.run("ledger.todos", subjects=[subject, f"{OUTBOX}:{subject}"])]
     work, effects = ([each for each in rows if (each.queue == OUTBOX) == wanted] for wanted in (False, True))
-    found = judge(work, effects, await OwnPulls(db).of_subject(subject), await Ledger(db).get(subject))
+    pulls = await OwnPulls(db).of_subject(subject)
+    found = judge(work, effects, pulls, await Ledger(db).get(subject))
     text = f"Postroom: {found.state}." + (f" It waits for {found.waits_for}." if found.waits_for else "")
-    text += f"\n\nPull request: {found.pull.url}" if found.pull else ""
+    if parts := list_parts(pulls):
+        text += "\n\nParts:\n" + "".join(f"\n- {each.url} ({each.state})" for each in parts)
+        text += "\n- more to come" * bool(parts[-1].remaining and found.state != UNFINISHED)
+    elif found.pull:
+        text += f"\n\nPull request: {found.pull.url}"
     edit_only = not found.todo or found.todo.reason == "cancelled"
     return Status(message=Message(text=text, quote=found.summary), edit_only=edit_only)
 
@@ -68,9 +75,8 @@ def judge(
     # The end of the pull request has cancelled all work but that which was asked for afterwards.
     goes_on = pull and todo and todo.reason != "cancelled" and (not todo.is_finished or _began_after(todo, pull))
     if pull and pull.closed_at and not goes_on:
-        return Standing(
-            state="merged" if pull.state == "merged" else "the pull request was closed", todo=todo, pull=pull
-        )
+        merged = UNFINISHED if pull.remaining else "merged"
+        return Standing(state=merged if pull.state == "merged" else "the pull request was closed", todo=todo, pull=pull)
     if not todo:
         return Standing(state="ready for review" if has_pull else "done", todo=None, pull=pull)
     if entry and entry.waiting_id == todo.id and not todo.is_finished:

@@ -1,6 +1,5 @@
 """The text of pull requests and replies."""
 
-import re
 import shlex
 from collections.abc import Sequence
 
@@ -18,7 +17,7 @@ MAX_QUOTE = 10_000
 MAX_REASON = 300
 EXCERPT_LINES = 25
 MAX_EXCERPT = 2000
-_NAMED = ("title", "commit_message")
+_NAMED = ("title", "commit_message", "remaining")
 
 
 def clip(text: str, limit: int = MAX_QUOTE) -> str:
@@ -45,18 +44,20 @@ def summary_of(todo: Todo) -> str:
     return fenced(to_json(result, indent=2).decode(), "json")
 
 
-def written(todo: Todo, name: str) -> str:
-    """Return the `title` or the `commit_message` in a done todo's result, if the agent has written one."""
+def said(todo: Todo, name: str) -> str | None:
+    """Return a text in a done todo's result, such as `title` or `remaining`, if the agent has given it."""
     result = from_json(todo.result or "null")
     text = result.get(name) if isinstance(result, dict) else None
-    return plain(text).strip()[:MAX_QUOTE] if isinstance(text, str) else ""
+    return clip(plain(text).strip()) if isinstance(text, str) else None
+
+
+def written(todo: Todo, name: str) -> str:
+    return said(todo, name) or ""
 
 
 def description(todo: Todo, run: Run, *, closing: str, block: str) -> str:
-    """Return the text of a new pull request: the agent's words first, and Postroom's last."""
-    words = summary_of(todo) or run.summary
-    words = re.sub(rf"(?im)^{re.escape(closing)}\.?$", "", words).strip()
-    return "\n\n".join(filter(None, [prose(clip(words), issue=closing.removeprefix("Closes ")), closing, block]))
+    """Return the text of a comment on a push: the agent's words first, and Postroom's last."""
+    return "\n\n".join(filter(None, [prose(clip(summary_of(todo) or run.summary)), closing, block]))
 
 
 def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str) -> Message:
@@ -96,6 +97,15 @@ def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:
     )
     excerpt = "\n".join(rest.splitlines()[-EXCERPT_LINES:])[-MAX_EXCERPT:]
     return Message(text=f"{text}\n\nTo try again, {ways}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}")
+
+
+def unrevised(description: str) -> Message:
+    text = "The agent has written a new description. It is not used, since a person has edited the present one."
+    return Message(text=text, quote=description)
+
+
+def unfinished(reason: str, remaining: str) -> Message:
+    return Message(text=f"Postroom does not go on, since {reason}. The agent has left this undone:", quote=remaining)
 
 
 def settled(url: str) -> Message:

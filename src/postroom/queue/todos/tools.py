@@ -80,9 +80,15 @@ async def complete(
     title: Annotated[str, Field(description="Of the pull request, if one follows.")] = "",
     commit_message: Annotated[str, Field(description="By default the title.")] = "",
     screenshots: Screenshots = None,
+    description: Annotated[str, Field(description="Replaces an open pull request's.")] = "",
+    remaining: Annotated[str | None, Field(description="What is left for a further pull request.")] = None,
 ) -> CallToolResult:
-    """Complete a todo, with any JSON as its result."""
-    if texts := {name: text for name, text in (("title", title), ("commit_message", commit_message)) if text}:
+    """Complete a todo. The result is Markdown or any JSON."""
+    given = {"title": title, "commit_message": commit_message, "description": description}
+    texts = {name: text for name, text in given.items() if text} | (
+        {} if remaining is None else {"remaining": remaining}
+    )
+    if texts:
         result = (result if isinstance(result, dict) else {"summary": result}) | texts
     outcome = Outcome(id=id, lease_id=lease_id, outcome="done", result=result, screenshots=screenshots)
     return await _finish(todos, caller, outcome)

@@ -41,6 +41,8 @@ class _Stage:
     """What one preparation of the workspace yields."""
 
     prompt: str
+    news: str
+    """For a conversation that has had an earlier prompt."""
     place: InPlace
     own: Verifier
     """In the agent's workspace."""
@@ -163,7 +165,10 @@ class Steps:
             project.instructions or "",
             self._program.local_instructions(shell.folder(recipe.directory)),
         ]
-        self._stage = self._stage_for(own, place, prepared, self._write_prompt(rules, prepared, notes))
+        prompt, news = (
+            self._write_prompt(each or job.task.prompt, rules, prepared, notes) for each in ("", job.task.news)
+        )
+        self._stage = self._stage_for(own, place, prepared, prompt=prompt, news=news)
         return course.Ready(has_checks=bool(recipe.checks), is_known_program=self._program.is_known)
 
     def _open_shell(self) -> Shell:
@@ -220,9 +225,9 @@ class Steps:
                 return obstructed(f"check `{each.name}` cannot run: there is no command {name[1]}")
         return None
 
-    def _write_prompt(self, rules: list[str], prepared: Prepared, notes: str) -> str:
+    def _write_prompt(self, task: str, rules: list[str], prepared: Prepared, notes: str) -> str:
         text = "".join(f"{each.strip()}\n" for each in rules if each)
-        prompt = self.job.task.prompt.replace(f"\n{TASK_FOLLOWS}", f"\n{text}{TASK_FOLLOWS}", 1)
+        prompt = task.replace(f"\n{TASK_FOLLOWS}", f"\n{text}{TASK_FOLLOWS}", 1)
         if self._seen.rounds:
             prompt += (
                 "\nYour work so far is saved, and more work of earlier steps is now merged. Check that all fits.\n"
@@ -233,7 +238,7 @@ class Steps:
             prompt += f"\n{prepared.conflict} Resolve them and commit the merge.\n"
         return prompt + notes
 
-    def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, prompt: str) -> _Stage:
+    def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, *, prompt: str, news: str) -> _Stage:
         job, verifier, lookahead = self.job, own, None
         target = Target(job, self._git, prepared, warn=self._journal.warn)
         if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
@@ -253,7 +258,9 @@ class Steps:
             base_of=lambda commit: target.fork_of(commit, str(self._seen.base_commit)),
         )
         inspector = Inspector(job, self._journal, consult=self._consult, for_others=own.shell.for_others)
-        return _Stage(prompt=prompt, place=place, own=own, checking=checking, inspector=inspector, lookahead=lookahead)
+        return _Stage(
+            prompt=prompt, news=news, place=place, own=own, checking=checking, inspector=inspector, lookahead=lookahead
+        )
 
     def _converse(self, feedback: str) -> course.Spoken | Verdict:
         job, seen, stage = self.job, self._seen, self._stage
@@ -267,7 +274,7 @@ class Steps:
                 stage.own.shell,
                 stage.own.recipe,
                 stage.place,
-                resumed=feedback or stage.prompt,
+                resumed=feedback or stage.news,
                 fresh=f"{stage.prompt}{job.task.history}\n{feedback}",
             )
         except (OSError, ValueError) as error:

@@ -1,0 +1,70 @@
+"""Postroom's own words in a task: where the result will appear, and the ways to end."""
+
+from postroom.issues.model import FEEDBACK, Record, Work
+
+_NEWS = "New comments reach you as messages from postroom, and are part of the task."
+_QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You go on once it is answered."
+_TITLE = "that names the change, in the style of the repository's commits, and a `commit_message` if that needs a body"
+_RULES = (
+    'If a reviewer states a standing rule, such as one that begins with "from now on", also add it to the '
+    "repository's AGENTS.md or CLAUDE.md. Postroom keeps no memory of it."
+)
+
+
+def for_local_work(reason: str) -> str:
+    lines = [
+        f"No pull request follows, since {reason}. The work stays on its branch. The ways to end:",
+        "- A change: call `complete`, and say in the result what you changed and why.",
+        "- An answer, if the task needs no change: change no file, and call `complete` with the answer as the result.",
+        _QUESTION,
+    ]
+    return "\n".join(lines)
+
+
+def for_subject(record: Record, work: Work, *, base: str) -> str:
+    """`base` is the branch that the pull request is for."""
+    source, news = record.source, [_NEWS] * bool(record.source.respond_to and (record.origin.item or record.pull))
+    if not source.publish:
+        shown = ["The result may be shown to the people on the issue."] * source.replies
+        return "\n".join([*news, *shown, for_local_work(f"the source {source.name} does not publish")])
+    ways = _for_follow_up(record, work, base) if record.forge.pull_state == "open" else _for_new_pull(record, base)
+    return "\n".join([*news, *ways])
+
+
+def _for_new_pull(record: Record, base: str) -> list[str]:
+    place = "is posted on the issue" if record.origin.item and record.source.replies else "goes to whoever asked"
+    return [
+        f"Postroom pushes your work, and opens a pull request into {base} of {record.origin.repository}. "
+        "The ways to end:",
+        "- A change: call `complete`. The result is the description of the pull request: write it in Markdown for a "
+        "reviewer, and say what you changed and why. Fill in the repository's template, if it has one. Also give a "
+        f"`title` {_TITLE}. They cover all the work on the branch, also that of earlier turns and runs. Postroom "
+        "itself links the request, reports the checks, and names you as the author.",
+        "- One part, if several pull requests are asked for, or the whole is too large for one review: finish a part "
+        "that can be merged alone, and also give `complete` what is left, as `remaining`. After the merge you go on "
+        "with that, from the new base. Create no todos for it. The last part has no `remaining`.",
+        "- An answer, if the task needs no change: change no file, and call `complete` with the answer as the "
+        f"result. It {place}.",
+        _QUESTION,
+    ]
+
+
+def _for_follow_up(record: Record, work: Work, base: str) -> list[str]:
+    use = "is posted there as a comment" if record.source.replies else "may be shown to the reviewers"
+    left = record.pull and record.pull.remaining
+    thanks = " If no reply is needed either, as with thanks, call `complete` without a result."
+    return [
+        f"Postroom pushes your work to your open pull request into {base}. The ways to end:",
+        f"- A change: call `complete`. The result {use}: write it in Markdown, and say what you changed this time and "
+        f"why. Also give a `title` for your commit {_TITLE}.",
+        "  If the pull request's description is no longer true, give the whole new one as `description`. With that, "
+        "`title` becomes the pull request's title, so name your commit in `commit_message`.",
+        "  This pull request is one part. Give `remaining` only if what is left has changed: an empty one says that "
+        "nothing is."
+        if left
+        else "  If some of the work should wait for a further pull request, say what as `remaining`.",
+        "- A reply, if no change is needed: change no file, and call `complete` with the reply as the result."
+        + thanks * (work.todo.kind == FEEDBACK),
+        _QUESTION,
+        _RULES,
+    ]

@@ -1,0 +1,90 @@
+"""The title of our pull request, and its description up to the evidence. What a person has edited is theirs."""
+
+import hashlib
+import re
+from dataclasses import dataclass
+
+from postroom.forges.markup import MAX_BODY, prose, quote
+from postroom.forges.model import PullRequest
+from postroom.issues.publishing import evidence
+from postroom.issues.publishing.wording import clip
+
+MAX_REMAINING = 2000
+_WROTE = re.compile(r"<!-- postroom wrote (\w+) (\w+) -->")
+"""The digests of the title and the description. They change in one request with the text, so no crash parts them."""
+_CLOSES = r"(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +"
+_CODE = re.compile(r"(?ms)^ *(```|~~~).*?^ *\1")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Ending:
+    """What Postroom says below the agent's words."""
+
+    issue: str = ""
+    """The issue that the work is for, such as `#7`."""
+    link: str = ""
+    """A sentence that leads to another kind of request."""
+    remaining: str = ""
+
+    @property
+    def closes(self) -> str:
+        return "" if self.remaining else self.issue
+
+    def below(self, words: str) -> str:
+        if self.remaining:
+            opening = f"Part of {self.issue}." if self.issue else f"This is one part of the work. {self.link}".strip()
+            return f"{opening} Left for after its merge:\n\n{quote(clip(self.remaining, MAX_REMAINING))}"
+        is_said = re.search(rf"(?im)^[-* ]*{_CLOSES}{re.escape(self.issue)}\b", _CODE.sub("", words))
+        return f"Closes {self.issue}" * (not is_said) if self.issue else self.link
+
+    def fit(self, text: str) -> str:
+        """Make a text close the issue only if nothing remains."""
+        if not self.issue:
+            return text
+        old, new = (_CLOSES, "Part of ") if self.remaining else ("Part of ", "Closes ")
+        return re.sub(rf"(?i)\b{old}(?={re.escape(self.issue)}\b)", new, text)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Revision:
+    title: str
+    body: str
+    unused: str
+    """The agent's new description, if a person's edit has kept it out."""
+
+
+def write(words: str, *, title: str, ending: Ending) -> str:
+    """`words` are the agent's, and untrusted."""
+    return _sign(_as_prose(words, ending), ending, title=_digest(title))
+
+
+def revise(pull: PullRequest, *, words: str, title: str, ending: Ending, has_new_ending: bool) -> Revision:
+    """Replace what is still as Postroom wrote it. Empty `words` or an empty `title` leave the old ones."""
+    body = pull.body.replace("\r\n", "\n")
+    head, start, rest = body.partition(evidence.START)
+    found = _WROTE.search(head)
+    title_digest = found[1] if found else ""
+    is_retitled = bool(title) and title_digest == _digest(pull.title)
+    title_digest = _digest(title) if is_retitled else title_digest
+    new_title = title if is_retitled else pull.title
+    if found and found[2] == _digest(_WROTE.sub("", head)):
+        new = _as_prose(words, ending) if words else ending.fit(head[: found.start()].strip())
+        changed = f"{_sign(new, ending, title=title_digest)}\n\n{start}{rest}"
+        if len(changed) <= MAX_BODY:
+            return Revision(title=new_title, body=changed, unused="")
+    head = _WROTE.sub(rf"<!-- postroom wrote {title_digest} \2 -->", ending.fit(head) if has_new_ending else head)
+    return Revision(title=new_title, body=head + start + rest, unused=words)
+
+
+def _as_prose(words: str, ending: Ending) -> str:
+    return prose(clip(ending.fit(words) if ending.remaining else words), issue=ending.closes)
+
+
+def _sign(words: str, ending: Ending, *, title: str) -> str:
+    below = ending.below(words)
+    return "\n\n".join(filter(None, [words, f"<!-- postroom wrote {title} {_digest(words + below)} -->", below]))
+
+
+def _digest(text: str) -> str:
+    """Forges trim text, and a browser changes its line ends."""
+    return hashlib.sha256("".join(text.split()).encode()).hexdigest()[:12]

@@ -1,0 +1,103 @@
+"""An issue in several pull requests, and descriptions that stay true."""
+
+import json
+import shlex
+import sys
+
+import pytest
+
+from issues.feedback.followed import on, sqlite
+from issues.publishing.project import FIX
+from postroom.issues import parts
+from postroom.issues.publishing.effects import DAEMON
+from postroom.queue.todos.requests import NewTodo
+
+COMMIT = "git add -A; git -c user.name=a -c user.email=a@b.c commit -qm 'Fixes {}'"
+
+
+def finish(talk, change=FIX, **result):
+    """Return a script that reports this result."""
+    id = f"$(grep -o 'td_[^ ]*' {talk.data}/prompt-$POSTROOM_RUN | head -1)"
+    return f"{change}; {sys.executable} -m postroom todo complete {id} --result {shlex.quote(json.dumps(result))}"
+
+
+def newest(hosted):
+    return max(hosted.pulls(), key=lambda each: each.ref.number)
+
+
+@on("gitea")
+async def test_each_part_follows_the_merge_of_the_last_and_only_the_final_one_closes(talk, hosted):
+    change = f"{FIX}; {COMMIT.format(talk.issue)}"
+    script = finish(talk, change, summary=f"Fixes {talk.issue}", title=f"Fix {talk.issue}", remaining="Tax, shipping")
+    await talk.opened(script=script, runner={"reuse_workspace": True}, branch="postroom/{number}")
+    talk.settings.pop("runner")
+    [first] = await talk.todos()
+    [dependent] = await talk.state.todos.create(DAEMON, [NewTodo(queue="other", title="Announce", after=[first.id])])
+    assert f"Part of {talk.issue}. Left for after its merge:\n\n> Tax, shipping" in newest(hosted).body
+
+    for number, result in enumerate([{"remaining": "Shipping"}, {}], 2):
+        talk.script(finish(talk, summary="More", **result))
+        hosted.merge(newest(hosted).ref)
+        await talk.rest()
+        pull = newest(hosted)
+        assert (pull.head, pull.title) == (f"{talk.branch}-part-{number}", f"Fix the cart (part {number})")
+        assert (len(hosted.read(pull.head, "cart").split()), {*hosted.branches()}) == (number, {"main", pull.head})
+        assert (await talk.state.todos.get(DAEMON, dependent.todo.id)).blocked == "dependency"
+    assert "> Tax, shipping" in talk.tasks()[1]
+    assert (f"Closes {talk.issue}" in pull.body, "2 runs" in pull.body) == (True, False)
+    assert len({run.workspace for run in await talk.state.runners.list_runs()}) == 1
+
+    hosted.merge(pull.ref)
+    assert len(await talk.rest()) == 3
+    assert (talk.status().startswith("Postroom: merged."), talk.status().count("(merged)")) == (True, 3)
+    assert (await talk.state.todos.get(DAEMON, dependent.todo.id)).blocked is None
+
+
+@sqlite
+@on("github")
+@pytest.mark.parametrize("reason", ["the label postroom was removed", "it has had 2 parts"])
+async def test_a_remainder_that_is_not_taken_up_is_named(talk, hosted, reason, monkeypatch):
+    monkeypatch.setattr(parts, "MAX_PARTS", 2)
+    await talk.opened(script=finish(talk, summary="Some", remaining="Always more"))
+    if "label" in reason:
+        hosted.unlabel(talk.issue)
+    while (pull := newest(hosted)).state == "open":
+        hosted.merge(pull.ref)
+        await talk.rest()
+    assert len(hosted.pulls()) == 2 - ("label" in reason)
+    [notice] = talk.comments()
+    assert notice.startswith(f"Postroom does not go on, since {reason}. The agent has left this undone:\n\n> Always")
+    assert "the rest is not begun" in talk.status()
+
+
+@sqlite
+@on("github")
+async def test_a_remainder_without_a_change_is_named(talk):
+    await talk.begin(script=finish(talk, "true", summary="It is `total()`.", remaining="All of it"))
+    await talk.rest()
+    answer, notice = talk.comments()
+    assert (answer.startswith("It is `total()`."), "> All of it" in notice) == (True, True)
+
+
+@sqlite
+async def test_a_follow_up_revises_what_no_person_has_edited(talk, hosted):
+    async def follow_up(change=FIX, **result):
+        talk.script(finish(talk, change, summary="Changed", **result))
+        hosted.review(talk.ref, "Differently, please")
+        await talk.rest()
+        return newest(hosted)
+
+    await talk.opened(script=finish(talk, summary=f"Rounds up.\n\nFixes {talk.issue}", title="Round up"))
+    assert newest(hosted).body.count(str(talk.issue)) == 1
+    assert (await follow_up(title="Address the review")).title == "Round up"
+
+    pull = await follow_up("true", title="Round down", description="Rounds down.", remaining="Taxes")
+    assert (pull.title, pull.body.startswith("Rounds down."), "Checked by" in pull.body) == ("Round down", True, True)
+    assert (f"Part of {talk.issue}" in pull.body, "Rounds up" in pull.body) == (True, False)
+    assert f"Part of {talk.issue}" in (await follow_up()).body
+
+    hosted.edit(talk.ref, body=f"Mine. {newest(hosted).body}")
+    pull = await follow_up(title="Truncate", description="Truncates.", remaining="")
+    assert (pull.title, pull.body.startswith("Mine. Rounds down.")) == ("Truncate", True)
+    assert f"Closes {talk.issue}" in pull.body
+    assert "> Truncates." in talk.comments(talk.ref)[-1]
