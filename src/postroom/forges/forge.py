@@ -10,13 +10,14 @@ from postroom.forges import git
 from postroom.forges.attachments import Attachments
 from postroom.forges.ci import Ci
 from postroom.forges.code_host import CodeHost
-from postroom.forges.errors import Denied, ForgeError, Locked, Missing
+from postroom.forges.errors import Denied, ForgeError, Locked, Missing, Moved, Rejected
 from postroom.forges.http import Http, Query, exchange
 from postroom.forges.markup import marker_of, with_marker
 from postroom.forges.model import (
     Access,
     Action,
     Attachment,
+    Blocker,
     Check,
     CheckResults,
     Comment,
@@ -123,6 +124,16 @@ class Forge(Tracker, CodeHost):
             raise Denied(message, hint=hint, status=error.status) from None
         return True
 
+    # Blockers
+
+    async def blockers(self, ref: Ref, *, project: str = "") -> list[Blocker]:
+        try:
+            found = await self._blockers(ref, project or self.location.repository)
+        except (Denied, Missing, Moved, Rejected):  # an older server, a turned-off feature, or a narrow token
+            return []
+        own = self.location.repository.lower()
+        return [each.model_copy(update={"project": ""}) if each.project.lower() == own else each for each in found]
+
     # Images
 
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
@@ -223,6 +234,10 @@ class Forge(Tracker, CodeHost):
 
     async def _warnings(self) -> list[str]:
         return []
+
+    @abstractmethod
+    async def _blockers(self, ref: Ref, project: str) -> list[Blocker]:
+        """List the open blockers of an issue, each with the name of its repository."""
 
     @abstractmethod
     async def _token_can_comment(self) -> bool: ...

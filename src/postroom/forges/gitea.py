@@ -18,6 +18,7 @@ from postroom.forges.http import MAX_PAGES, Query
 from postroom.forges.model import (
     Action,
     Activity,
+    Blocker,
     Check,
     CheckResults,
     Issue,
@@ -178,6 +179,22 @@ class Gitea(GitHubStyle):
             with suppress(Missing):
                 issues.append(await self.issue(Ref(number=number)))
         return issues
+
+    async def _blockers(self, ref: Ref, project: str) -> list[Blocker]:
+        """The list has no Link header. An issue that is hidden from the token has no number, and is always open."""
+
+        def read(raw: Any) -> list[Blocker]:
+            if raw["state"] != "open" or not raw["number"]:
+                return []
+            other = Ref(number=raw["number"], pull=bool(raw.get("pull_request")))
+            return [Blocker(ref=other, project=raw["repository"]["full_name"])]
+
+        path, found = f"/repos/{quote(project)}/issues/{ref.number}/dependencies", list[Blocker]()
+        for page in range(1, MAX_PAGES + 1):
+            if not (entries := await self._http.pages(path, read, {"page": page, **self._page})):
+                return found
+            found += [each for entry in entries for each in entry]
+        raise BadResponse(f"{project}{ref} has more than {MAX_PAGES:,} pages of dependencies")
 
     async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
         """Ask without paging, because Gitea filters each page after cutting it."""

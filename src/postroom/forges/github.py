@@ -13,7 +13,7 @@ from postroom.forges.github_ci import GitHubCi
 from postroom.forges.github_style import GitHubStyle, owner_of, read_issue
 from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import Query
-from postroom.forges.model import Action, Activity, Issue, LineComment, PullRequest, Ref, Repository, Verdict
+from postroom.forges.model import Action, Activity, Blocker, Issue, LineComment, PullRequest, Ref, Repository, Verdict
 
 _ACTIONS = {
     "labeled": Action.LABELLED,
@@ -113,6 +113,14 @@ class GitHub(GitHubStyle):
         """The URL has no `since`, because a constant URL keeps its ETag."""
         query: Query = {"state": "all", "sort": "updated", "direction": "desc", "per_page": 30}
         return await self._http.pages("issues", read_issue, query, until=lambda issue: issue.updated_at < since)
+
+    async def _blockers(self, ref: Ref, project: str) -> list[Blocker]:
+        def read(raw: Any) -> Blocker | None:
+            name = "/".join(raw["repository_url"].split("/")[-2:])
+            return Blocker(ref=Ref(number=raw["number"]), project=name) if raw["state"] == "open" else None
+
+        path = f"/repos/{quote(project)}/issues/{ref.number}/dependencies/blocked_by"
+        return await self._http.pages(path, read, self._page)
 
     async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
         number = issue.ref.number

@@ -12,7 +12,18 @@ from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_ci import GitLabCi
 from postroom.forges.gitlab_notes import note_activities, read_note, with_parents
-from postroom.forges.model import Action, Activity, Comment, CommentId, Issue, Location, PullRequest, Ref, Repository
+from postroom.forges.model import (
+    Action,
+    Activity,
+    Blocker,
+    Comment,
+    CommentId,
+    Issue,
+    Location,
+    PullRequest,
+    Ref,
+    Repository,
+)
 
 DEVELOPER = 30
 TOUCH_INTERVAL = timedelta(minutes=1)
@@ -181,6 +192,17 @@ class GitLab(Forge):
         return await self._http.pages(
             "issues", _read_issue, {"state": "opened", "labels": label, "scope": "all", **self._page}
         )
+
+    async def _blockers(self, ref: Ref, project: str) -> list[Blocker]:
+        """Below Premium, links only relate issues. Those that the token may not read are left out."""
+
+        def read(raw: Any) -> Blocker | None:
+            if raw.get("link_type") != "is_blocked_by" or raw["state"] not in _OPEN:
+                return None
+            name = raw["references"]["full"].rpartition("#")[0]
+            return Blocker(ref=Ref(number=raw["iid"]), project=name, confidential=raw["confidential"])
+
+        return await self._http.pages(f"/projects/{quote(project, safe='')}/{_path(ref)}/links", read)
 
     async def _timeline(self, issue: Issue, since: datetime) -> list[Activity]:
         path, found = _path(issue.ref), []

@@ -88,6 +88,15 @@ class Issue(Record):
     confidential: bool = False
 
 
+class Blocker(Record):
+    """An open issue that has to be closed before another. It has no title, which not every reader may see."""
+
+    ref: Ref
+    project: str = ""
+    """Empty for the tracker's own."""
+    confidential: bool = False
+
+
 class PullRequest(Record):
     number: int
     title: Text

@@ -9,7 +9,7 @@ from postroom.forges.accounts import has_bot_name
 from postroom.forges.cursor import Backlog, Cursor
 from postroom.forges.errors import Missing, Moved
 from postroom.forges.history import is_outdated, labellings
-from postroom.forges.model import Action, Activity, Attachment, Changes, Comment, CommentId, Issue, Ref
+from postroom.forges.model import Action, Activity, Attachment, Blocker, Changes, Comment, CommentId, Issue, Ref
 
 EPOCH = datetime.fromtimestamp(0, UTC)
 BATCH = 25
@@ -60,6 +60,10 @@ class Tracker(ABC):
 
         A poll sees only the current text. Read the text first, then ask this before treating a label as its approval.
         """
+
+    @abstractmethod
+    async def blockers(self, ref: Ref, *, project: str = "") -> list[Blocker]:
+        """Return the open issues that block one, of this `project` or another. None if the token cannot find out."""
 
     async def open_issues(self, label: str) -> list[Issue]:
         """Return the open issues with a label in any letter case, oldest first. Pull requests are left out."""

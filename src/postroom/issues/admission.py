@@ -1,4 +1,4 @@
-"""Keep an issue from starting while its pull request would only waste a reviewer's time, and name its branch."""
+"""Keep an issue from starting while it is blocked or would only waste a reviewer's time, and name its branch."""
 
 import hashlib
 import re
@@ -6,14 +6,22 @@ import unicodedata
 from dataclasses import dataclass
 
 from postroom.forges.code_host import CodeHost
-from postroom.issues import decide
+from postroom.forges.errors import RateLimited, Temporary
+from postroom.forges.tracker import Tracker
+from postroom.issues import blockers, decide
+from postroom.issues.blockers import Blockers
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import Record, Work
-from postroom.issues.publishing.origin import Origin
+from postroom.issues.publishing.origin import Origin, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
+from postroom.issues.store import IssueStore
+from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.polling.model import Poll
+from postroom.sources.polling.store import wake_poller
 from postroom.sources.providers.provider import prose
 from postroom.sources.settings import Source
 
@@ -35,7 +43,16 @@ class Admission:
         if not decide.is_crowded(source, pulls, await ledger.count_open(origin) if limit else 0):
             return ""
         reason = f"a review of its other pull requests, of which at most {limit} may be open"
-        await ledger.wait(origin.subject, todo.id, reason)
+        await self._wait(origin, todo.id, reason)
+        return reason
+
+    async def find_blockers(self, tracker: Tracker, record: Record, todo: Todo) -> str:
+        source, origin = record.source, record.origin
+        if not decide.heeds_blockers(record, record.work_of(todo)):
+            return ""
+        reason = await self._note_blockers(Blockers(tracker), origin, todo.id)
+        if reason and source.is_followed and not source.polls(origin.repository):  # nothing else may have it polled
+            await self.todos.transaction(lambda tx: wake_poller(tx, source.name, origin.repository))
         return reason
 
     async def find_rival(self, host: CodeHost, record: Record, todo: Todo) -> str:
@@ -46,14 +63,14 @@ class Admission:
         if not (rivals := await host.closing_pulls(record.origin.ref)):
             return ""
         reason = f"{rivals[0]}, which would close this issue. To start anyway, remove the label and set it again"
-        await ledger.wait(record.origin.subject, todo.id, reason, yields=True)
+        await self._wait(record.origin, todo.id, reason, yields=True)
         return reason
 
     async def admit(self, host: CodeHost, record: Record, work: Work) -> str:
         """Return the name of the subject's branch, or "" for the runner's own. It never changes."""
         ledger, origin = Ledger(self.todos.db), record.origin
         if (entry := await ledger.get(origin.subject)) and entry.waiting_id:
-            await ledger.wait(origin.subject, None)
+            await self._wait(origin, None)
             await self.todos.transaction(lambda tx: self.replies.refresh(tx, origin))
         if entry and entry.branch is not None:
             return entry.branch
@@ -64,6 +81,47 @@ class Admission:
             name = name_branch(record.source.branch, number, prose(work.facts, "title") or work.todo.title)
             name = "" if await (host.fork or host).branch_head(name) else name  # it is somebody else's
         return await ledger.name_branch(origin.subject, name)
+
+    async def review_blocked(self, poll: Poll) -> None:
+        """Bring up to date what a repository's blocked issues wait for, and let those start that are free."""
+        links = Blockers(poll.forge)
+        for subject, todo_id, said in await IssueStore(self.todos.db, poll.source.name).blocked(poll.repository):
+            try:
+                if origin := parse_origin(poll.source, subject):
+                    await self._review(links, origin, todo_id, said)
+            except RateLimited:
+                raise
+            except Temporary:  # one issue holds up no other, and its next attempt to start reports the error
+                continue
+
+    async def _review(self, links: Blockers, origin: Origin, todo_id: str, said: str) -> None:
+        """While its own blockers stay the same, only an attempt to start searches for a cycle."""
+        reason = blockers.describe(await links.of(origin.ref))
+        if reason != said and await self._note_blockers(links, origin, todo_id, said=said) != said:
+            await self.todos.transaction(lambda tx: self.replies.refresh(tx, origin))
+        if not reason:  # at each poll until the start, since an attempt to start may have been under way
+            await self.todos.transaction(lambda tx: TodoChanges(self.todos, tx).run_now(todo_id))
+
+    async def _note_blockers(self, links: Blockers, origin: Origin, todo_id: str, *, said: str | None = None) -> str:
+        """Return what a todo waits for, and store any news. `said` is the stored reason, or None at a start."""
+        cycle = await links.find_cycle(origin.ref)
+        reason = blockers.describe_cycle(cycle) if cycle else blockers.describe(await links.of(origin.ref))
+
+        async def note(tx: TodoTransaction) -> None:
+            entry = await Ledger(tx).get(origin.subject)
+            if said is not None and not (entry and entry.waiting_id == todo_id):
+                return  # it has started meanwhile
+            await IssueStore(tx, origin.source).set_blockers(origin.subject, "cycle" if cycle else "open")
+            await Ledger(tx).wait(origin.subject, todo_id, reason)
+
+        if reason != (said or ""):
+            await self.todos.transaction(note)
+        return reason
+
+    async def _wait(self, origin: Origin, todo_id: str | None, reason: str = "", *, yields: bool = False) -> None:
+        """Store a wait that is not for blockers or, without a todo, the end of any."""
+        await IssueStore(self.todos.db, origin.source).set_blockers(origin.subject, "")
+        await Ledger(self.todos.db).wait(origin.subject, todo_id, reason, yields=yields)
 
 
 def name_branch(pattern: str, item: str, title: str) -> str:

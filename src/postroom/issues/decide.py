@@ -135,6 +135,11 @@ def is_beginning(record: Record, work: Work) -> bool:
     return bool(issue and not issue.ref.pull) and record.forge.pull_state != "open" and work.todo.kind not in FOLLOW_UPS
 
 
+def heeds_blockers(record: Record, work: Work) -> bool:
+    """A mention asks for something now, whatever blocks the issue."""
+    return record.source.wait_for_blockers and is_beginning(record, work) and work.todo.kind != MENTION
+
+
 def yields(record: Record, work: Work, *, yielded_at: int | None) -> bool:
     """Return whether another person's pull request goes first. A label set again after we said so overrules it."""
     labels = [each.decided_at for each in record.requests.values() if each.kind == "label" and each.todo_id]

@@ -190,3 +190,20 @@ where id {in ids} and exists (select 1 from runs where agent = created_by)
 
 -- name: is_effect
 select 1 from todos where id = :id and queue = '_outbox';
+
+-- name: set_blockers
+update issues set blockers = :blockers where source = :source and subject = :subject and blockers <> :blockers;
+
+-- name: blocked
+select issues.subject, waiting_id, waits_for from issues
+join ledger_issues on ledger_issues.subject = issues.subject
+join todos on todos.id = waiting_id and state <> 'done' and reason is null
+where issues.source = :source and lower(issues.repository) = lower(:repository) and blockers <> ''
+order by issues.subject;
+
+-- name: cycles
+select name, waits_for from issues
+join ledger_issues on ledger_issues.subject = issues.subject
+join todos on todos.id = waiting_id and state <> 'done' and reason is null
+where blockers <> '' and blockers = 'cycle' -- the first half selects the index
+order by name;

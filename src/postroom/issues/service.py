@@ -65,7 +65,7 @@ class Issues:
         self._looks = Looks(
             outbox=outbox, recorder=self._recorder, replies=replies, follow_ups=follow_ups, conversation=conversation
         )
-        admission = Admission(todos=outbox.todos, replies=replies)
+        self._admission = admission = Admission(todos=outbox.todos, replies=replies)
         self._starter = Starter(todos=outbox.todos, sources=sources, conversation=conversation, admission=admission)
 
     async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
@@ -127,11 +127,16 @@ class Issues:
             except Exception:
                 logger.exception("looking at %s failed", due.subject)
                 await store.failed(due.subject, "an internal error occurred; the daemon's log has the traceback")
+        if source.wait_for_blockers:
+            await self._admission.review_blocked(poll)
 
     async def problems(self) -> list[Problem]:
-        """Return the subjects that cannot be looked at, or whose pull requests need a person."""
+        """Return the subjects that cannot start or be looked at, or whose pull requests need a person."""
         names = [name for name, source in self._sources.all.items() if source.is_followed]
-        return [_stopped_pull(pull) for pull in await self._pulls.list_open() if pull.stopped_at] + [
+        stuck = [_stopped_pull(pull) for pull in await self._pulls.list_open() if pull.stopped_at]
+        if any(each.wait_for_blockers for each in self._sources.all.values()):
+            stuck += [_cycle(*row) for row in await self._db.run("issues.cycles")]
+        return stuck + [
             Problem(
                 kind="pull_request",
                 name=source,
@@ -199,6 +204,17 @@ async def _wake_issues(store: IssueStore, poll: Poll, issues: dict[Issue, int | 
             subjects[subject] = item
     for subject in sorted(subjects):
         await store.wake(subject)
+
+
+def _cycle(name: str, waits_for: str) -> Problem:
+    return Problem(
+        kind="dependency",
+        name=name,
+        what=f"the work on {name} cannot start",
+        why=f"it waits for {waits_for}",
+        since=None,
+        fix=shlex.join(["postroom", "issues", "show", name]),
+    )
 
 
 def _stopped_pull(pull: OwnPull) -> Problem:

@@ -84,7 +84,8 @@ class Starter:
         work = replace(record.work_of(todo), todo=todo)  # with its questions
         if reason := decide.withdrawal(record, work) or decide.outdated(record, work):
             return StartDecision(veto=reason)
-        if reason := await self.admission.find_rival(forge, record, todo):
+        reason = await self.admission.find_blockers(forge, record, todo)
+        if reason := reason or await self.admission.find_rival(forge, record, todo):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
         thread = await read_thread(poll, record, work)

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import fields
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from postroom.core.db import Database, Row, Transaction
 from postroom.issues.model import Request, Work
@@ -66,6 +66,14 @@ class IssueStore:
     async def failed(self, subject: str, problem: str) -> None:
         """Record why a look failed. The subject stays due."""
         await self._run("failed", subject=subject, problem=problem)
+
+    async def set_blockers(self, subject: str, blockers: Literal["", "open", "cycle"]) -> None:
+        """Record whether a subject's waiting todo waits for other issues."""
+        await self._run("set_blockers", subject=subject, blockers=blockers)
+
+    async def blocked(self, repository: str) -> list[tuple[str, str, str]]:
+        """Return subject, todo id and reason for each unfinished todo that waits for other issues."""
+        return await self._run("blocked", repository=repository)
 
     async def verdict(self, subject: str) -> str:
         """Return why the last look made no repair, if that is worth saying."""

@@ -39,6 +39,7 @@ NEWER_FOR_SOURCE = {
     "branch": "postroom/{number}-{topic}",
     "max_open_pull_requests": 10,
     "yield_to_pull_requests": True,
+    "wait_for_blockers": True,
 }
 NEWER_FOR_RUNNER = {"reuse_workspace": True, "clean_check": True, "evidence": True}
 

@@ -75,6 +75,8 @@ class ApiSettings(BaseModel):
     """While a repository has this many pull requests of ours, open or in the making, further issues wait."""
     yield_to_pull_requests: bool = False
     """Whether an issue waits while somebody else's open pull request would close it."""
+    wait_for_blockers: bool = False
+    """Whether an issue waits while the forge marks it as blocked by an open one."""
     respond_to: Literal["comments", "mentions"] | None = None
     """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
     ignore_checks: list[str] = []

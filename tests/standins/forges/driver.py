@@ -170,6 +170,13 @@ class Hosted(ABC):
         """Report a check as pending, passed or failed. Gitea drops the log."""
 
     @abstractmethod
+    def block(self, ref, blocker, *, project=None):
+        """Mark an issue as blocked by one of this repository, or of another."""
+
+    @abstractmethod
+    def unblock(self, ref, blocker): ...
+
+    @abstractmethod
     def close(self, ref, *, by="owner"): ...
 
     @abstractmethod

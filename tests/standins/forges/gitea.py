@@ -263,6 +263,13 @@ class GiteaRepository(Hosted):
         state = {"pending": "pending", "passed": "success", "failed": "failure"}[state]
         self.api("POST", f"statuses/{sha}", state=state, context=name, description=description)
 
+    def block(self, ref, blocker, *, project=None, method="POST"):
+        owner, name = (project or self).name.split("/")
+        self.api(method, f"issues/{ref.number}/dependencies", owner=owner, repo=name, index=blocker.number)
+
+    def unblock(self, ref, blocker):
+        self.block(ref, blocker, method="DELETE")
+
     def close(self, ref, *, by="owner"):
         self.edit(ref, by=by, state="closed")
 

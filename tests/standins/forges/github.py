@@ -3,6 +3,7 @@
 import re
 import zlib
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 
 import jwt
@@ -191,6 +192,15 @@ class GitHubServer(StandIn):
             reference = {"event": "cross-referenced", "source": {"issue": show_issue(call, pull)}}
             entries.append(openapi.instance("timeline-cross-referenced-event", reference))
         return self.page(call, entries)
+
+    @route("GET", "issues/{issue_number}/dependencies/blocked_by")
+    def list_blockers(self, call, number):
+        shown = [
+            show_issue(replace(call, repository=other), other.items[ref])
+            | {"repository_url": f"{self.url}{self.api}/repos/{other.name}"}
+            for other, ref in find(call, number).blockers
+        ]
+        return self.page(call, shown)
 
     @route("GET", "issues/{issue_number}/comments")
     def list_comments(self, call, number):

@@ -164,6 +164,20 @@ class GitLabServer(StandIn):
         pulls = call.repository.referring(find(call, "issues", number).ref, r"(closes|fixes) ")
         return self.page(call, [show_item(call, each) for each in pulls])
 
+    @route("GET", "issues/{iid}/links")
+    def list_links(self, call, number):
+        """Not paged. The type says what this issue does to the listed one."""
+        own = find(call, "issues", number)
+        links = [(other, other.items[ref], "is_blocked_by") for other, ref in own.blockers]
+        for other in self.repositories:
+            links += [(other, item, "blocks") for item in other.find() if (call.repository, own.ref) in item.blockers]
+        shown = [
+            show_item(replace(call, repository=other), item)
+            | {"references": {"full": f"{other.name}{item.ref}"}, "link_type": kind}
+            for other, item, kind in links
+        ]
+        return Reply(200, shown)
+
     @route("GET", "{kind}/{iid}/discussions")
     def list_discussions(self, call, kind, number):
         threads = {}

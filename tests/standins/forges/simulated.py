@@ -44,6 +44,8 @@ class Item:
     labels: set = field(default_factory=set)
     assignees: set = field(default_factory=set)
     events: list = field(default_factory=list)
+    blockers: list = field(default_factory=list)
+    """The repository and the ref of each."""
     head: str = ""
     base: str = "main"
     sha: str = ""
@@ -275,6 +277,12 @@ class SimulatedRepository(Hosted):
 
     def jobs(self, run):
         return [each for statuses in list(self.statuses.values()) for each in statuses if each.run is run]
+
+    def block(self, ref, blocker, *, project=None):
+        self.items[ref].blockers.append((project or self, blocker))
+
+    def unblock(self, ref, blocker):
+        self.items[ref].blockers.remove((self, blocker))
 
     def close(self, ref, *, by="owner"):
         self.items[ref].state, self.items[ref].closed_at = "closed", self.server.now()

@@ -3,3 +3,7 @@ alter table ledger_issues add column tracker text not null default '';
 
 -- What the agent has left for a further pull request.
 alter table pull_requests add column remaining text not null default '';
+
+-- Whether the todo that waits in `ledger_issues` does so for other issues.
+alter table issues add column blockers text not null default '' check (blockers in ('', 'open', 'cycle'));
+create index idx_issues_blocked on issues (source) where blockers <> '';
