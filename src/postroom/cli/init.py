@@ -13,8 +13,9 @@ from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.onboarding import boundary, proof, summary
-from postroom.onboarding.course import Connected, Options, connect_repository
+from postroom.onboarding.course import connect_repository
 from postroom.onboarding.plan import KINDS
+from postroom.onboarding.runner_course import Connected, Options
 from postroom.onboarding.workplace import recipe_of
 
 
@@ -42,6 +43,7 @@ from postroom.onboarding.workplace import recipe_of
 def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flags: Any) -> int:
     """Connect this repository: labelled issues become pull requests.
 
+    Without a git remote, it sets up a runner for `postroom do`.
     Says what it will do and what the agent may do, and asks before it changes anything. Idempotent.
     On a terminal without --yes, the exit code is 1 if the trial finds no working check.
     """
@@ -66,7 +68,7 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
 def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, daemon: str) -> None:
     plan, runner, outcome = connected.plan, connected.plan.planned_runner, connected.outcome
     changed = [key for table in plan.changes.values() for key in table if key != "name"]
-    change = f"; changed: {', '.join(changed) or 'nothing'}" * bool(plan.source and plan.has_runner)
+    change = f"; changed: {', '.join(changed) or 'nothing'}" * connected.is_update
     notes = connected.notes
     if "runner" in plan.tables and not outcome:
         notes = [*notes, f"The commands were not tried. To do that: postroom runner try {runner.name}"]
@@ -80,7 +82,7 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
         *summary.describe_notes(notes),
     ]
     terminal.say()
-    terminal.show(f"{plan.location.repository} is connected as {runner.name}", rows)
+    terminal.show(f"{connected.name} is connected as {runner.name}", rows)
     terminal.say()
 
 
@@ -88,7 +90,7 @@ def _conclude(
     connected: Connected, settings: Settings, terminal: Terminal, *, is_running: bool, is_strict: bool
 ) -> None:
     """End with the next step, which may be to mend the check."""
-    plan, runner = connected.plan, connected.plan.planned_runner
+    runner = connected.plan.planned_runner
     outcome = connected.outcome or proof.recall(runner, recipe_of(runner), settings)
     logins = [
         f"{each}  # the sandbox cannot use your own login" for each in boundary.list_logins(runner, settings.data)
@@ -99,7 +101,7 @@ def _conclude(
             output.next_steps(*logins, summary.advise(outcome))
             return
         terminal.say()
-    terminal.say(f'Add the label "{plan.label}" to an issue at {connected.url}')
+    terminal.say(connected.invitation)
     output.next_steps(
         *logins,
         *[summary.advise(outcome)] if outcome and outcome.verdict == "partial" else [],

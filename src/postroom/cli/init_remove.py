@@ -13,6 +13,7 @@ from postroom.errors import Conflict, PostroomError
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Rows
 from postroom.onboarding.removal import Removal
+from postroom.runners.workspaces.remotes import list_remotes
 
 RELOAD_TIMEOUT_S = 20
 OPEN_STATES = ("waiting", "delayed", "blocked", "running", "failed")
@@ -54,6 +55,7 @@ def disconnect(settings: Settings, terminal: Terminal, *, remote: str | None) ->
 def _describe_rest(removal: Removal) -> Rows:
     labels = ", ".join(sorted({f'"{each.trigger_label}"' for each in removal.sources if each.trigger_label}))
     rows = [("forge", f"the label{f' {labels}' * bool(labels)}, pull requests and comments; the token is not revoked")]
+    rows *= bool(list_remotes(removal.root))
     for queue in removal.queues:
         count = "any"
         with suppress(PostroomError):

@@ -52,6 +52,8 @@ async def find_host(db: Database, sources: Sources, runner: Runner, todo: Todo) 
     """Return the origin under which a runner's `publish_to` gets the work, or else why the work stays local."""
     if not (host := sources.all.get(runner.publish_to)):
         return "the runner has no publish_to"
+    if not host.publish:
+        return f"the source {host.name} does not have publish = true"
     if reason := (await read_lineage(db, todo)).objection(sources.forges):
         return reason
     repository = await asyncio.to_thread(fetching.repository_of, runner, host)

@@ -14,6 +14,7 @@ from postroom.runners.workspaces.remotes import default_remote
 class Checkout:
     root: Path
     remote: str
+    """Empty if it has none."""
     url: str = field(repr=False)
     """The remote's address, which may contain a password."""
     base: str
@@ -30,10 +31,11 @@ class Checkout:
             raise NotFound(str(error), hint="cd YOUR-REPOSITORY && postroom init") from None
         if remote and f"remote.{remote}.url" not in git.config:
             raise NotFound(f"{git.folder} has no git remote {remote}", hint="git remote --verbose")
+        directory = _project_around(folder.resolve(), git.folder)
         if not (remote := remote or default_remote(git)):
-            raise NotFound(f"{git.folder} has no git remote", hint="git remote add origin URL")
+            return cls(root=git.folder, remote="", url="", base="HEAD", directory=directory)
         base = git.query("symbolic-ref", "--quiet", "--short", f"refs/remotes/{remote}/HEAD") or f"{remote}/main"
-        url, directory = git("remote", "get-url", "--", remote), _project_around(folder.resolve(), git.folder)
+        url = git("remote", "get-url", "--", remote)
         return cls(root=git.folder, remote=remote, url=url, base=base, directory=directory)
 
 

@@ -11,6 +11,7 @@ from tomlkit.items import AoT, Table
 from postroom.core import settings
 from postroom.core.files import read_text
 from postroom.errors import Invalid
+from postroom.sources.settings import drop_hosts
 
 Tables = Mapping[str, Mapping[str, Any]]
 """Settings by the kind of their table, each with its `name`. A value of None removes a setting."""
@@ -61,6 +62,8 @@ def remove(file: Path, names: Mapping[str, Collection[str]]) -> None:
                 del document[kind][position], expected[kind][position]
         if not expected[kind]:
             del document[kind]
+    for each in (document, expected):
+        drop_hosts(each, names.get("source", ()))
     _write(file, document, expected)
 
 

@@ -7,12 +7,12 @@ from pathlib import Path
 from postroom.core.settings import Fallback
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Dialog
-from postroom.onboarding.plan import Plan, find_program
+from postroom.onboarding.runner_plan import RunnerPlan, find_program
 from postroom.runners.lineup import name_of, variants
 from postroom.runners.programs import KNOWN
 
 
-def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, dialog: Dialog) -> None:
+def offer_fallbacks(plan: RunnerPlan, named: Sequence[str], *, data: Path, dialog: Dialog) -> None:
     """Each program costs money or quota, so none is added without a flag or an answer."""
     runner = plan.planned_runner
     present = [name_of(each.program) for each in variants(runner)]
@@ -31,7 +31,7 @@ def offer_fallbacks(plan: Plan, named: Sequence[str], *, data: Path, dialog: Dia
         plan.set_runner(fallback=[*before, *({"program": each} for each in added)])
 
 
-def protect_subscriptions(plan: Plan, *, data: Path, dialog: Dialog) -> None:
+def protect_subscriptions(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
     """Write down whether an exported key may replace a subscription. Without an answer it may not."""
     while keys := accounts.list_unasked_keys(plan.planned_runner, data):
         program, account = keys[0]

@@ -1,5 +1,6 @@
 """Undo `init` for a repository, without asking the forge or the daemon."""
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -45,6 +46,8 @@ class Removal:
         sources = [each for each in polling if each.name == each.queue and len(each.repositories) == 1]
         repositories = [*(each.repository for each in remotes), *(each.repositories[0] for each in sources)]
         orphans = {each.name for each in here if each.queues == [each.name] and {*each.serves} & {*repositories}}
+        local = re.compile(rf"{name_for(checkout.root.name)}\d*")
+        orphans |= {each.name for each in here if each.queues == [each.name] and local.fullmatch(each.name)}
         fed = {each.queue for each in known.source if each not in sources}
         queues = ({each.queue for each in sources} | orphans) - fed
         runners = [each for each in known.runner if {*each.queues} <= queues]

@@ -11,7 +11,7 @@ from postroom.core.checks import REPORT
 from postroom.core.settings import Runner, Settings
 from postroom.onboarding import boundary, commands, proof
 from postroom.onboarding.dialog import Dialog
-from postroom.onboarding.plan import Plan
+from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.runners.lineup import commands_of, variants
 from postroom.runners.project import Project
 from postroom.runners.recipe import Recipe, combine
@@ -24,7 +24,7 @@ from postroom.runners.workspaces.git import Git
 class Workplace:
     """Changes the plan's runner. `setup` and `check` are the flags, and None where the user has left them open."""
 
-    plan: Plan
+    plan: RunnerPlan
     settings: Settings
     setup: str | None
     check: str | None

@@ -3,7 +3,7 @@
 import hashlib
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import cached_property
 from html.parser import HTMLParser
@@ -304,10 +304,10 @@ class SettingsFile(settings.Settings):
 
     @model_validator(mode="after")
     def _check_hosts(self) -> Self:
-        hosts = [each.name for each in self.source if each.is_forge and each.publish]
+        hosts = [each.name for each in self.source if each.is_forge]
         for each in self.runner:
             if each.publish_to and each.publish_to not in hosts:
-                raise ValueError(f"publish_to of the runner {each.name} must name a forge's source with publish = true")
+                raise ValueError(f"publish_to of the runner {each.name} must name the source of a forge")
         return self
 
     @property
@@ -340,13 +340,23 @@ def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: 
         if not document.get("source"):
             document.pop("source", None)
             document["source"] = tomlkit.aot()
+        before = [each.get("name") for each in document["source"]]
         change(document["source"])
+        after = [each.get("name") for each in document["source"]]
+        drop_hosts(document, [name for name in before if name and name not in after])
         text = tomlkit.dumps(document)
         sources = _check(tomlkit.parse(text).unwrap(), file, resolve_secrets=resolve_secrets).sources
         settings.write(file, text)
     except (OSError, ValueError) as error:
         raise Invalid(str(error)) from None
     return sources
+
+
+def drop_hosts(document: Mapping[str, Any], removed: Collection[str]) -> None:
+    """Remove each runner's `publish_to` that names one of these sources."""
+    for runner in document.get("runner", []):
+        if runner.get("publish_to") in removed:
+            del runner["publish_to"]
 
 
 def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:

@@ -162,7 +162,7 @@ async def test_what_comes_of_a_private_request(desk, hosted, monkeypatch, delega
             assert (await desk.look(), len(hosted.pulls())) == ([], 1)
 
 
-def test_publish_to_must_name_a_forge_that_publishes(tmp_path):
+def test_publish_to_must_name_a_forge(tmp_path):
     runner = {"name": "a", "queues": ["inbox"], "program": "sh", "repository": ".", "publish_to": "chat"}
     source = {"name": "chat", "provider": "slack", "secrets": ["secret"], "publish": True}
     (file := tmp_path / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner], "source": [source]}))

@@ -110,6 +110,7 @@ MOVED_NAMES = {
     "queue.todos.store": {"queue.todos.search": "PART_OF_ID"},
     # 0.3
     "onboarding.commands": {"runners.trial.candidates": "CHECKS NODE_INSTALLS"},
+    "onboarding.plan": {"onboarding.runner_plan": "NEWER_FOR_RUNNER find_program"},
     "core.http.mcp": {"compat.python.mcp": "mount"},
     "runners.programs.claude_rules": {"compat.python.runners": "repository_rules"},
     "runners.workspaces.generated": {"compat.python.runners": "find_unstaged"},

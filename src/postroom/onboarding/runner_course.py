@@ -1,0 +1,161 @@
+"""The steps of `init` that concern the runner, with or without a forge."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from postroom.core.settings import Runner, Settings
+from postroom.errors import Conflict
+from postroom.onboarding import accounts, programs, proof, summary
+from postroom.onboarding.checkout import Checkout
+from postroom.onboarding.dialog import Dialog, Rows
+from postroom.onboarding.runner_plan import RunnerPlan
+from postroom.onboarding.workplace import Workplace
+from postroom.runners.lineup import name_of, variants
+from postroom.runners.permissions import describe_permissions
+from postroom.runners.trial.model import Commands, Outcome
+
+NOT_CONFIRMED = "not confirmed, so nothing was changed"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Options:
+    """The flags of `init` with these names."""
+
+    program: str | None = None
+    fallback: tuple[str, ...] = ()
+    setup: str | None = None
+    check: str | None = None
+    no_trial: bool = False
+    strict: bool = False
+    sandbox: bool | None = None
+    update: bool = False
+    show_settings: bool = False
+    token_file: str | None = None
+    app_id: str | None = None
+    app_key: str | None = None
+    notify: str | None = None
+    forge: str | None = None
+    url: str | None = None
+    remote: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Connected:
+    """A repository whose settings are written."""
+
+    plan: RunnerPlan
+    name: str
+    """What people call the repository."""
+    is_update: bool
+    invitation: str
+    """How to give it work."""
+    outcome: Outcome | None
+    notes: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RunnerCourse:
+    plan: RunnerPlan
+    options: Options
+    settings: Settings
+    dialog: Dialog
+    is_known: bool
+    """Whether the settings have a table for the repository, which the user may have written."""
+
+    @property
+    def is_tried(self) -> bool:
+        return "runner" in self.plan.tables and not self.options.no_trial
+
+    @property
+    def _workplace(self) -> Workplace:
+        setup, check = self.options.setup, self.options.check
+        return Workplace(plan=self.plan, settings=self.settings, setup=setup, check=check, dialog=self.dialog)
+
+    def begin(self, checkout: Checkout) -> None:
+        if not self.plan.has_runner:
+            self.plan.add_runner(checkout, program=self.options.program, commands=Commands())
+        if self.options.update:
+            self.plan.offer_newer_settings()
+
+    def propose(self) -> None:
+        """Plan what can be said without running anything."""
+        plan, options, data = self.plan, self.options, self.settings.data
+        if "runner" in plan.tables:
+            programs.offer_fallbacks(plan, options.fallback, data=data, dialog=self.dialog)
+            programs.protect_subscriptions(plan, data=data, dialog=self.dialog)
+            self._workplace.propose(options.sandbox)
+            if options.no_trial:
+                self._workplace.add_report()
+
+    def agree(self, title: str, *, before: Rows = (), what: tuple[str, str]) -> None:
+        """Say `what` Postroom will do, and what the agent may do; raise Conflict unless the user agrees."""
+        plan, dialog, runner = self.plan, self.dialog, self.plan.planned_runner
+        if not plan.tables:
+            dialog.say(f"Already set up, so options have no effect. To change it, add --update or edit {plan.file}.")
+            return
+        first = "The project's setup and tests are run in a temporary checkout."
+        hosts = " They may reach any outside host then, and the sandbox will admit those that they contact."
+        rows = [*before, *[("first", first + hosts * runner.sandbox)] * self.is_tried, what]
+        if "runner" in plan.tables:
+            rows += _describe_rights(runner, is_tried=self.is_tried)
+            rows += [("who pays", " ".join(accounts.describe(runner, self.settings.data)))] * (not dialog.yes)
+            rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
+        if not (dialog.yes or self.is_known):
+            rows.append(("settings", f"{plan.file}; with --show-settings you see them before they are written"))
+        dialog.show(title, rows)
+        dialog.say()
+        if not self.is_tried:
+            self._show_settings()
+        if not (dialog.yes or dialog.confirm("Go ahead?", default=False)):
+            raise Conflict(NOT_CONFIRMED, hint="postroom init --yes")
+
+    def prove(self, notes: list[str], *, fetch_variables: Mapping[str, str], token: str) -> Outcome | None:
+        """Add to `notes`. Raise Conflict if the user does not want what the trial has found."""
+        plan, outcome = self.plan, None
+        if self.is_tried:
+            outcome = self._workplace.prove(fetch_variables, token=token)
+        elif self.options.strict:
+            outcome = proof.prove_again(plan.planned_runner, self.settings, self.dialog)
+        notes[:0] = [*(outcome.notes if outcome else ()), proof.find_unused_file(plan.planned_runner)]
+        if self.is_tried and outcome:
+            _confirm_outcome(plan, outcome, notes, self.dialog, is_shown=self._show_settings())
+        return outcome
+
+    def record(self, outcome: Outcome | None) -> None:
+        """Call this once the settings are written."""
+        if self.is_tried and outcome:
+            proof.record(self.plan.planned_runner, outcome, self.settings)
+
+    def _show_settings(self) -> bool:
+        """Show the changes on request, and before they touch what the user may have written. Return whether it did."""
+        plan, dialog = self.plan, self.dialog
+        if not (plan.changes and (self.options.show_settings or (self.is_known and not dialog.yes))):
+            return False
+        dialog.say(f"This will be {'set in' if plan.has_runner else 'added to'} {plan.file}:")
+        dialog.quote(plan.text)
+        return True
+
+
+def _describe_rights(runner: Runner, *, is_tried: bool) -> list[tuple[str, str]]:
+    programs = variants(runner)[:1] if runner.sandbox else variants(runner)
+    rows = [
+        ("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each, before_trial=is_tried)}.")
+        for each in programs
+    ]
+    rows += [("", "It also gets the tools of the setup and tests that are found.")] * (is_tried and not runner.sandbox)
+    is_confined = runner.sandbox or runner.wrapper
+    return rows + [("", "Without a sandbox, its code runs with all your rights.")] * (not is_confined)
+
+
+def _confirm_outcome(plan: RunnerPlan, outcome: Outcome, notes: list[str], dialog: Dialog, *, is_shown: bool) -> None:
+    if not (dialog.may_ask and plan.changes):
+        return
+    if outcome.has_passed:
+        if is_shown and not dialog.confirm("Write these settings?", default=True):
+            raise Conflict(NOT_CONFIRMED, hint="postroom init --setup COMMAND --check COMMAND")
+    else:
+        problems = summary.describe_problems(outcome, plan.planned_runner)
+        dialog.show(summary.name_problems(outcome), [*summary.describe_notes(notes), *problems])
+        if not dialog.confirm("Write the settings anyway?", default=False):
+            hint = f"postroom init{' --update' * plan.has_runner}  # once that is mended, or with --setup and --check"
+            raise Conflict(f"{outcome.reason}, so nothing was changed", hint=hint)
