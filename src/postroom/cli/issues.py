@@ -98,6 +98,7 @@ def _show(issue: dict[str, Any]) -> None:
     fields = {
         "state": issue["state"],
         "waits for": issue["waits_for"],
+        "why": not issue["is_held"] and issue["publication_failure"],
         "link": issue["url"],
         "pull request": issue["pull"] and issue["pull"]["url"],
         "check": checked and describe_check(checked),

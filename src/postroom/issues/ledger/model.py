@@ -84,6 +84,9 @@ class IssueView:
     cost_usd: float | None
     tokens: int
     updated_at: Time
+    is_publishing: bool = False
+    publication_failure: str = ""
+    """Why its last publication was given up."""
 
 
 @dataclass(frozen=True, kw_only=True)

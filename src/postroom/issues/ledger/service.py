@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from postroom.core.auth.model import Caller
@@ -82,7 +83,11 @@ class Board:
         for entry, name in zip(entries, effects, strict=True):
             work = [each for each in todos if each.thread == entry.subject]
             standing = judge(work, about(name, todos), about(entry.subject, pulls), entry)
-            views.append(_view(entry, standing, work, about(entry.subject, rounds)))
+            view = _view(entry, standing, work, about(entry.subject, rounds))
+            if last := max(about(name, todos), key=lambda each: each.id, default=None):
+                failure = (last.note or last.reason) if last.reason else ""
+                view = replace(view, is_publishing=not last.is_finished, publication_failure=failure)
+            views.append(view)
         return views
 
 
