@@ -33,6 +33,9 @@ from postroom.sources.settings import NAME, Source, find_mentions
 from postroom.sources.trust import has_name
 
 _IMAGE = re.compile(r"!\[|<img\s", re.IGNORECASE)
+_COMMAND = re.compile(r"/([a-z][a-z-]*)((?:[ \t]+\S+)*)", re.IGNORECASE)
+_WELL_KNOWN = frozenset(["approve", "assign", "cc", "hold", "lgtm", "ok-to-test", "retest", "unassign", "unhold"])
+"""Any other command may as well be a path, which can answer a question."""
 
 
 # Is it still wanted?
@@ -210,7 +213,8 @@ def answer(record: Record, remark: Remark) -> Answer | None:
     source, said = record.source, remark.activity
     if not (source.replies and said.action == Action.COMMENT and said.text) or remark.is_bot or unheard(record, remark):
         return None
-    if source.is_forge and addresses_other(source, said.text, record.forge.account):
+    is_for_others = addresses_other(source, said.text, record.forge.account) or commands_in(said.text) & _WELL_KNOWN
+    if source.is_forge and is_for_others:
         return None
     asking = [each for each in record.live if each.asked_at and each.asked_at <= milliseconds(said.at) + SECOND_MS]
     return Answer(min(asking, key=lambda each: each.asked_at or 0)) if asking else None
@@ -219,6 +223,20 @@ def answer(record: Record, remark: Remark) -> Answer | None:
 def addresses_other(source: Source, text: str, account: str) -> bool:
     """Return whether a text begins by mentioning somebody, and mentions us nowhere."""
     return bool(NAME.match(text)) and not _mentions_us(source, text, account)
+
+
+def commands_in(text: str) -> set[str]:
+    """Return the names of the slash commands for other bots that a text consists of, or none if it says more.
+
+    A command has at most one word besides accounts and labels, unlike "/login fails for guests".
+    """
+    names = set()
+    for line in filter(None, map(str.strip, text.splitlines())):
+        found = _COMMAND.fullmatch(line)
+        if not found or sum(word[0] not in "@~#" for word in found[2].split()) > 1:
+            return set()
+        names.add(found[1].lower())
+    return set() if "postroom" in names else names
 
 
 def asks_for_changes(activity: Activity) -> bool:
@@ -272,6 +290,8 @@ def remark(record: Record, remark: Remark) -> Decline | Answer | Join | Mail | F
 
 def _not_for_us(record: Record, remark: Remark) -> Decline | None:
     source, activity, view = record.source, remark.activity, record.forge
+    if commands_in(activity.text) and not asks_for_changes(activity):
+        return Decline("it has only commands for other bots")
     if not source.respond_to:
         is_praise = activity.verdict == Verdict.APPROVED and not activity.line_comments
         return Decline("the source has no respond_to") if is_praise or not remark.on_pull else None
