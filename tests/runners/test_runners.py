@@ -266,4 +266,6 @@ async def test_after_three_failures_a_runner_waits(data: Path, shop: Path, datab
                 runner = await boss.request("GET", "/v1/runners")
             assert (await boss.get(id))["state"] == "pending"
             steps = (await boss.request("GET", f"/v1/trace/{id}"))["steps"]
-    assert re.fullmatch("fixer is paused until .* UTC: its last three runs failed", steps[-1]["text"])
+    assert re.fullmatch(
+        "fixer is paused until .* UTC: its last runs failed, on three different tasks", steps[-1]["text"]
+    )

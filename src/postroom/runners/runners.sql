@@ -147,7 +147,7 @@ delete from runner_pauses
 where holder {in holders} and cause <> :kept;
 
 -- name: last_outcomes
-select outcome from runs
+select outcome, subject from runs
 where runner = :runner and ended_at is not null
 order by started_at desc
 limit :limit;

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection
 from datetime import date, timedelta
+from itertools import takewhile
 
 from postroom.core.db import Database, Transaction
 from postroom.core.settings import Runner
@@ -18,6 +19,8 @@ from postroom.runners.recipe import Recipe
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""
 MAX_FAILURES = 3
+"""On how many subjects runs must fail in a row. Failures on fewer say more about those than about the runner."""
+RECENT_RUNS = 100
 _TOKENS = ("input_tokens", "cached_tokens", "output_tokens")
 _LIMITS = {"name", "runs_an_hour", "daily_budget_usd", "daily_budget_tokens"}
 
@@ -84,9 +87,11 @@ class RunStore:
             await tx.run("runners.remove_token", id=run.id)
             if ended and (stored := ended[0][0]) in ("done", "failed"):
                 await _count(tx, run.runner, run.program, **{stored: 1})
-            latest = await tx.run("runners.last_outcomes", runner=run.runner, limit=MAX_FAILURES)
-            if ended and [outcome for (outcome,) in latest] == ["failed"] * MAX_FAILURES:
-                await _pause(tx, run.runner, PauseRequest(cause="failures", reason="its last three runs failed"))
+            latest = await tx.run("runners.last_outcomes", runner=run.runner, limit=RECENT_RUNS)
+            failed = {subject for _, subject in takewhile(lambda row: row[0] == "failed", latest)}
+            if ended and len(failed) >= MAX_FAILURES:
+                reason = "its last runs failed, on three different tasks"
+                await _pause(tx, run.runner, PauseRequest(cause="failures", reason=reason))
 
         await self.db.transaction(finish)
 

@@ -272,3 +272,16 @@ async def test_the_pull_request_has_the_approved_title_and_not_a_later_edit(proj
     hosted.edit(project.issue, title="Not approved", by="stranger")
     await project.work()
     assert [pull.title for pull in hosted.pulls()] == ["Fix the cart"]
+
+
+@one_forge
+async def test_an_issue_that_keeps_failing_has_the_reason_and_holds_up_no_other(project, hosted):
+    todo = await project.work("exit 3", max_attempts=5)
+    assert "another will follow" in project.status()
+    assert todo.note.partition("\n")[0] in project.status()
+    for _ in range(2):
+        await project.state.todos.run_now(DAEMON, todo.id)
+        await settle(project.post)
+    assert [run.outcome for run in await project.state.runners.list_runs()] == ["failed"] * 3
+    other = await project.work(subject=f"github:{hosted.name}{hosted.open_issue()}", facts={"labels": []})
+    assert other.state == "done"

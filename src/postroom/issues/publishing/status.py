@@ -83,7 +83,8 @@ def judge(
         return Standing(state="queued", todo=todo, pull=pull, waits_for=entry.waits_for)
     if todo.state != "done":
         state = "waiting for an answer" if todo.blocked == "answer" else _STATES[todo.shown]
-        return Standing(state=state, todo=todo, pull=pull)
+        reason = (todo.note or "").strip().partition("\n")[0] if todo.shown == "failed" else ""
+        return Standing(state=state, todo=todo, pull=pull, summary=wording.clip(reason, wording.MAX_REASON))
     effect = max(publications, key=lambda each: each.id, default=None)
     if effect and effect.reason and entry and entry.hold:
         return Standing(state="held", todo=todo, pull=pull, waits_for=f"a person, since {entry.held_for}", is_held=True)
