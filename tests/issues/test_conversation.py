@@ -243,3 +243,45 @@ async def test_an_account_that_is_listed_as_a_bot_uses_the_automatic_rounds(talk
     await talk.rest()
     [pull] = await OwnPulls(talk.state.database).of_subject(talk.subject)
     assert pull.rounds == 1
+
+
+@on("gitea")
+async def test_a_waiting_follow_up_reads_its_comments_again(talk, hosted):
+    await talk.opened()
+    await talk.hold()
+    edited, deleted, _ = [hosted.comment(talk.ref, text) for text in ("Drop the table", "Use cents", "Add docs")]
+    await talk.poll()
+    hosted.edit_comment(talk.ref, edited, "Keep the table")
+    hosted.delete_comment(talk.ref, deleted)
+    await talk.change(runner={})
+    await talk.rest()
+    [_, payload] = talk.payloads()
+    assert payload["text"] == "owner commented:\n\nKeep the table\n\nowner commented:\n\nAdd docs"
+    assert not any(each in str(payload) for each in ("Drop", "cents"))
+
+
+@sqlite
+@on("gitlab")
+async def test_a_deleted_comment_starts_no_run(talk, hosted):
+    await talk.opened()
+    await talk.hold()
+    id = hosted.comment(talk.issue, "Drop the table")
+    await talk.poll()
+    hosted.delete_comment(talk.issue, id)
+    await talk.change(runner={})
+    [_, todo] = await talk.rest()
+    assert (todo.reason, todo.note, len(talk.tasks())) == ("cancelled", "the comment that asked for it was deleted", 1)
+    assert "ready for review" in talk.status()
+
+
+@sqlite
+@on("github")
+async def test_an_unassignment_that_no_poll_has_seen_stops_the_push(talk, hosted):
+    hosted.unlabel(talk.issue)
+    await talk.begin(talk.gated(), require_label=False)
+    await talk.poll()
+    hosted.assign(talk.issue)
+    async with talk.during_run():
+        hosted.unassign(talk.issue)
+    assert await settle(talk.post) == []
+    assert list(hosted.branches()) == ["main"]

@@ -24,6 +24,7 @@ from postroom.issues.model import (
 from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies
+from postroom.issues.rereading import digest_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.service import Todos
@@ -116,6 +117,8 @@ def describe(
         disposition=disposition,
         reason=reason,
         todo_id=todo_id,
+        action=Verdict.APPROVED.value if activity.verdict == Verdict.APPROVED else activity.action.value,
+        digest=digest_of(activity),
     )
 
 

@@ -112,12 +112,12 @@ order by made_at;
 -- name: dispose
 -- Only a request that still has to reach an agent can get another disposition.
 insert into requests (source, key, subject, kind, on_pull, actor, made_at, url, disposition, reason, todo_id, is_pending,
-                      message_id, decided_at)
+                      message_id, decided_at, action, digest)
 values (:source, :key, :subject, :kind, :on_pull, :actor, coalesce(cast(:made_at as bigint), {now}), :url, :disposition,
-        :reason, :todo_id, :is_pending, :message_id, {now})
+        :reason, :todo_id, :is_pending, :message_id, {now}, :action, :digest)
 on conflict (source, key) do update
 set disposition = :disposition, reason = :reason, todo_id = :todo_id, is_pending = :is_pending,
-    message_id = :message_id, decided_at = {now}
+    message_id = :message_id, decided_at = {now}, digest = :digest
 where requests.is_pending;
 
 -- name: pending

@@ -94,6 +94,10 @@ class Request:
     message_id: str | None = None
     """The message that takes it to the todo's current attempt."""
     decided_at: int = 0
+    action: str = ""
+    """What the person did, if known: an `Action`, or `approved` for such a review."""
+    digest: str = ""
+    """Of a remark's text when it was read."""
 
 
 @dataclass(frozen=True, kw_only=True)

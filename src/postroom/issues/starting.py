@@ -3,6 +3,8 @@
 import asyncio
 from dataclasses import dataclass, replace
 
+from pydantic_core import to_json
+
 from postroom.core.settings import Runner
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.forge import Forge
@@ -11,12 +13,14 @@ from postroom.issues import decide, fetching, guidance, routing, state, task
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FEEDBACK, PART, Record, Work
+from postroom.issues.model import FEEDBACK, PART, Decline, Record, Work
 from postroom.issues.publishing.effects import describe
 from postroom.issues.publishing.model import REPAIR
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge, origin_of
+from postroom.issues.rereading import reread
 from postroom.issues.store import IssueStore
 from postroom.issues.thread import Thread, read_thread
+from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
@@ -88,6 +92,11 @@ class Starter:
         if reason := reason or await self.admission.find_rival(forge, record, todo):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
+        if isinstance(news := await reread(poll, record, work), Decline):
+            return StartDecision(veto=news.reason)
+        if news:  # the next claim has the new payload
+            await self.todos.transaction(lambda tx: TodoChanges(self.todos, tx).rewrite(todo, to_json(news).decode()))
+            return StartDecision(veto="its request was edited, and is read again", retry_in_s=0)
         thread = await read_thread(poll, record, work)
         opens_pull = source.publish and view.pull_state != "open"
         templates = await asyncio.to_thread(checkout.pull_request_templates, runner.base) if opens_pull else {}

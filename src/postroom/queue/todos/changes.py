@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from postroom.core.db import Row
-from postroom.queue.todos.model import MergeState
+from postroom.queue.todos.model import MergeState, Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -35,6 +35,11 @@ class TodoChanges:
     async def run_now(self, id: str) -> bool:
         """Skip the rest of a todo's delay."""
         return await self._report(await self.tx.run("todos.run_now", id=id), is_transition=False)
+
+    async def rewrite(self, todo: Todo, payload: str) -> bool:
+        """Replace the payload of a todo that the caller has claimed, and not yet given to anybody."""
+        changed = await self.tx.run("todos.rewrite", id=todo.id, lease_id=todo.lease_id, payload=payload)
+        return await self._report(changed, is_transition=False)
 
     async def answer(self, id: str, answer: str, *, by: str) -> bool:
         """Answer the question that blocks a todo."""

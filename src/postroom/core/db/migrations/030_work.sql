@@ -7,3 +7,7 @@ alter table pull_requests add column remaining text not null default '';
 -- Whether the todo that waits in `ledger_issues` does so for other issues.
 alter table issues add column blockers text not null default '' check (blockers in ('', 'open', 'cycle'));
 create index idx_issues_blocked on issues (source) where blockers <> '';
+
+-- What a person did to make a request, and a digest of a remark's text at that time.
+alter table requests add column action text not null default '';
+alter table requests add column digest text not null default '';
