@@ -3,11 +3,13 @@
 from types import SimpleNamespace
 from urllib.parse import quote
 
+import click
 import httpx2
 import pytest
 
 from issues.feedback.followed import on, sqlite
 from issues.publishing.project import FIX
+from postroom.cli.agent import draw_agents
 from postroom.core.db import connect
 from postroom.core.db.copy import open_side
 from postroom.core.db.schema import VERSIONS, load_migrations
@@ -81,6 +83,39 @@ async def test_the_pages_render_markdown_and_nothing_active(talk, hosted, post, 
         assert not any(each in page for each in ("<script>x", "<img", 'href="javascript', "\u202e", "<b>Cart"))
     assert all("<strong>bold</strong>" in page and "No test file has changed" in page for page in pages[1:])
     assert ("added the label" in pages[2], "The task</summary>" in pages[3]) == (True, True)
+
+
+@sqlite
+@on("github")
+async def test_the_pages_say_what_people_and_agents_did(talk, hosted, post, anna):
+    await talk.begin(require_label=False, runner={"queues": ["other"]})
+    await talk.poll()
+    issue = hosted.open_issue("Fix `<b>` in ``a`` `cart")
+    hosted.label(issue)
+    await talk.change(runner={})
+    todo = (await talk.rest())[-1]
+    hosted.review(next(each.ref for each in hosted.pulls() if f"Closes {issue}" in each.body), verdict="approved")
+    await anna.request("POST", f"/v1/todos/{todo.id}/follow-up", {"text": "More docs"})
+    await talk.rest()
+    await post.let_pass(120)
+    transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
+    async with httpx2.AsyncClient(transport=transport, base_url="http://postroom.localhost:7373") as browser:
+        await browser.get((await anna.request("POST", "/v1/links"))["url"])
+        page, agents = [
+            (await browser.get(path)).text for path in (f"/issues/{hosted.name}%23{issue.number}", "/agents")
+        ]
+    assert "<h1>Fix <code>&lt;b&gt;</code> in ``a`` `cart</h1>" in page
+    deeds = ("opened the issue", "added the label", "approved</a></dd>", "declined")
+    assert [page.count(each) for each in deeds] == [1, 1, 1, 0]
+    assert "Idle" in agents.partition('id="agent-fixer"')[2].partition("</tr>")[0]
+
+
+def test_the_commands_tell_working_idle_and_away_apart():
+    agent = dict.fromkeys(("status", "todo", "alive", "endpoint_id", "directory", "branch", "seen_at")) | {"queues": []}
+    differences = {"a": {"todo": "td_1", "alive": True}, "b": {"endpoint_id": "ep_1"}, "fixer": {}, "gone": {}}
+    agents = [agent | {"name": name} | more for name, more in differences.items()]
+    rows = click.unstyle(draw_agents(agents, [{"name": "fixer"}])).splitlines()[1:]
+    assert [row.split()[1] for row in rows] == ["working", "idle", "idle", "away"]
 
 
 async def test_the_pull_requests_of_release_0_3_are_listed_and_counted(database_url):

@@ -11,6 +11,7 @@ import click
 from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Command
 from postroom.cli.output import Column, age
+from postroom.cli.runner import list_visible_runners
 from postroom.core import caller
 from postroom.core.request import call
 from postroom.errors import NotFound
@@ -19,7 +20,15 @@ PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it r
 
 
 def _describe_state(agent: dict[str, Any]) -> str:
-    return str(agent["status"] or ("idle" if agent["alive"] else "away")).removeprefix("is ")
+    is_there = agent["alive"] or agent.get("endpoint_id")
+    return str(agent["status"] or ("working" if agent["todo"] else "idle" if is_there else "away")).removeprefix("is ")
+
+
+def draw_agents(agents: list[Any], runners: list[Any]) -> str:
+    """A runner calls only during a run, but is not away between two."""
+    names = {each["name"] for each in runners}
+    shown = [each | {"alive": True} if each["name"] in names else each for each in agents]
+    return output.draw(shown, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude"
 
 
 def _describe_place(agent: dict[str, Any]) -> str:
@@ -41,7 +50,8 @@ AGENTS = [
 @click.command(cls=Command)
 def agents() -> None:
     """List agents with their state and current todo."""
-    output.table(call("GET", "/v1/agents"), AGENTS, "No agent yet. Start one: postroom run -- claude")
+    found = call("GET", "/v1/agents")
+    output.answer(found, draw_agents(found, list_visible_runners()))
 
 
 @click.command(context_settings={"ignore_unknown_options": True, "allow_interspersed_args": False})

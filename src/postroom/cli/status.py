@@ -7,7 +7,7 @@ from typing import Any
 import click
 
 from postroom.cli import output
-from postroom.cli.agent import AGENTS
+from postroom.cli.agent import draw_agents
 from postroom.cli.command import Command, Duration
 from postroom.cli.first_steps import advising_init
 from postroom.cli.polls import summarize
@@ -42,7 +42,7 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     if runners := list_visible_runners():
         blocks.append(output.draw(runners, RUNNERS))
     if agents or not runners:
-        blocks.append(output.draw(agents, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude")
+        blocks.append(draw_agents(agents, runners))
     if found.get("polls"):
         blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)

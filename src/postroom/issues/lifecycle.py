@@ -155,6 +155,7 @@ class Lifecycle:
             disposition=disposition,
             reason=reason,
             todo_id=todo_id,
+            action=Action.LABELLED.value if self.sets_label else next(map(str, facts.issue.actions), ""),
         )
         await self.issues.dispose(request)
 

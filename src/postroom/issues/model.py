@@ -28,6 +28,12 @@ PART = "part"
 FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP, PART)
 
 Disposition = Literal["started", "joined", "answered", "declined"]
+_DEEDS = {
+    "opened": "opened the issue",
+    "reopened": "reopened the issue",
+    "assigned": "assigned the issue",
+    "approved": "approved",
+}
 
 
 def milliseconds(at: datetime) -> int:
@@ -98,6 +104,19 @@ class Request:
     """What the person did, if known: an `Action`, or `approved` for such a review."""
     digest: str = ""
     """Of a remark's text when it was read."""
+
+    @property
+    def deed(self) -> str:
+        """What the actor did, in words."""
+        return (
+            _DEEDS.get(self.action)
+            or {"label": "added the label", "comment": "commented", "review": "reviewed"}[self.kind]
+        )
+
+    @property
+    def asks_nothing(self) -> bool:
+        """An approval that started no work was not refused either."""
+        return (self.action, self.disposition) == ("approved", "declined")
 
 
 @dataclass(frozen=True, kw_only=True)

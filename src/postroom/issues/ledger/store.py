@@ -23,7 +23,8 @@ class Ledger:
 
     async def touch(self, origin: Origin, todo: Todo) -> None:
         """Put an issue at the top of the list. Only its own request says what it is called."""
-        facts = {} if todo.kind in FOLLOW_UPS else facts_of(todo)
+        facts = facts_of(todo)
+        facts = {} if todo.kind in FOLLOW_UPS or "follow_up_of" in facts else facts
         await self._db.run(
             "ledger.touch",
             subject=origin.subject,
@@ -31,7 +32,7 @@ class Ledger:
             repository=origin.repository,
             name=origin.name,
             title=prose(facts, "title") or todo.title,
-            url=prose(facts, "url"),
+            url=prose(facts, "url").partition("#")[0],  # a mention links its comment
         )
 
     async def note_todo(self, origin: Origin, todo: Todo) -> None:

@@ -76,11 +76,11 @@ class Story:
 
 
 def _disposition(request: Request, todo: Todo) -> Step:
-    noun = "request" if request.kind == "label" else request.kind
-    why = "not yet seen by the agent" if request.is_pending else request.reason
+    noun = "request" if request.kind == "label" else "review" if request.action == "approved" else request.kind
+    why = "not yet seen by the agent" if request.is_pending else "" if request.asks_nothing else request.reason
     return Step(
         at=request.decided_at,
-        what=request.disposition,
+        what="approved" if request.asks_nothing else request.disposition,
         id=request.todo_id or todo.id,
         who=request.actor,
         text=f"the {noun} of {request.actor or 'a deleted account'}" + (f" ({why})" if why else ""),

@@ -1,6 +1,7 @@
 """The page of agents: what each one does, where it is, who waits for a person, and who starts by itself."""
 
 from collections import Counter, defaultdict
+from dataclasses import replace
 from pathlib import Path
 
 from fastapi.responses import Response
@@ -16,7 +17,10 @@ STATES = {"blocked": "blocked", "running": "working", "waiting": "idle", "gone":
 @router.get("/agents")
 async def show_agents(view: Visit) -> Response:
     """Show all agents. Those who need somebody come first, and those who have gone last."""
+    runners = view.services.runners.list_runners()
+    at_hand = {each.name for each in runners}  # a runner calls only during a run
     agents = await view.services.agents.list_agents(view.caller)
+    agents = [replace(each, alive=True) if each.name in at_hand else each for each in agents]
     counts = Counter(agent.state for agent in agents)
     return await view.show(
         "agents.html",
@@ -24,7 +28,7 @@ async def show_agents(view: Visit) -> Response:
         agents=sorted(agents, key=lambda agent: list(STATES).index(agent.state)),
         summary=", ".join(f"{counts[state]} {word}" for state, word in STATES.items() if counts[state]),
         running={todo.agent: todo for todo in await view.services.activity.running()},
-        runners=view.services.runners.list_runners(),
+        runners=runners,
         reservations=_group(await view.services.reservations.find(view.caller, ReservationFilter())),
         commands=await find_commands(agents),
         programs=view.services.programs,

@@ -3,6 +3,7 @@
 from fastapi.responses import Response
 
 from postroom.core.fields import Note
+from postroom.issues.model import Request
 from postroom.issues.publishing.wording import summary_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.requests import TodoFilter
@@ -25,7 +26,7 @@ async def show_issue(view: Visit, name: Note) -> Response:
     issue = await services.board.get(view.caller, name)
     listed = await services.todos.find(view.caller, TodoFilter(subject=issue.subject))
     todos = {each.id: await services.todos.get(view.caller, each.id) for each in listed.todos}
-    requests = await IssueStore(services.database, "").requests(issue.subject)
+    requests = _without_repeats(await IssueStore(services.database, "").requests(issue.subject))
     return await view.show(
         "issue.html",
         issue.title,
@@ -42,3 +43,13 @@ async def release(view: Visit, name: Note, form: Form) -> Response:
     """Publish work that is held."""
     await view.services.board.release(view.caller, form["release"])
     return view.reload()
+
+
+def _without_repeats(requests: list[Request]) -> list[Request]:
+    """A webhook and a poll can both bring one label. Of what a person did for one todo, keep the first."""
+    first: dict[object, Request] = {}
+    for each in requests:
+        first.setdefault(
+            (each.actor, each.deed, each.todo_id) if each.kind == "label" and each.todo_id else each.key, each
+        )
+    return list(first.values())

@@ -35,3 +35,9 @@ def _fit(token: Token) -> None:
     token.attrs.pop("style", None)
     if token.type.startswith("heading"):
         token.tag, token.attrs = "p", {"class": "heading"} if token.nesting > 0 else {}
+
+
+def with_code(title: str) -> Markup:
+    """Show a line's code spans as code, and all else as it is, as forges show a title."""
+    parts = re.split(r"(?<!`)`([^`]+)`(?!`)", printable(title))
+    return Markup().join(Markup("<code>{}</code>").format(each) if n % 2 else each for n, each in enumerate(parts))

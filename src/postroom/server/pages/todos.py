@@ -65,7 +65,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
     trace = await services.tracer.trace(caller, todo.id)
     moments = describe(trace.steps, todo, status.now)
     if moments and (label := await _find_label(view, todo)):
-        moments[0].who, moments[0].what = label.actor, "added the label"
+        moments[0].who, moments[0].what = label.actor, label.deed
     if rules := await _explain(view, todo):
         moments[0].title, moments[0].more = "What today's rules make of it", rules
     payload = todo.payload or "null"

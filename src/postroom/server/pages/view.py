@@ -98,7 +98,7 @@ templates = jinja2.Environment(
     finalize=_show,
 )
 templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
-templates.filters |= {"dollars": dollars, "markdown": markdown.render}
+templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": version("postroom"), "started": STARTED}
 
