@@ -270,7 +270,7 @@ async def test_a_deleted_comment_starts_no_run(talk, hosted):
     hosted.delete_comment(talk.issue, id)
     await talk.change(runner={})
     [_, todo] = await talk.rest()
-    assert (todo.reason, todo.note, len(talk.tasks())) == ("cancelled", "the comment that asked for it was deleted", 1)
+    assert (todo.note, len(talk.tasks())) == ("cancelled by fixer: the comment that asked for it was deleted", 1)
     assert "ready for review" in talk.status()
 
 

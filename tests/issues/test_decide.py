@@ -55,7 +55,7 @@ def work(kind="issue", state="done", *, payload=None, reason=None, trusted=True,
     values = dict.fromkeys(each.name for each in fields(Todo))
     values |= {"id": f"td_{kind}", "kind": kind, "state": state, "payload": json.dumps(payload), "reason": reason}
     values |= {"trusted": trusted, "created_at": created_at, "lease_id": "ls" if state == "claimed" else None}
-    return Work(todo=Todo(**values), **more)
+    return Work(todo=Todo(**values | {"source": "forge"}), **more)
 
 
 def activity(action, second=100, *, actor="ann", **more):

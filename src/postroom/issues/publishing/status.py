@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from postroom.issues.ledger.model import Entry
 from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import FEEDBACK
 from postroom.issues.parts import list_parts
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.effects import Message, Publication, Submission
@@ -69,9 +70,10 @@ def judge(
     work: Sequence[Todo], publications: Sequence[Todo], pulls: Sequence[OwnPull], entry: Entry | None
 ) -> Standing:
     """Describe a subject by its active todo, or else by the one that ended last."""
-    todo = max(filter(_counts, sorted(work, key=lambda each: each.id, reverse=True)), key=_relevance, default=None)
     pull = max(reversed(pulls), key=lambda each: each.state == "open", default=None)
     has_pull = bool(pull and pull.state == "open")
+    counted = [each for each in work if _counts(each, has_pull=has_pull)]
+    todo = max(sorted(counted, key=lambda each: each.id, reverse=True), key=_relevance, default=None)
     # The end of the pull request has cancelled all work but that which was asked for afterwards.
     goes_on = pull and todo and todo.reason != "cancelled" and (not todo.is_finished or _began_after(todo, pull))
     if pull and pull.closed_at and not goes_on:
@@ -97,9 +99,10 @@ def _began_after(todo: Todo, pull: OwnPull) -> bool:
     return todo.updated_at > (pull.closed_at or 0) and todo.id != pull.todo_id
 
 
-def _counts(todo: Todo) -> bool:
-    """A repair that is no longer needed is cancelled, and the pull request stays ready for review."""
-    return is_reported(todo) and (todo.kind, todo.reason) != (REPAIR, "cancelled")
+def _counts(todo: Todo, *, has_pull: bool) -> bool:
+    """A follow-up that is no longer needed is cancelled, and the pull request stays ready for review."""
+    is_dropped = todo.reason == "cancelled" and (todo.kind == REPAIR or (todo.kind == FEEDBACK and has_pull))
+    return is_reported(todo) and not is_dropped
 
 
 def _relevance(todo: Todo) -> tuple[bool, bool, int]:
