@@ -1,5 +1,6 @@
 """Who hears of a pull request, how many are open, and what the list of issues says."""
 
+import sys
 from types import SimpleNamespace
 from urllib.parse import quote
 
@@ -88,7 +89,7 @@ async def test_the_pages_render_markdown_and_nothing_active(talk, hosted, post, 
 @sqlite
 @on("github")
 async def test_the_pages_say_what_people_and_agents_did(talk, hosted, post, anna):
-    await talk.begin(require_label=False, runner={"queues": ["other"]})
+    await talk.begin(f"{sys.executable} -m postroom inbox > cart", require_label=False, runner={"queues": ["other"]})
     await talk.poll()
     issue = hosted.open_issue("Fix `<b>` in ``a`` `cart")
     hosted.label(issue)

@@ -108,7 +108,9 @@ class AgentView(Agent):
         """How screens show it: blocked by a question to its user, running, waiting or gone."""
         if (self.status or "").startswith("asks:"):
             return "blocked"
-        return "running" if self.todo else "waiting" if self.alive or self.endpoint_id else "gone"
+        if not (self.todo or self.alive or self.endpoint_id):
+            return "gone"
+        return "running" if self.todo or self.status == "is working" else "waiting"
 
 
 class Attachment(Input):
