@@ -77,6 +77,9 @@ bench-verdict: .venv/ready postgresql ## Measure the time from the agent's last 
 bench-preview: .venv/ready postgresql chromium ## Measure what four pairs of screenshots add to a run (1 minute)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/preview_speed.py $(ARGS)
 
+bench-work: .venv/ready postgresql ## Measure how soon an agent starts after `postroom do`, and after a part's merge (2 minutes)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/work_speed.py $(ARGS)
+
 bench-review: .venv/ready postgresql ## Measure the search for secrets, and the Issues page beside 100,000 issues (1 minute)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/review_speed.py
 
@@ -158,4 +161,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	bench-services bench-verdict bench-preview issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	bench-services bench-verdict bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
