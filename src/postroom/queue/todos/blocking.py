@@ -76,19 +76,23 @@ class Blocking:
         """Create a todo that continues another one: same queue, subject and trust."""
         todo = await self.todos.get(caller, id)
         refuse_effect(todo)
-        payload = from_json(todo.payload or "null")
-        about = {key: payload[key] for key in INHERITED if key in payload} if isinstance(payload, dict) else {}
-        new = NewTodo(
-            queue=todo.queue,
-            title=printable(" ".join(text.splitlines()[0].split()))[:200] or todo.title,
-            kind="follow-up",
-            payload={**about, "text": text, "follow_up_of": todo.id},
-            priority=todo.priority,
-            assignee=todo.assignee,
-            subject=todo.thread,
-            follows=None if todo.subject else todo.id,
-            trusted=todo.trusted,
-            idempotency_key=idempotency_key,
-        )
+        new = follow_up_of(todo, text, idempotency_key=idempotency_key)
         [created] = await self.todos.create(caller, [new], source=todo.source)
         return created.todo
+
+
+def follow_up_of(todo: Todo, text: str, *, kind: str = "follow-up", idempotency_key: str | None = None) -> NewTodo:
+    payload = from_json(todo.payload or "null")
+    about = {key: payload[key] for key in INHERITED if key in payload} if isinstance(payload, dict) else {}
+    return NewTodo(
+        queue=todo.queue,
+        title=printable(" ".join(text.splitlines()[0].split()))[:200] or todo.title,
+        kind=kind,
+        payload={**about, "text": text, "follow_up_of": todo.id},
+        priority=todo.priority,
+        assignee=todo.assignee,
+        subject=todo.thread,
+        follows=None if todo.subject else todo.id,
+        trusted=todo.trusted,
+        idempotency_key=idempotency_key,
+    )

@@ -3,7 +3,9 @@
 from collections.abc import Collection
 
 from postroom.core.db import Row
+from postroom.core.ids import new_id
 from postroom.queue.todos.model import MergeState, Todo
+from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -52,6 +54,17 @@ class TodoChanges:
         was_blocked = await self.tx.run("blocking.awaits_approval", id=id)
         changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id)
         return await self._report(changed, is_transition=bool(was_blocked))
+
+    async def take_over(self, id: str, *, owner: str, claim_key: str, lease_s: int, note: str) -> bool:
+        """Claim a trusted todo that is not done. Its present owner is released with the note, and learns so later."""
+        store = TodoStore(self.tx)
+        held = [todo.lease_id for todo in await store.load([id]) if todo.state == "claimed" and todo.lease_id]
+        await self._report(
+            await store.release([Outcome(id=id, lease_id=each, outcome="released", note=note) for each in held])
+        )
+        await self.tx.run("blocking.join_follow_ups", ids=[id])
+        lease = {"owner": owner, "claim_key": claim_key, "lease_s": lease_s, "lease_id": new_id("ls")}
+        return await self._report(await self.tx.run("todos.take_over", id=id, **lease))
 
     async def set_merge_state(self, ids: Collection[str], state: MergeState | None) -> bool:
         """Record what became of these todos' pull request. Set `open` no later than in the completing transaction."""
