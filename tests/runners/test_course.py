@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.runners.job import Directive, Job, Policy, RunnerConfig, Slot, Start, Task
+from postroom.runners.job import Directive, Job, Policy, RunnerConfig, Slot, Start, Take, Task
 from postroom.runners.programs import Result, Trouble, TroubleKind, Usage
 from postroom.runners.supervision import course
 from postroom.runners.supervision.course import Edited, Inspected, Ready, Spoken, Verdict, Verified
@@ -81,7 +81,21 @@ TABLE = {
 }
 
 
-def follow(results, start=None):
+LEFT, PERSON = spoken("asked"), Take(person="ann", socket="")
+TAKEN = {
+    "a pass": ([READY, DONE, PASSED, CLEAN], "Attend Verify Inspect done"),
+    "a hang-up": ([READY, LEFT], "Attend asked"),
+    "back to the agent": ([READY, spoken("released")], "Attend released"),
+    "failures without a limit": ([READY, *[DONE, FAILED] * 5, LEFT], "Attend Verify " * 5 + "Attend asked"),
+    "a conflict": ([READY, spoken(saved=SAVED._replace(conflict="Conflicts"))], "Attend Attend"),
+    "remarks, once": ([READY, *[DONE, PASSED, REMARKS] * 2], "Attend Verify Inspect " * 2 + "done"),
+    "a hang-up after remarks": ([READY, DONE, PASSED, REMARKS, LEFT], "Attend Verify Inspect Attend asked"),
+    "a red base, as a draft": ([READY, DONE, RED, DONE, RED], "Attend Verify " * 2 + "done"),
+    "new failures on a red base": ([READY, *[DONE, WORSE] * 5], "Attend Verify " * 5 + "Attend"),
+}
+
+
+def follow(results, start=None, take=None):
     job = Job(
         **dict.fromkeys(("id", "title", "agent", "workspace", "branch"), "work"),
         lease_s=1,
@@ -90,6 +104,7 @@ def follow(results, start=None):
         start=Start(**start or {}),
         task=Task(),
         slot=Slot(),
+        take=take,
     )
     state, steps = course.State(job=job), []
     for result in results:
@@ -108,6 +123,12 @@ def name(step):
 def test_the_steps_that_follow(case):
     results, expected, *start = TABLE[case]
     assert " ".join(map(name, follow(results, *start))) == expected
+
+
+@pytest.mark.parametrize("case", TAKEN)
+def test_a_person_has_every_turn_of_a_taken_run(case):
+    results, expected = TAKEN[case]
+    assert " ".join(map(name, follow(results, PUBLISHES, PERSON))) == expected
 
 
 def test_edits_are_kept_only_from_the_first_check_of_a_branch_with_work():

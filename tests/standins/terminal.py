@@ -1,11 +1,14 @@
 """A real tmux server of a test's own, with a stand-in for an agent program."""
 
+import asyncio
 import json
 import os
 import subprocess
 import sys
 from pathlib import Path
 from typing import Any
+
+import psutil
 
 from postroom.agents.delivery.tmux import locate
 from postroom.agents.identity.model import Agent
@@ -57,3 +60,45 @@ class Terminal:
         address = await locate(self.socket, self.pane)
         fields: dict[str, Any] = dict.fromkeys(Agent.__dataclass_fields__)
         return Agent(**fields | {"name": "anna", "address": json.dumps(address.data)})
+
+
+class Seat:
+    """A person's shell in a further pane, from which they run `postroom take`."""
+
+    def __init__(self, terminal: Terminal, data: Path) -> None:
+        self.terminal = terminal
+        variables = f"PATH={Path(sys.executable).parent}:/usr/bin:/bin POSTROOM_DATA={data} TERM=$TERM LANG=C.UTF-8"
+        terminal.pane = terminal.open(f"env -i {variables} sh")
+
+    @property
+    def screen(self) -> str:
+        return self.terminal.tmux("capture-pane", "-p", "-J", "-S", "-", "-t", self.terminal.pane)
+
+    async def enter(self, line: str, *, then: str = "") -> None:
+        """Type a line, and wait until the screen has the text `then` once more than before."""
+        before, text = self.screen.count(then), line.lstrip("!")
+        echoes = self.screen.count(text)
+        self.terminal.type("-l", line)
+        await self.sees(text, more_than=echoes * bool(text))
+        await asyncio.sleep(0.3)  # to an agent program, an Enter right after the text is part of a paste
+        self.terminal.type("Enter")
+        await self.sees(then, more_than=before * bool(then))
+
+    async def sees(self, text: str, *, more_than: int = 0) -> None:
+        try:
+            await until(lambda: self.screen.count(text) > more_than, 90)
+        except BaseException:
+            print(self.screen)
+            raise
+
+    async def take(self, name: str, *, then: str) -> None:
+        await self.enter(f"postroom take '{name}'; echo exit code $?", then=then)
+
+    async def finish(self, description: str, *, then: str = "exit code 0") -> None:
+        await self.enter("f", then="Describe the change")
+        await self.enter(description, then=then)
+
+    def command(self) -> psutil.Process:
+        shell = int(self.terminal.tmux("display-message", "-p", "-t", self.terminal.pane, "#{pane_pid}"))
+        [command] = psutil.Process(shell).children()
+        return command

@@ -31,6 +31,7 @@ PHASES = {
     "prepare": "preparing the workspace",
     "setup": "running setup",
     "agent": "the agent is working",
+    "person": "a person has taken over",
     "save": "saving the work",
     "check": "running the checks",
     "evidence": "comparing with the base",

@@ -1,8 +1,12 @@
 """`postroom runner`: runners, their runs and their costs."""
 
+import re
+import shlex
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
+from urllib.parse import quote
 
 import click
 
@@ -13,7 +17,7 @@ from postroom.cli.output import Column, age, ago, short
 from postroom.core.money import dollars
 from postroom.core.request import call
 from postroom.core.text import printable
-from postroom.errors import PostroomError, Unavailable
+from postroom.errors import Conflict, NotFound, PostroomError, Unavailable
 
 POLL_S = 0.5
 RESULT_LINES = 10
@@ -58,6 +62,30 @@ def list_visible_runners() -> list[Any]:
         return list(call("GET", "/v1/runners"))
     except PostroomError:
         return []
+
+
+def find_run(name: str) -> str:
+    """Return the id of a run, or of the last run of a todo or an issue."""
+    if re.fullmatch(r"[\w.:-]*", name) and not name.startswith("td_"):
+        with suppress(NotFound):
+            return str(call("GET", f"/v1/runs/{name}")["id"])
+    try:
+        if re.fullmatch(r"[\w.:-]+", name):
+            with suppress(NotFound):
+                return _last_run(name, [call("GET", f"/v1/todos/{name}")["id"]])
+        rounds = call("GET", f"/v1/issues/{quote(name, safe='')}")["rounds"]
+    except NotFound:
+        raise NotFound(
+            f"there is no run, todo or issue {name}", hint="see `postroom runner runs` or `postroom issues`"
+        ) from None
+    return _last_run(name, [each["todo_id"] for each in rounds])
+
+
+def _last_run(name: str, todo_ids: list[str]) -> str:
+    runs = [run["id"] for id in todo_ids for run in call("GET", "/v1/runs", todo_id=id, limit=1)]
+    if not runs:
+        raise Conflict(f"{name} has had no run yet", hint=f"postroom trace {shlex.quote(name)}")
+    return str(max(runs))
 
 
 @click.group(cls=Group)
@@ -146,11 +174,12 @@ def show(run: str) -> None:
 @click.option("--full", is_flag=True, help="Do not shorten tool results.")
 @click.option("--raw", is_flag=True, help="Print the program's own output, such as JSON events.")
 def log(run: str, follow: bool, full: bool, raw: bool) -> None:
-    """Print a run's transcript.
+    """Print a run's transcript. RUN may also be a todo or an issue such as acme/shop#7, for its last run.
 
     --json alone prints the last 64 KiB of the raw log as one string. With another option, it prints the whole log as
     one JSON object per chunk.
     """
+    run = find_run(run)
     if output.as_json() and not (follow or full or raw):
         click.echo(output.to_json(call("GET", f"/v1/runs/{run}/log")))
         return
@@ -257,6 +286,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "todo": short(run["todo_id"]),
         "agent": run["agent"],
         "program": run.get("program"),
+        "taken by": run.get("taken_by"),
         "started": ago(run["started_at"]),
         "ended": ago(run["ended_at"]),
         "branch": run["branch"],

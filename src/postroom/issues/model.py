@@ -10,6 +10,7 @@ from postroom.forges.model import Activity, Check, Issue, PullRequest
 from postroom.issues.publishing.model import REPAIR, OwnPull, PullState
 from postroom.issues.publishing.origin import Origin, facts_of
 from postroom.queue.todos.model import Todo
+from postroom.runners.model import TAKE
 from postroom.sources.settings import Source
 
 MAX_ROUNDS = 3
@@ -25,7 +26,7 @@ CATCH_UP = "catch-up"
 """The kind of the todo that takes in what a person pushed during a run."""
 PART = "part"
 """The kind of the todo for what a merged pull request has left."""
-FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP, PART)
+FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP, PART, TAKE)
 
 Disposition = Literal["started", "joined", "answered", "declined"]
 _DEEDS = {

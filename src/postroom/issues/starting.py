@@ -25,7 +25,7 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout
-from postroom.runners.model import StartDecision
+from postroom.runners.model import TAKE, StartDecision
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
@@ -79,20 +79,23 @@ class Starter:
         await IssueStore(db, source.name).track(origin)
         await Ledger(db).touch(origin, todo)
         await self._await_push(origin)
-        if reason := await self.admission.find_crowd(source, origin, todo):
+        is_for_agent = todo.claim_key != TAKE  # a person waits for nothing, and is shown no task
+        if is_for_agent and (reason := await self.admission.find_crowd(source, origin, todo)):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         forge, repository = await open_forge(self.sources.forges, origin)
         view = await state.read_view(db, forge, origin)
         view = await state.with_checks(view, forge, source) if todo.kind == REPAIR else view
         record = await state.load(db, source, origin, view)
         work = replace(record.work_of(todo), todo=todo)  # with its questions
-        if reason := decide.withdrawal(record, work) or decide.outdated(record, work):
+        if reason := decide.withdrawal(record, work) or decide.outdated(record, work) * is_for_agent:
             return StartDecision(veto=reason)
-        reason = await self.admission.find_blockers(forge, record, todo)
-        if reason := reason or await self.admission.find_rival(forge, record, todo):
+        if is_for_agent and (
+            reason := await self.admission.find_blockers(forge, record, todo)
+            or await self.admission.find_rival(forge, record, todo)
+        ):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
         poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
-        if isinstance(news := await reread(poll, record, work), Decline):
+        if isinstance(news := await reread(poll, record, work) if is_for_agent else None, Decline):
             return StartDecision(veto=news.reason)
         if news:  # the next claim has the new payload
             await self.todos.transaction(lambda tx: TodoChanges(self.todos, tx).rewrite(todo, to_json(news).decode()))
@@ -112,7 +115,8 @@ class Starter:
             publishes=source.publish,
             branch=await self.admission.admit(forge, record, work),
         )
-        await self._include(poll, record, thread, todo)
+        if is_for_agent:
+            await self._include(poll, record, thread, todo)
         decision = await _with_target(decision, runner, forge, record)
         base = decision.target_name or await asyncio.to_thread(
             checkout.name_base, runner.base, repository.default_branch

@@ -117,6 +117,17 @@ class Slot:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Take:
+    """A person has the run's turns, at a terminal."""
+
+    person: str
+    socket: str
+    """Where their command listens."""
+    is_optional: bool = False
+    """Whether the todo was made for this, so that nothing is left to do without a change."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Job:
     """Everything the supervisor needs to execute one run. It holds no secret of the daemon."""
 
@@ -132,6 +143,7 @@ class Job:
     start: Start
     task: Task
     slot: Slot
+    take: Take | None = None
 
     @classmethod
     def read(cls, file: Path) -> "Job":
@@ -144,6 +156,7 @@ class Job:
             names = [name for name in ("setup", "check", "directory", "tests") if name in values]
             written = {name: values[name] for name in names if values[name] or name in values.get("written", ())}
             values |= dict.fromkeys(_PARTS, values | {"commands": written})
+        values["take"] = Take(**values["take"]) if values.get("take") else None
         return cls(**_known(cls, values) | {name: part(**_known(part, values[name])) for name, part in _PARTS.items()})
 
     @property

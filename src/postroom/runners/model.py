@@ -15,11 +15,13 @@ from postroom.forges.model import Attachment
 from postroom.runners.evidence.model import Finding, fails_check
 from postroom.runners.gaps import Gap
 
-Phase = Literal["prepare", "setup", "agent", "check", "save", "evidence", "review"]
+Phase = Literal["prepare", "setup", "agent", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
 PauseCause = Literal[
     "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget"
 ]  # fmt: skip
+TAKE = "take"
+"""The claim key of a todo that a person has taken over, and the kind of one that was made for that."""
 Count = Annotated[int, Field(ge=0, le=10**12)]
 
 
@@ -45,7 +47,7 @@ class Run:
     branch: str | None
     """The branch that has `commit`. None if the subject has no work beyond the base."""
     session: str | None
-    """The program's conversation, as in `claude --resume SESSION`."""
+    """The program's conversation, which `postroom take` opens."""
     subject: str | None = None
     """Runs with the same subject share a branch and a conversation."""
     program: str | None = None
@@ -85,6 +87,8 @@ class Run:
     """What the checks show about `commit`; with `evidence = true`, also in comparison with the base."""
     protocol: str | None = None
     """`acp` or `stdin`, unless the program has an adapter of its own."""
+    taken_by: str | None = None
+    """The person who has worked in the agent's place, with `postroom take`."""
     title: str = ""
     """Not a column: the title of its todo."""
 
@@ -104,7 +108,7 @@ class Run:
 def list_authors(runs: Sequence[Run]) -> list[str]:
     """Name the programs that have changed or finished something, oldest first. `runs` are newest first."""
     worked = [each for each in reversed(runs) if each.changed or each.outcome == "done" or each is runs[0]]
-    return list(dict.fromkeys(PurePath(each.program or "").name for each in worked))
+    return list(dict.fromkeys(PurePath(each.program or "").name for each in worked if not each.taken_by))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -278,6 +282,12 @@ class Progress(Input):
     cached_tokens: Count = 0
     output_tokens: Count = 0
     cost_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
+
+
+class TakeRequest(Input):
+    """Where `postroom take` waits for the supervisor."""
+
+    socket: Annotated[str, Field(pattern=r"^take-[0-9a-f]{8}$", description="A socket in the daemon's data folder.")]
 
 
 class PauseRequest(Input):

@@ -12,7 +12,7 @@ from postroom.core.ids import new_id
 from postroom.queue.todos.model import Todo
 from postroom.runners.evidence.model import PAGES
 from postroom.runners.fleet import Choice
-from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Task
+from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Take, Task
 from postroom.runners.lineup import config_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
@@ -30,14 +30,15 @@ def build_job(
     start: StartDecision,
     inherited: Sequence[Inherited] = (),
     private: Collection[str] = (),
+    take: Take | None = None,
 ) -> Job:
     """Return the job. `earlier` has the subject's runs, oldest first."""
     runner = choice.settings
     repository, name = str(runner.repository.resolve()), _name(todo.thread)
     workspace = _choose_workspace(data, Path(_digest(repository), name), earlier)
     runs = [run for run in _since_handover(earlier, runner.program) if run.workspace == str(workspace)]
-    session = _choose_session(runs)
-    told = _read_told(data, runs, session)
+    session = _last_session(runs) if take else _choose_session(runs)
+    told = _read_told(data, [run for run in runs if not run.taken_by], session)
     assert todo.lease_s
     id, branch = new_id("run"), start.branch or f"postroom/{name}"
     images = RunFiles(data, id).images
@@ -66,6 +67,7 @@ def build_job(
             told=[each.topic for run in earlier if run.outcome == "done" for each in run.evidence if each.count],
             screenshots=_last_screenshots(earlier),
         ),
+        take=take,
         slot=Slot(
             position=choice.position,
             has_fallback=bool(runner.fallback),
@@ -126,8 +128,12 @@ def _read_told(data: Path, runs: Sequence[Run], session: str | None) -> list[str
     return []
 
 
+def _last_session(runs: Sequence[Run]) -> str | None:
+    return next((run.session for run in reversed(runs) if run.session), None)
+
+
 def _choose_session(runs: Sequence[Run]) -> str | None:
     """Resume the last conversation, unless it has failed twice in a row: it may be the cause."""
-    session = next((run.session for run in reversed(runs) if run.session), None)
+    session = _last_session(runs)
     outcomes = [run.outcome for run in runs if run.session in (session, None)]
     return None if outcomes[-2:] == ["failed", "failed"] else session

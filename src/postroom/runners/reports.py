@@ -9,10 +9,11 @@ from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.queue.todos.requests import Lease, Outcome
 from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
-from postroom.runners.model import Progress, Report, Run
+from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.programs import program_for
 from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
+from postroom.runners.takes import Takes
 from postroom.runners.trial.model import Failure
 
 MAX_SUMMARY = 60_000
@@ -21,7 +22,8 @@ MAX_SUMMARY = 60_000
 class Reports:
     """Only a supervisor's report ends a run's attempt."""
 
-    def __init__(self, scheduler: Scheduler, secrets: RunSecrets) -> None:
+    def __init__(self, scheduler: Scheduler, secrets: RunSecrets, takes: Takes) -> None:
+        self._takes = takes
         self._secrets = secrets
         self.scheduler = scheduler
         self.store = scheduler.store
@@ -78,11 +80,15 @@ class Reports:
 
     async def finish(self, run: Run, report: Report) -> None:
         """Store the observations, then end the attempt, then the run. A repeated report does the remaining steps."""
-        await self.store.observe(run.id, report, report.pause)
+        await self.store.observe(run.id, report, None if run.taken_by else report.pause)
         outcome, note = ("stopped", f"stopped by {run.stopped_by}") if run.stopped_by else (report.outcome, report.note)
         if run.stopped_by:
             if await self._holds_lease(run):
                 await self.todos.cancel(Caller(run.stopped_by, "admin"), run.todo_id, "its run was stopped")
+        elif run.taken_by and (report.outcome in ("asked", "failed") or report.pause):
+            todo = await self.todos.get(_agent(run), run.todo_id)
+            await self._takes.set_aside(todo, lease_id=run.lease_id, reason=report.note)
+            outcome = "stopped"
         elif await self.todos.finish(_agent(run), [await self._outcome(run, report)]) != [None]:
             outcome, note = "stopped", "its todo was taken back"
         elif not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
@@ -95,9 +101,11 @@ class Reports:
 
     async def _outcome(self, run: Run, report: Report) -> Outcome:
         _, proposal = await self.store.proposal(run.id)
-        accepted = proposal if proposal and proposal.outcome == report.outcome else None
+        accepted = proposal if proposal and not run.taken_by and proposal.outcome == report.outcome else None
         branch = report.branch or next(iter(report.other_branches), None)
         observed = {"summary": report.note, "branch": branch, "session": report.session}
+        if run.taken_by and (await self.todos.get(_agent(run), run.todo_id)).kind == TAKE:
+            observed["commit_message"] = report.note  # otherwise the commit has an agent's work too
         return Outcome(
             id=run.todo_id,
             lease_id=run.lease_id,

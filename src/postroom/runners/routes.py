@@ -10,7 +10,7 @@ from postroom.core.fields import AgentName, Id
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
 from postroom.runners.job import Directive
-from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView
+from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView, TakeRequest
 from postroom.runners.service import PAGE, Runners
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
@@ -77,6 +77,12 @@ async def read_log(id: Id, runners: Service) -> str:
 async def stop(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)]) -> Run:
     """Stop a run within seconds. Its work is saved and its todo is cancelled."""
     return await runners.stop(caller, id)
+
+
+@router.post("/runs/{id}/take")
+async def take(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)], request: TakeRequest) -> Run:
+    """For `postroom take`: stop the work on a run's subject, and start a run in which a person has the turns."""
+    return await runners.takes.start(caller, await runners.get(id), request.socket)
 
 
 @router.post("/runs/{id}/progress", response_model_exclude_none=True)  # an older supervisor refuses new fields

@@ -1,9 +1,9 @@
 -- name: start
 -- Unique indexes allow one unfinished run for each agent, todo and subject.
 insert into runs (id, runner, agent, todo_id, lease_id, started_at, subject, program, repository, workspace, base,
-                  check_command, protocol, phase)
+                  check_command, protocol, taken_by, phase)
 values (:id, :runner, :agent, :todo_id, :lease_id, {now}, :subject, :program, :repository, :workspace, :base,
-        :check_command, :protocol, 'prepare')
+        :check_command, :protocol, :taken_by, 'prepare')
 on conflict do nothing
 returning id;
 
@@ -83,6 +83,12 @@ order by runs.id;
 select * from runs
 where ended_at is null;
 
+-- name: active_todo
+-- The todo that has a subject's turn. The first one may lack a subject of its own.
+select id from todos
+where (subject = :subject or id = :todo_id) and state <> 'done' and reason is null
+  and coalesce(blocked, 'answer') = 'answer';
+
 -- name: add_token
 insert into run_tokens (run_id, digest) values (:id, :digest);
 
@@ -148,7 +154,7 @@ where holder {in holders} and cause <> :kept;
 
 -- name: last_outcomes
 select outcome, subject from runs
-where runner = :runner and ended_at is not null
+where runner = :runner and ended_at is not null and taken_by is null
 order by started_at desc
 limit :limit;
 
@@ -159,7 +165,7 @@ where ends_at > {now}
 union all
 select runner, 'rate_limit', 'it had all its runs for this hour', max(started_at), min(started_at) + 3600000
 from {rows: name text, runs_an_hour bigint}
-join runs on runner = name and started_at > {now} - 3600000
+join runs on runner = name and started_at > {now} - 3600000 and taken_by is null
 group by runner, runs_an_hour
 having count(*) >= runs_an_hour
 union all

@@ -22,7 +22,7 @@ from postroom.queue.todos.service import Todos
 from postroom.runners import launch, sandbox
 from postroom.runners.environment import Secrets
 from postroom.runners.fleet import Choice, Fleet, Member
-from postroom.runners.job import Environment, Job, RunFiles
+from postroom.runners.job import Environment, Job, RunFiles, Take
 from postroom.runners.lineup import variants
 from postroom.runners.model import Pause, Run, StartDecision
 from postroom.runners.planning import build_job
@@ -55,9 +55,11 @@ class Scheduler:
         """The unfinished runs by agent, as of the last refresh."""
         self.pauses: dict[str, Pause] = {}
         self._decide = decide
-        self._claim_key = f"{local_reach()}:{data}"[:256]
+        self.claim_key = f"{local_reach()}:{data}"[:256]
         self._starting: dict[str, asyncio.Task[None]] = {}
         """By runner. Each starts one run at a time, so that its limits hold."""
+        self._launching: set[str] = set()
+        """The runs whose first supervisor is about to start, with credentials that a later one lacks."""
         self._foreign: defaultdict[str, set[str]] = defaultdict(set)
         """By queue, the repositories that some runner has passed over."""
         self._inspect_at = 0.0
@@ -107,7 +109,7 @@ class Scheduler:
         for run in self.running.values():
             if not RunFiles(self.data, run.id).job.exists():
                 await self.db.run("runners.forget", id=run.id)
-            elif run.runner not in self._starting:
+            elif run.id not in self._launching:
                 await asyncio.to_thread(launch.ensure_supervisor, self.data, run.id, partial(self._environment_of, run))
         idle = {
             agent: member
@@ -117,9 +119,7 @@ class Scheduler:
         }
         if not idle:
             return
-        held: dict[str, str] = dict(
-            await self.db.run("runners.unstarted", agents=list(idle), claim_key=self._claim_key)
-        )
+        held: dict[str, str] = dict(await self.db.run("runners.unstarted", agents=list(idle), claim_key=self.claim_key))
         queues = {name for (name,) in await self.db.run("runners.queues_with_work", queues=fleet.queues)}
         self._foreign = defaultdict(set, {queue: self._foreign[queue] for queue in queues})
         for agent, member in idle.items():
@@ -147,17 +147,18 @@ class Scheduler:
         for _, id, queue in sorted(candidates):
             lease_s = (await self.todos.queues.get(queue)).lease_s or LEASE_S
             with suppress(Conflict, NotFound):  # somebody was faster, or the queue is at its limit
-                todo = await self.todos.claim(agent, id, lease_s, claim_key=self._claim_key)
-                if todo.claim_key == self._claim_key:  # another daemon may have an agent of the same name
+                todo = await self.todos.claim(agent, id, lease_s, claim_key=self.claim_key)
+                if todo.claim_key == self.claim_key:  # another daemon may have an agent of the same name
                     return todo
         return None
 
     async def _start(self, agent: Caller, member: Member, todo: Todo) -> None:
         choice = member.choose(self.pauses) or member.choices[0]  # then the store refuses the start
         runner = choice.settings
-        decision = await self._ask_hook(runner, todo)
+        decision = await self.ask_hook(runner, todo)
         if decision.veto is None:
-            await self._launch(agent, choice, todo, decision)
+            if refusal := await self.launch(agent, choice, todo, decision):
+                await self._release(agent, todo, note=refusal, delay_s=0)
         elif decision.retry_in_s is None:
             with suppress(Conflict):
                 await self.todos.cancel(Caller(agent.name, "admin"), todo.id, decision.veto)
@@ -165,7 +166,7 @@ class Scheduler:
             await self._release(agent, todo, note=decision.veto, delay_s=decision.retry_in_s)
         self.announce(runner.name)
 
-    async def _ask_hook(self, runner: Runner, todo: Todo) -> StartDecision:
+    async def ask_hook(self, runner: Runner, todo: Todo) -> StartDecision:
         try:
             async with asyncio.timeout(min(HOOK_TIMEOUT_S, (todo.lease_s or LEASE_S) / 2)):
                 return await self._decide(runner, todo)
@@ -173,7 +174,10 @@ class Scheduler:
             logger.exception("the start of %s could not be confirmed", todo.id)
             return StartDecision(veto="its start could not be confirmed; see the daemon's log", retry_in_s=HOOK_RETRY_S)
 
-    async def _launch(self, agent: Caller, choice: Choice, todo: Todo, decision: StartDecision) -> None:
+    async def launch(
+        self, agent: Caller, choice: Choice, todo: Todo, decision: StartDecision, take: Take | None = None
+    ) -> str | None:
+        """Start a run for a claimed todo, or return why that is refused."""
         runner = choice.settings
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
@@ -186,13 +190,20 @@ class Scheduler:
             start=decision,
             inherited=inherited,
             private=self.secrets.files,
+            take=take,
         )
+        self._launching.add(job.id)
+        try:
+            return await self._launch(runner, job, todo, decision)
+        finally:
+            self._launching.remove(job.id)
+
+    async def _launch(self, runner: Runner, job: Job, todo: Todo, decision: StartDecision) -> str | None:
         await asyncio.to_thread(job.files.write_job, job)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
         if refusal := await self.store.start(runner, job, todo, digest=digest_of(job.token)):
             job.files.job.unlink()
-            await self._release(agent, todo, note=refusal, delay_s=0)
-            return
+            return refusal
         secrets = self.environment(runner.name).secrets  # the settings may have changed meanwhile
         environment = self.secrets.environment(runner.environment)
         environment = replace(
@@ -200,6 +211,7 @@ class Scheduler:
         )
         await asyncio.to_thread(launch.ensure_supervisor, self.data, job.id, lambda: environment)
         await asyncio.to_thread(launch.delete_old_files, self.data)
+        return None
 
     async def _release(self, agent: Caller, todo: Todo, *, note: str, delay_s: float) -> None:
         outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="released", note=note, delay_s=delay_s)

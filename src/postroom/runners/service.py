@@ -32,6 +32,7 @@ from postroom.runners.redaction import Redactor
 from postroom.runners.reports import Reports
 from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
+from postroom.runners.takes import Takes
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.authorship import Authorship
 from postroom.runners.workspaces.leaks import Search
@@ -62,7 +63,8 @@ class Runners:
         self._blocking = blocking
         self._file = settings.config
         self._secrets = RunSecrets(self._scheduler)
-        self.reports = Reports(self._scheduler, self._secrets)
+        self.takes = Takes(self._scheduler)
+        self.reports = Reports(self._scheduler, self._secrets, self.takes)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose
 

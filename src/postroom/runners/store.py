@@ -36,7 +36,8 @@ class RunStore:
 
         async def start(tx: Transaction) -> str | None:
             pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
-            if any(holder in (runner.name, job.slot.account_holder, job.slot.own_holder) for holder, *_ in pauses):
+            holders = () if job.take else (runner.name, job.slot.account_holder, job.slot.own_holder)
+            if any(holder in holders for holder, *_ in pauses):
                 return "its runner is paused"
             started = await tx.run(
                 "runners.start",
@@ -52,11 +53,13 @@ class RunStore:
                 base=job.config.base,
                 check_command=Recipe.of(Project.of(job.config.commands)).summary or None,
                 protocol=job.config.protocol,
+                taken_by=job.take.person if job.take else None,
             )
             if not started:
                 return "another run has not ended yet"
             await tx.run("runners.add_token", id=job.id, digest=digest)
-            await _count(tx, job.config.runner, job.config.program, runs=1)
+            if not job.take:
+                await _count(tx, job.config.runner, job.config.program, runs=1)
             return None
 
         return await self.db.transaction(start)
@@ -85,6 +88,8 @@ class RunStore:
         async def finish(tx: Transaction) -> None:
             ended = await tx.run("runners.finish", id=run.id, outcome=outcome, note=note)
             await tx.run("runners.remove_token", id=run.id)
+            if run.taken_by:
+                return
             if ended and (stored := ended[0][0]) in ("done", "failed"):
                 await _count(tx, run.runner, run.program, **{stored: 1})
             latest = await tx.run("runners.last_outcomes", runner=run.runner, limit=RECENT_RUNS)

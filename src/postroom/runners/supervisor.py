@@ -19,6 +19,7 @@ from postroom.runners.redaction import Redactor
 from postroom.runners.supervision.course import Verdict, obstructed
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.person import Terminal
 from postroom.runners.supervision.processes import end_processes
 from postroom.runners.supervision.shell import Interrupted
 from postroom.runners.supervision.steps import Steps
@@ -30,13 +31,14 @@ def main(run_id: str, *, was_killed: bool) -> None:
     """Execute a job, or finish what a killed supervisor has left of it."""
     files = RunFiles(data_folder(), run_id)
     job, environment = Job.read(files.job), Environment(**json.load(sys.stdin))
-    journal = Journal(job.config.runner, Redactor(environment.secrets))
+    terminal = Terminal(job.take) if job.take else None
+    journal = Journal(job.config.runner, Redactor(environment.secrets), terminal.say if terminal else None)
     journal.redactor.learn({job.token: "the run's token"})
     heartbeat, report = Heartbeat(job, journal.seen), _read_report(files)
     vars(journal.seen).update({key: report[key] for key in vars(journal.seen).keys() & report.keys()})
     heartbeat.start()
     try:
-        steps = Steps(job, environment, journal, heartbeat)
+        steps = Steps(job, environment, journal, heartbeat, terminal)
         if not report:
             verdict = _recover(steps) if was_killed or not job.token else _execute(steps, journal)
             _save_rest(steps, journal)
@@ -49,6 +51,8 @@ def main(run_id: str, *, was_killed: bool) -> None:
         verdict = _failure(error, journal)
         report = report or _build_report(job, journal, verdict)
     heartbeat.report(report | {"warnings": journal.seen.warnings})
+    if terminal:
+        terminal.close()
     try:
         for warning in disk.trim(job):  # after the report, since nobody should wait for it
             journal.announce(warning)

@@ -31,8 +31,7 @@ def block(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str] =
     shown = [each for each in evidence if each.output]
     details = [_detail(each, limit=MAX_DETAILS // len(shown)) for each in shown]
     details += [browser_hosts.describe([*map(code_span, of_browser)])] * bool(of_browser)
-    programs = ", ".join(map(code_span, list_authors(runs)))
-    details.append(f"Written by {programs}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
+    details.append(f"Written by {_authors(runs)}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     items = "\n".join(f"- {each}" for each in lines)
     place = ", in a clean checkout" * any(each.kind == "clean_checkout" for each in evidence)
     heading = f"### Checked by Postroom at {commit}{place}"
@@ -79,7 +78,14 @@ def _detail(finding: Finding, *, limit: int) -> str:
     return f"{finding.describe(code_span)}:\n\n{(quote if finding.kind == 'review_remarks' else code_block)(text)}"
 
 
+def _authors(runs: Sequence[Run]) -> str:
+    person = ["a person with `postroom take`"] * any(each.taken_by and each.changed for each in runs)
+    return " and by ".join(filter(None, [", ".join(map(code_span, list_authors(runs))), *person])) or "a person"
+
+
 def _cost(runs: Sequence[Run]) -> str:
+    """What a person's session has used is not known."""
+    runs = [each for each in runs if not each.taken_by]
     costs = [run.cost_usd for run in runs if run.cost_usd is not None]
     tokens = sum(run.input_tokens + run.output_tokens for run in runs)
     parts = [f"${sum(costs):.2f}" if costs else "", f"{tokens:,} tokens" if tokens else ""]

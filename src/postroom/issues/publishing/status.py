@@ -15,6 +15,7 @@ from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
+from postroom.runners.model import TAKE
 
 UNFINISHED = "a part is merged, and the rest is not begun"
 _STATES = {
@@ -101,7 +102,7 @@ def _began_after(todo: Todo, pull: OwnPull) -> bool:
 
 def _counts(todo: Todo, *, has_pull: bool) -> bool:
     """A follow-up that is no longer needed is cancelled, and the pull request stays ready for review."""
-    is_dropped = todo.reason == "cancelled" and (todo.kind == REPAIR or (todo.kind == FEEDBACK and has_pull))
+    is_dropped = todo.reason == "cancelled" and (todo.kind in (REPAIR, TAKE) or (todo.kind == FEEDBACK and has_pull))
     return is_reported(todo) and not is_dropped
 
 

@@ -11,7 +11,7 @@ from postroom.issues.publishing.effects import Message
 from postroom.issues.publishing.evidence import fold
 from postroom.queue.todos.model import Todo
 from postroom.runners.markdown import fenced
-from postroom.runners.model import Run
+from postroom.runners.model import TAKE, Run
 
 MAX_QUOTE = 10_000
 MAX_REASON = 300
@@ -76,6 +76,8 @@ def update(todo: Todo, run: Run, *, commit: str) -> Message:
 
 def question(todo: Todo, *, on_forge: bool) -> Message:
     text = "The agent has a question. Reply here to answer it."
+    if todo.claim_key == TAKE:
+        text = "A person has taken this work over, and left it unfinished. Reply here to have the agent go on."
     if on_forge:
         text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
     return Message(text=text, quote=todo.note or "")

@@ -136,6 +136,8 @@ class Program(ABC):
     """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
     """What keeps a reviewer from writing."""
+    resume_options: ClassVar[Sequence[str]] = ()
+    """What opens the conversation `{}` at a terminal. Empty if the program cannot do that."""
 
     def __init__(
         self,
@@ -242,9 +244,18 @@ class Program(ABC):
     def _equip(self, outfit: Outfit) -> None:
         """Add the user's choice of a model, and the way to it."""
 
-    def resume_command(self, session: str) -> str | None:
-        """Return the shell command with which a person continues a conversation."""
-        return None
+    def interactive(self, *, environment: Mapping[str, str], session: str) -> Invocation:
+        """Return how a person continues a conversation; raise ValueError for invalid settings."""
+        arguments, variables = self._for_person(environment)
+        command = [self.executable, *(each.format(session) for each in self.resume_options), *arguments]
+        return Invocation(command=command, environment={**environment, **variables})
+
+    def _for_person(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
+        """Return the arguments that suit a terminal, and further variables."""
+        return self.arguments, {}
+
+    def before_opening(self, session: str) -> None:  # noqa: B027
+        """Prepare the program's files and variables for `interactive`. This is called inside any sandbox."""
 
     def parser(self, *, spent: Usage = NO_USAGE) -> Parser:
         """Return a parser for one invocation. `spent` is the sum of the resumed conversation's earlier usage."""

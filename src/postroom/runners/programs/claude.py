@@ -1,6 +1,7 @@
 """Claude Code, run as `claude -p --output-format stream-json`."""
 
 import json
+import os
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
@@ -143,14 +144,12 @@ class ClaudeCode(Program):
         variable="CLAUDE_CONFIG_DIR",
     )
     key = "ANTHROPIC_API_KEY"
+    resume_options = ("--resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
         server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
-        arguments, variables = self._with_repository_settings(environment)
-        if self.is_sandboxed:
-            others = without_options(arguments, "--permission-mode", flags=["--restricted"])
-            arguments = ["--dangerously-skip-permissions", *others]
+        arguments, variables = self._permitted(environment)
         command = [
             *(self.executable, "-p"),
             *("--mcp-config", json.dumps({"mcpServers": {"postroom": server}})),
@@ -163,6 +162,21 @@ class ClaudeCode(Program):
         ]
         variables["POSTROOM_MAIL_HOOK"] = shlex.join(mail.HOOK_COMMAND)
         return Invocation(command=command, environment={**environment, **variables})
+
+    def _for_person(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
+        arguments, variables = self._permitted(environment)
+        attachments = ["--add-dir", self.attachments] if self.attachments else []
+        return [*arguments, *attachments], variables | (claude_settings.AT_A_TERMINAL if self.is_sandboxed else {})
+
+    def before_opening(self, session: str) -> None:
+        claude_settings.skip_onboarding(os.environ)
+
+    def _permitted(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
+        arguments, variables = self._with_repository_settings(environment)
+        if self.is_sandboxed:
+            others = without_options(arguments, "--permission-mode", flags=["--restricted"])
+            arguments = ["--dangerously-skip-permissions", *others]
+        return arguments, variables
 
     def _with_repository_settings(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
         """Return the arguments and further variables. Only one `--settings` counts, so the runner's is merged in."""
@@ -225,10 +239,6 @@ class ClaudeCode(Program):
         commands = [*([check, f"{check} *"] if check else []), "git add *", "git commit *"]
         old = ["--permission-mode", "acceptEdits", "--allowedTools", *(f"Bash({command})" for command in commands)]
         return list(arguments) == old or super().is_suggested(arguments, check, setup)
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"claude --resume {session}"
 
     def _entries(self, event: Event) -> list[Entry] | None:
         match event["type"].text:

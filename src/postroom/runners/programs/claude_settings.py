@@ -14,6 +14,9 @@ from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, Outf
 
 REJECTED = "disabledMcpjsonServers"
 SUBSCRIPTION = "CLAUDE_CODE_OAUTH_TOKEN"
+SANDBOXED = "CLAUDE_CODE_SANDBOXED"
+AT_A_TERMINAL = {SANDBOXED: "1", "CLAUDE_CODE_DISABLE_OFFICIAL_MARKETPLACE_AUTOINSTALL": "1"}
+"""For a person's session in the sandbox. The first answers the question about trusting the folder."""
 HEADERS = "ANTHROPIC_CUSTOM_HEADERS"
 PREFERENCES = (
     *("model", "fallbackModel", "modelOverrides", "effortLevel", "alwaysThinkingEnabled"),
@@ -139,6 +142,7 @@ def equip(outfit: Outfit, repository: str | None) -> None:
         "permissions": user["permissions"].pick("deny"),
         REJECTED: _texts(user[REJECTED], project[REJECTED]),
         "skipWebFetchPreflight": True,  # it asks Anthropic, whereas here the proxy decides
+        "skipDangerousModePermissionPrompt": True,
     }
     outfit.files[".claude/settings.json"] = json.dumps(settings)
     headers = parse_headers(given.get(HEADERS, ""))
@@ -148,6 +152,19 @@ def equip(outfit: Outfit, repository: str | None) -> None:
         own_url = given.get("ANTHROPIC_BASE_URL") or ANTHROPIC_URL
         outfit.admit("anthropic", own_url, ANTHROPIC_URL, "https://platform.claude.com")
     outfit.needs_login |= any(given.get(name, "") not in ("", "0") for name in _CLOUDS)
+
+
+def skip_onboarding(variables: Mapping[str, str]) -> None:
+    """In the sandbox, answer what a first start at a terminal asks: the login, and whether to use the relayed key."""
+    if not (variables.get(SANDBOXED) and (folder := variables.get("CLAUDE_CONFIG_DIR"))):
+        return
+    state = read_json(file := Path(folder, ".claude.json"))
+    key = variables.get("ANTHROPIC_API_KEY", "")[-20:]
+    answers = {"hasCompletedOnboarding": True, "customApiKeyResponses": {"approved": [key], "rejected": []}}
+    if state.pick(*answers) != answers:
+        draft = file.with_suffix(".postroom")
+        draft.write_text(json.dumps(state.pick(*state.members) | answers))
+        draft.replace(file)
 
 
 def _rules(settings: Event, kind: str, anchor: Path, places: Places) -> list[str]:

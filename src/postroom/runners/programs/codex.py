@@ -1,8 +1,10 @@
 """Codex, run as `codex exec --json`."""
 
 import json
+import os
 import re
 import shlex
+import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from hashlib import sha256
@@ -12,7 +14,7 @@ from postroom.runners.programs import codex_settings, mail
 from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value, without_options
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
 from postroom.runners.programs.model import Account, Entry, EntryKind, Invocation, Login, Usage
-from postroom.runners.programs.outfit import Outfit
+from postroom.runners.programs.outfit import Outfit, placeholder
 from postroom.runners.programs.trouble import classify
 
 SANDBOXES = {
@@ -22,6 +24,8 @@ SANDBOXES = {
 }
 DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its own settings allow"
 UNCONFINED = ("--dangerously-bypass-approvals-and-sandbox", "--yolo")
+EXEC_OPTIONS = ("--color", "--output-schema", "--output-last-message", "-o")
+EXEC_FLAGS = ("--skip-git-repo-check", "--ignore-user-config", "--ignore-rules", "--ephemeral", "--full-auto")
 GIT_DIR = "{git_dir}"
 """As an argument, the workspace's git directory. Codex commits only if exactly that folder is writable."""
 MAIL_ROOM = 200_000
@@ -83,6 +87,7 @@ class Codex(Program):
         variable="CODEX_HOME",
     )
     key = "CODEX_API_KEY"
+    resume_options = ("resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hook, and disable the user's own entry and the plugin from `postroom setup`.
@@ -107,6 +112,29 @@ class Codex(Program):
         command += _mail_hook_options()
         command += ["resume", session, "-"] if session else ["-"]
         return Invocation(command=command, environment=dict(environment))
+
+    def _for_person(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:
+        arguments = without_options(self._permitted(Path(environment.get("PWD", ""))), *EXEC_OPTIONS, flags=EXEC_FLAGS)
+        arguments += ["--no-daemon"]  # a shared server would outlive the session
+        if self.is_sandboxed:
+            arguments += [
+                "-c",
+                f'projects={{{json.dumps(self.workspace, ensure_ascii=False)}={{trust_level="trusted"}}}}',
+            ]
+        return arguments, {}
+
+    def before_opening(self, session: str) -> None:
+        """Only `codex exec` reads CODEX_API_KEY. So the relay's placeholder becomes a login, in a folder of links.
+
+        In the runner's own folder it would count as a login for later runs too.
+        """
+        if os.environ.get(self.key) == placeholder():
+            home = Path(tempfile.mkdtemp(prefix="codex-", dir="/var/tmp"))  # this ends with the sandbox
+            for each in Path(os.environ["CODEX_HOME"]).iterdir():
+                if each.name != "auth.json":
+                    (home / each.name).symlink_to(each)
+            (home / "auth.json").write_text(json.dumps({"OPENAI_API_KEY": placeholder()}))
+            os.environ["CODEX_HOME"] = str(home)
 
     def _permitted(self, folder: Path) -> list[str]:
         """Return the arguments. In Postroom's sandbox, Codex's own would only keep it from git and the proxy."""
@@ -136,10 +164,6 @@ class Codex(Program):
     def is_suggested(self, arguments: Sequence[str], check: str, setup: str = "") -> bool:
         """Release 0.3 chose only the sandbox."""
         return list(arguments) == ["--sandbox", "workspace-write"] or super().is_suggested(arguments, check, setup)
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"codex resume {session}"
 
     def _entries(self, event: Event) -> list[Entry] | None:
         match event["type"].text:

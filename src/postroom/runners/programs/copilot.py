@@ -20,6 +20,7 @@ class Copilot(AcpProgram):
     passes_server = False  # it drops a session's stdio servers
     conversations = ".copilot"
     key = f"{TOKEN} in the runner's environment"
+    resume_options = ("--resume={}", "--no-auto-update", "--disable-builtin-mcps")
 
     def _options(self) -> list[str]:
         variables = {name: f"${{{name}}}" for name in MCP_VARIABLES}
@@ -59,7 +60,3 @@ class Copilot(AcpProgram):
             outfit.admit(
                 "github", "https://api.github.com", *(f"https://api.{each}githubcopilot.com" for each in PLANS)
             )
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"copilot --resume={session}"

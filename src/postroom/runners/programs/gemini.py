@@ -26,6 +26,7 @@ class Gemini(AcpProgram):
         subfolder=".gemini",
     )
     key = KEY
+    resume_options = ("--resume", "{}")
 
     def _options(self) -> list[str]:
         return ["--acp", "--skip-trust", *(("--include-directories", self.attachments) if self.attachments else ())]
@@ -71,10 +72,6 @@ class Gemini(AcpProgram):
             "privacy": {"usageStatisticsEnabled": False},
         }
         outfit.files[".gemini/settings.json"] = json.dumps(settings)
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"gemini --resume {session}"
 
 
 def _folder(outside: Outfit) -> Path:

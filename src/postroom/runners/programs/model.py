@@ -113,6 +113,20 @@ class Result:
     last_message: str = ""
     """What the agent said last, also if its turn then broke off."""
 
+    @classmethod
+    def of_success(cls, note: str) -> "Result":
+        """Return the result of a turn that has used no model."""
+        return cls(
+            succeeded=True,
+            note=note,
+            session=None,
+            usage=NO_USAGE,
+            session_lost=False,
+            trouble=None,
+            denials=(),
+            advice="",
+        )
+
 
 @dataclass(frozen=True, kw_only=True)
 class Account:

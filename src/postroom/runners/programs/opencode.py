@@ -116,6 +116,7 @@ class Opencode(Program):
         subfolder="opencode",
     )
     key = "the provider's API key"
+    resume_options = ("--session", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""
@@ -158,10 +159,6 @@ class Opencode(Program):
     def permissions(self) -> str:
         """Report that opencode allows every tool by default."""
         return self._with_arguments("all that its own settings do not refuse")
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"opencode --session {session}"
 
     def transcript(self, line: str) -> list[Entry]:
         """Also show a failed model request from the log as an error."""

@@ -31,6 +31,7 @@ class Qwen(AcpProgram):
 
     conversations = ".qwen"
     key = "the provider's API key"
+    resume_options = ("--resume", "{}")
 
     def _options(self) -> list[str]:
         """In its automatic mode a model would decide instead of the runner's rules."""
@@ -82,10 +83,6 @@ class Qwen(AcpProgram):
         variable = entry["envKey"].text or f"{prefix}_API_KEY"
         url = entry["baseUrl"].text or given.get(f"{prefix}_BASE_URL") or auth["baseUrl"].text or URLS.get(protocol, "")
         return _Model(protocol, name, url, variable, given.get(variable) or auth["apiKey"].text, entry)
-
-    def resume_command(self, session: str) -> str:
-        """Return the command that opens the conversation in a terminal."""
-        return f"qwen --resume {session}"
 
 
 def _read_settings(outside: Outfit) -> Event:

@@ -93,7 +93,9 @@ class Harness:
                     outcome = f"exit code {code}" if time.monotonic() < deadline else f"stopped after {limit_s:g} s"
                     notes += f"\n`{each['script']}` failed before this turn ({outcome}). Its output is data:\n".encode()
                     notes += _tail(log)
-        if notes:
+        if notes and os.isatty(0):  # a person has the turn
+            os.write(0, notes)
+        elif notes:
             with tempfile.TemporaryFile() as prompt:
                 prompt.write(sys.stdin.buffer.read() + notes)
                 prompt.seek(0)

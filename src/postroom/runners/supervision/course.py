@@ -4,12 +4,16 @@ Prepare ─► Converse ─► Verify ─► Inspect ─► Verdict
    ▲          ▲ │        │          │
    └──────────┼─┘        │          │       a predecessor is still to be merged
               └──────────┴──────────┘       a failed check, or remarks
+
+If a person has taken the run over, Attend stands in the place of Converse.
 """
 
+import math
 from dataclasses import dataclass, replace
 
 from postroom.runners.job import Directive, Ending, Job
 from postroom.runners.programs import Trouble, TroubleKind
+from postroom.runners.supervision.person import Decision
 from postroom.runners.supervision.turn import Turn
 from postroom.runners.workspaces.workspace import Saved
 
@@ -34,6 +38,13 @@ The check also fails on the base, without your work:
 
 Fix what your change has caused, and what the task asks for. Leave other failures alone, and say so in your result.
 This is your last turn: call `complete` even if the check still fails."""
+RED_BASE_FOR_PERSON = """\
+{objection}
+
+The check also fails on the base, without this work:
+{output}
+
+If you finish again, a pull request says that the check fails."""
 REFUSED = "the agent was not allowed a tool that it needs"
 
 
@@ -74,6 +85,13 @@ class Converse:
     """Give the agent a turn, with the task or with `feedback`, and save its work."""
 
     feedback: str = ""
+
+
+@dataclass(frozen=True)
+class Attend:
+    """Let the person work and decide, and save their work. With a `problem`, they decide first."""
+
+    problem: str = ""
 
 
 @dataclass(frozen=True)
@@ -132,7 +150,7 @@ class Inspected:
     remarks: tuple[str, ...] = ()
 
 
-Step = Prepare | Converse | Verify | Inspect
+Step = Prepare | Converse | Attend | Verify | Inspect
 Result = Ready | Spoken | Edited | Verified | Inspected | Verdict
 
 
@@ -154,7 +172,8 @@ def next_step(state: State, result: Result) -> tuple[State, Step | Verdict]:
     """A run begins with `Prepare`."""
     match result:
         case Ready():
-            return State(job=state.job, preparations=state.preparations + 1, ready=result), Converse()
+            state = State(job=state.job, preparations=state.preparations + 1, ready=result)
+            return state, Attend() if state.job.take else Converse()
         case Spoken():
             return _after_turn(replace(state, spoken=result))
         case Edited(saved=saved):
@@ -168,7 +187,10 @@ def next_step(state: State, result: Result) -> tuple[State, Step | Verdict]:
             if state.passed or state.verdict.pause or not remarks:
                 return state, state.verdict
             passed = (state.spoken.saved.commit, state.verdict)
-            return replace(state, passed=passed), Converse(REMARKS.format(remarks="\n\n".join(remarks)))
+            said = "\n\n".join(remarks)
+            return replace(state, passed=passed), Attend(said) if state.job.take else Converse(
+                REMARKS.format(remarks=said)
+            )
     return state, result
 
 
@@ -179,6 +201,23 @@ def obstructed(
     last_line = output.rpartition("\n")[2][:300]
     pause = Obstacle(cause=cause, reason=f"{reason}: {last_line}" if output else reason, holder=holder)
     return Verdict(outcome="released", note=f"{reason}\n{output}".strip(), pause=pause)
+
+
+def decided(job: Job, decision: Decision, *, changed: bool) -> Directive:
+    """Word a person's decision as an agent's proposal. Work that is `asked` about waits for a person."""
+    assert job.take
+    said = decision.message
+    if job.take.is_optional and not changed and not (decision.choice == "agent" and said):
+        return Directive(claim="claimed", outcome="asked", note="Nothing was changed.")
+    if decision.choice == "finish":
+        return Directive(claim="claimed", outcome="done", note=said or "Edit by hand")
+    if decision.choice == "agent":
+        note = (
+            "a person has worked on the branch. Read their change, and go on." if changed else "a person hands it back."
+        )
+        return Directive(claim="claimed", outcome="released", note=f"{note} They say: {said}" if said else note)
+    note = f"The work is saved on {job.branch}, and not published."
+    return Directive(claim="claimed", outcome="asked", note=note)
 
 
 def _after_turn(state: State) -> tuple[State, Step | Verdict]:
@@ -253,7 +292,10 @@ def _check(state: State, *, keep_edits: bool) -> tuple[State, Step | Verdict]:
 
 
 def _after_check(state: State, verified: Verified) -> tuple[State, Step | Verdict]:
-    """Besides the rounds for the check, the agent gets one turn for remarks, and one if the base fails too."""
+    """Besides the rounds for the check, the agent gets one turn for remarks, and one if the base fails too.
+
+    A person gets as many as they want.
+    """
     assert state.spoken
     assert state.verdict
     spoken, verdict, objection = state.spoken, state.verdict, verified.objection
@@ -263,17 +305,15 @@ def _after_check(state: State, verified: Verified) -> tuple[State, Step | Verdic
     if verdict.pause:
         return state, replace(verdict, outcome="released", note=f"{verdict.pause.reason}\n{objection}")
     state = replace(state, failed_rounds=state.failed_rounds + 1)
-    rounds_left = state.job.policy.check_rounds - state.failed_rounds
+    rounds_left = math.inf if state.job.take else state.job.policy.check_rounds - state.failed_rounds
     if verified.base_failure is not None and not (verified.has_new_failures and rounds_left > 1):
         if state.knows_red_base or (state.job.start.may_decline and not spoken.changed):
             return state, _beside_red_base(state.job, spoken, verdict, objection)
-        state, objection = (
-            replace(state, knows_red_base=True),
-            RED_BASE.format(objection=objection, output=verified.base_failure),
-        )
+        state, text = replace(state, knows_red_base=True), RED_BASE_FOR_PERSON if state.job.take else RED_BASE
+        objection = text.format(objection=objection, output=verified.base_failure)
     elif rounds_left <= 0:
         return state, Verdict(outcome="failed", note=objection)
-    return state, Converse(FEEDBACK.format(objection=objection))
+    return state, Attend(objection) if state.job.take else Converse(FEEDBACK.format(objection=objection))
 
 
 def _beside_red_base(job: Job, spoken: Spoken, verdict: Verdict, objection: str) -> Verdict:

@@ -51,12 +51,13 @@ class Inspector:
     def inspect(self, findings: list[Finding], description: str) -> list[str]:
         """Add the review to the evidence. Return the remarks that the agent has not had for this subject."""
         job, seen = self.job, self.journal.seen
-        if job.policy.reviewer and seen.changed:
+        if job.policy.reviewer and seen.changed and not job.take:
             key = (seen.commit, description)
             self._reviews[key] = self._reviews.get(key) or self._review(description)
             seen.evidence = findings = [*findings, self._reviews[key]]
         news = [each for each in findings if each.kind in _ADVICE and each.topic not in job.task.told]
-        remarks = [f"{each.describe()}. {_ADVICE[each.kind]}\n{each.output}".strip() for each in news]
+        advice = dict.fromkeys(_ADVICE, "The reviewer will read this.") if job.take else _ADVICE
+        remarks = [f"{each.describe()}. {advice[each.kind]}\n{each.output}".strip() for each in news]
         return (self._find_leaks() if job.start.publishes else []) + remarks
 
     def _find_leaks(self) -> list[str]:

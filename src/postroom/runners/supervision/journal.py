@@ -1,7 +1,7 @@
 """What a supervisor writes down: the run's log, which is its stdout, and the observations for the daemon."""
 
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from postroom.runners.job import Observations
 from postroom.runners.redaction import Redactor
@@ -9,7 +9,9 @@ from postroom.runners.supervision.shell import CommandResult, Log, describe_refu
 
 
 class Journal(Log):
-    def __init__(self, runner: str, redactor: Redactor) -> None:
+    def __init__(self, runner: str, redactor: Redactor, echo: Callable[[str], None] | None = None) -> None:
+        """`echo` also gets each announcement."""
+        self._echo = echo
         self.seen = Observations()
         self.redactor = redactor
         self._runner = runner
@@ -17,6 +19,8 @@ class Journal(Log):
 
     def announce(self, step: str) -> None:
         self.write(("" if self._ends_line else "\n") + self.redactor.text(f"[postroom] {step}\n"))
+        if self._echo:
+            self._echo(self.redactor.text(step))
 
     def warn(self, warnings: Sequence[str]) -> None:
         self.seen.warnings = list(dict.fromkeys([*self.seen.warnings, *map(self.redactor.text, warnings)]))

@@ -69,7 +69,7 @@ def execute(
     *,
     folder: str,
     environment: Mapping[str, str],
-    stdin: str,
+    stdin: str | int,
     output: Output,
     limits: Limits,
     is_interrupted: Callable[[], bool],
@@ -78,18 +78,19 @@ def execute(
 ) -> Exit:
     """Run a command until it exits or reaches a limit, then end all that it started.
 
+    `stdin` is a text or a descriptor.
     A command `is_contained` if nothing of it outlives its process group. Only such commands may run side by side.
     """
     if not is_contained:
         _adopt_orphans()
     with tempfile.TemporaryFile() as source:
-        source.write(stdin.encode(errors="replace"))
+        source.write(stdin.encode(errors="replace") if isinstance(stdin, str) else b"")
         source.seek(0)
         process = subprocess.Popen(
             command,
             cwd=folder,
             env=environment,
-            stdin=source,
+            stdin=source if isinstance(stdin, str) else stdin,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             start_new_session=True,

@@ -165,7 +165,7 @@ class Shell:
         limits: Limits,
         receive: Callable[[str], None],
         must_end: Callable[[], bool] = lambda: False,
-        stdin: str = "",
+        stdin: str | int = "",
         program: Program | None = None,
         needs: Needs = NO_NEEDS,
         enter: Callable[[Check | None], None] = lambda _: None,

@@ -3,12 +3,12 @@
 import os
 import re
 from contextlib import ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from postroom.runners.evidence.target import Target
 from postroom.runners.job import TASK_FOLLOWS, Environment, Job
-from postroom.runners.programs import program_for
+from postroom.runners.programs import Result, program_for
 from postroom.runners.project import BrokenProject, Project
 from postroom.runners.recipe import Recipe, combine, needs_of
 from postroom.runners.sandbox import isolation_for
@@ -20,6 +20,7 @@ from postroom.runners.supervision.course import Verdict, obstructed
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.inspection import Inspector
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.person import Decision, Person, Terminal
 from postroom.runners.supervision.shell import Shell
 from postroom.runners.supervision.turn import Turn
 from postroom.runners.verification.in_place import InPlace, describe_unsaved
@@ -54,7 +55,14 @@ class _Stage:
 class Steps:
     """Works in one run's workspace."""
 
-    def __init__(self, job: Job, environment: Environment, journal: Journal, heartbeat: Heartbeat) -> None:
+    def __init__(
+        self,
+        job: Job,
+        environment: Environment,
+        journal: Journal,
+        heartbeat: Heartbeat,
+        terminal: Terminal | None = None,
+    ) -> None:
         config, self.job, self._environment = job.config, job, environment
         self._journal, self._seen, self._heartbeat = journal, journal.seen, heartbeat
         self._attachments = job.task.attachments if os.path.isdir(job.task.attachments) else ""  # or a mount would fail
@@ -69,6 +77,7 @@ class Steps:
             is_sandboxed=config.sandbox,
         )
         self._conversation = Conversation(job, self._program, journal=journal, heartbeat=heartbeat)
+        self._person = Person(terminal, self._program, job.task.session) if terminal else None
         self.workspace = Workspace(
             repository=config.repository,
             folder=job.workspace,
@@ -118,6 +127,8 @@ class Steps:
                 return self._prepare()
             case course.Converse():
                 return self._converse(step.feedback)
+            case course.Attend():
+                return self._attend(step.problem)
             case course.Verify():
                 return self._verify(keep_edits=step.keep_edits)
             case course.Inspect():
@@ -296,6 +307,32 @@ class Steps:
             saved=saved,
             said=said,
             has_proposed=has_proposed,
+            summary=seen.summary,
+            changed=seen.changed,
+            missing=tuple(self.workspace.missing_from(saved.commit)),
+        )
+
+    def _attend(self, problem: str) -> course.Spoken:
+        """Save before and after each question, since the person may also edit the folder from outside."""
+        job, seen, stage, person = self.job, self._seen, self._stage, self._person
+        assert person
+        shell, seen.session, self.has_unsaved_work = stage.own.shell, job.task.session, True
+        seen.phase = "person"
+        stage.checking.begin_turn()
+        decision = person.decide(shell, problem) if problem else Decision("open")
+        while decision.choice in ("open", "shell"):
+            person.work(shell, stage.own.recipe, stage.place, wants_shell=decision.choice == "shell")
+            stage.place.saved = self.save().commit
+            seen.phase, self.has_unsaved_work = "person", True
+            decision = person.decide(shell, "")
+        stage.place.saved = (saved := self.save()).commit
+        said = course.decided(job, decision, changed=seen.changed)
+        seen.summary = said.note * (said.outcome == "done")
+        return course.Spoken(
+            turn=Turn(Result.of_success(said.note)),
+            saved=saved,
+            said=replace(said, claim=self._heartbeat.synchronize().claim),
+            has_proposed=True,
             summary=seen.summary,
             changed=seen.changed,
             missing=tuple(self.workspace.missing_from(saved.commit)),

@@ -11,3 +11,6 @@ create index idx_issues_blocked on issues (source) where blockers <> '';
 -- What a person did to make a request, and a digest of a remark's text at that time.
 alter table requests add column action text not null default '';
 alter table requests add column digest text not null default '';
+
+-- The person who works in a run's place, with `postroom take`.
+alter table runs add column taken_by text;

@@ -1,0 +1,152 @@
+"""The turn of a person who has taken a run over: sessions at a terminal, and then a decision.
+
+`postroom take` listens on a socket, and the supervisor sends it one line of JSON for each of these:
+
+    {"say": TEXT}          no answer
+    {"open": TEXT}         the answer has the terminal's variables, and brings a pty, which the command relays
+    {"close": true}        no answer; the session has ended
+    {"ask": TEXT, …}       the answer is a `Decision`; the text says what is wrong with the work
+"""
+
+import json
+import math
+import os
+import select
+import socket
+import sys
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Literal, NamedTuple
+
+from postroom.runners.job import Take
+from postroom.runners.programs import Invocation, Program
+from postroom.runners.recipe import Recipe
+from postroom.runners.supervision.processes import Limits
+from postroom.runners.supervision.shell import MAX_COMMAND_OUTPUT, Interrupted, Log, Shell, describe_refusal
+from postroom.runners.verification.in_place import InPlace
+
+LIMIT_S = 24 * 3600
+"""How long a session may last, and how long a question waits."""
+SEND_TIMEOUT_S = 30
+EXIT_TIMEOUT_S = 3
+"""How long a program may take to exit after a hang-up."""
+CONSOLE = [sys.executable, "-I", "-m", "postroom.runners.sandbox.console"]
+SHELL = ["/bin/sh", "-c", 'exec "$(command -v bash || echo /bin/sh)" -i']
+
+
+class Decision(NamedTuple):
+    choice: Literal["finish", "open", "shell", "agent", "leave"]
+    message: str = ""
+
+
+class Terminal:
+    """The connection to the person's command. After a hang-up nothing is sent, and nothing is answered."""
+
+    def __init__(self, take: Take) -> None:
+        self._socket = socket.socket(socket.AF_UNIX)
+        self._socket.settimeout(SEND_TIMEOUT_S)
+        self._is_connected = self._socket.connect_ex(take.socket) == 0
+        Path(take.socket).unlink(missing_ok=True)
+
+    @property
+    def has_hung_up(self) -> bool:
+        """The command sends nothing unasked, so that anything to read is the end."""
+        return not self._is_connected or bool(select.select([self._socket], [], [], 0)[0])
+
+    def close(self) -> None:
+        self._is_connected = False
+        self._socket.close()
+
+    def say(self, text: str) -> None:
+        self.send(say=text)
+
+    def send(self, **message: object) -> None:
+        try:
+            if self._is_connected:
+                self._socket.sendall(f"{json.dumps(message)}\n".encode())
+        except OSError:
+            self._is_connected = False
+
+    def ask(self, interruption: Callable[[], str | None], **message: object) -> tuple[Any, list[int]]:
+        """Return the answer, or None after a hang-up, and the descriptors that came with it; raise Interrupted."""
+        self.send(**message)
+        line, descriptors, deadline = b"", list[int](), time.monotonic() + LIMIT_S
+        while self._is_connected and not line.endswith(b"\n"):
+            if reason := interruption():
+                raise Interrupted(reason)
+            if select.select([self._socket], [], [], 0.2)[0]:
+                data = b""
+                with suppress(OSError):
+                    data, more, *_ = socket.recv_fds(self._socket, 65536, 1)
+                    descriptors += more
+                line, self._is_connected = line + data, bool(data)
+            elif time.monotonic() > deadline:
+                self._is_connected = False
+        return json.loads(line) if self._is_connected else None, descriptors
+
+
+class Person:
+    """Gets the agent's program, conversation and isolation, but not Postroom's tools."""
+
+    def __init__(self, terminal: Terminal, program: Program, session: str | None) -> None:
+        self._terminal, self._program, self._session = terminal, program, session
+
+    def decide(self, shell: Shell, problem: str) -> Decision:
+        answer, _ = self._terminal.ask(shell.interruption, ask=problem, has_conversation=self._has_conversation)
+        return Decision(**answer or {"choice": "leave"})
+
+    def work(self, shell: Shell, recipe: Recipe, place: InPlace, *, wants_shell: bool) -> None:
+        """Open the conversation or else a shell, until it exits or the terminal hangs up."""
+        terminal, program, name = self._terminal, self._program, Path(self._program.executable).name
+        is_shell = wants_shell or not self._has_conversation
+        what = "a shell" if is_shell else f"the conversation with {name}"
+        why = f"{name} has no conversation that can be opened. " * (is_shell and not wants_shell)
+        answer, descriptors = terminal.ask(shell.interruption, open=f"{why}Opening {what} in {shell.area.root}")
+        if answer is None:
+            return
+
+        def build(given: dict[str, str]) -> Invocation:
+            variables = given | answer["variables"]
+            if is_shell or not self._session:
+                return Invocation(command=[*CONSOLE, "", *SHELL], environment=variables)
+            own = program.interactive(environment=variables, session=self._session)
+            return Invocation(command=[*CONSOLE, self._session, *own.command], environment=own.environment)
+
+        output: list[str] = []
+        try:
+            _, refused, obstacle = replace(shell, log=Log()).execute(  # a pull request would name what is refused
+                build,
+                directory=recipe.directory,
+                limits=Limits(time_s=LIMIT_S, output_bytes=MAX_COMMAND_OUTPUT),
+                receive=output.append,
+                must_end=self._watch_hang_up(),
+                stdin=descriptors[0],
+                program=program,
+                needs=recipe.needs,
+                begin_prepare=place.begin_prepare,
+            )
+        finally:
+            os.close(descriptors[0])
+            terminal.send(close=True)
+        said = f"{obstacle.failure}\n{obstacle.tail}" if obstacle else "".join(output)
+        for text in filter(None, [said, describe_refusal(shell.isolation.config.runner, refused)]):
+            terminal.say(text)
+
+    @property
+    def _has_conversation(self) -> bool:
+        return bool(self._session and self._program.resume_options)
+
+    def _watch_hang_up(self) -> Callable[[], bool]:
+        """The pty hangs up with the command, and the program gets a moment to store its conversation."""
+        exit_by = math.inf
+
+        def must_end() -> bool:
+            nonlocal exit_by
+            if self._terminal.has_hung_up:
+                exit_by = min(exit_by, time.monotonic() + EXIT_TIMEOUT_S)
+            return time.monotonic() > exit_by
+
+        return must_end

@@ -1,0 +1,128 @@
+"""`postroom take` in a real tmux, with a shell script in the place of Claude Code."""
+
+import asyncio
+
+import pytest
+
+import commands
+from issues.publishing.project import Project, settle
+from postroom.core.auth.model import Caller
+from postroom.errors import Conflict, Forbidden
+from requirements import require
+from runners.rig import PRELUDE, emit, on_sqlite, processes_of, say
+from runners.test_runners import git
+from standins.terminal import Seat
+
+pytestmark = pytest.mark.timeout(300)
+
+READY, QUESTION = "resumed s1>", "What now?"
+AT_A_TERMINAL = """#!/bin/sh
+test -t 0 && { while test "$1" != --resume; do shift; done; PS1="resumed $2> " exec sh -i; }
+"""
+STARTED = emit(type="system", subtype="init", session_id="s1")
+
+
+@pytest.fixture
+def seat(terminal, post):
+    return Seat(terminal, post.settings.data)
+
+
+async def configure(rig, script, **settings):
+    await rig.configure(acts_as="claude", **settings)
+    (rig.folder / "fixer/claude").write_text(AT_A_TERMINAL + PRELUDE + script)
+
+
+async def test_a_person_stops_the_agent_mends_a_failed_check_and_finishes_without_another_turn(rig, seat):
+    await configure(rig, f"echo half > cart; {STARTED} hold", check="grep full cart || ! echo the cart is not full")
+    id = await rig.create()
+    await rig.held()
+    await seat.take(id, then=READY)
+    person, agent = await rig.runners.list_runs(id)
+    assert (agent.outcome, agent.changed, processes_of(agent.id)) == ("released", True, [])
+    assert (await rig.boss.get(id))["owner"] == person.agent == "fixer-take"
+    await seat.enter("echo $(cat cart)way; stty size", then="halfway")
+    await seat.sees("40 100")
+    await seat.enter("exit", then=QUESTION)
+    await seat.finish("Fill the cart", then=QUESTION)
+    assert seat.screen.count("the cart is not full") == 3  # the command twice, and its output
+    await seat.enter("c", then=READY)
+    await seat.enter("echo full > cart; exit", then=QUESTION)
+    await seat.finish("")
+    todo, run = await rig.finish(id, 2)
+    assert (todo["state"], todo["result"]["summary"], len(rig.prompts)) == ("done", "Fill the cart", 1)
+    assert (run.check_exit_code, run.session, bool(run.taken_by)) == (0, "s1", True)
+    assert git(rig.shop, "show", f"{run.branch}:cart") == "full"
+    assert [each.runs for each in await rig.runners.list_costs()] == [1]
+
+
+@on_sqlite
+@pytest.mark.parametrize("death", ["SIGHUP", "SIGKILL"])
+async def test_a_dying_terminal_loses_no_edit_and_the_todo_waits(rig, seat, terminal, death):
+    require("bwrap")
+    script = f"test -e cart || exit 1; {STARTED}{say('Done')}"
+    await configure(rig, f"{STARTED}{script}", sandbox=death == "SIGKILL")
+    id = await rig.create(max_attempts=1)
+    assert (await rig.finish(id))[0]["reason"] == "exhausted"
+    await seat.take(id, then=READY)
+    await seat.enter("echo full > cart; trap '' HUP; echo $((6 * 7)); sleep 999", then="42")
+    if death == "SIGKILL":
+        seat.command().kill()
+    else:
+        terminal.tmux("kill-pane", "-t", terminal.pane)
+    todo, run = await rig.finish(id, 2)
+    assert (todo["blocked"], run.outcome, run.check_exit_code, processes_of(run.id)) == ("answer", "asked", None, [])
+    assert git(rig.shop, "show", f"{run.branch}:cart") == "full"
+    seat = Seat(terminal, rig.folder)
+    await seat.take(run.id, then=READY)
+    await seat.enter("exit", then=QUESTION)
+    await seat.enter("a", then="Tell the agent")
+    await seat.enter("Add the tests", then="exit code 0")
+    _, last = await rig.finish(id, 4)
+    assert (last.taken_by, last.agent, git(rig.shop, "show", f"{last.branch}:cart")) == (None, "fixer", "full")
+
+
+@on_sqlite
+async def test_an_edit_in_a_shell_reaches_the_open_pull_request_as_a_persons(post, github, seat):
+    project = Project(post, github)
+    await project.configure()
+    await project.work()
+    [pull], name = github.pulls(), f"{github.name}{project.issue}"
+    status = project.status()
+    await seat.take(name, then="sh has no conversation")
+    await seat.enter("exit", then=QUESTION)
+    await seat.enter("l", then="exit code 0")
+    assert (await settle(post), project.status(), project.comments(pull.ref), project.comments()) == (
+        [],
+        status,
+        [],
+        [],
+    )
+    await seat.take(name, then="Opening a shell")
+    await seat.enter("echo pears > basket; exit", then=QUESTION)
+    await seat.finish("Add a basket")
+    assert await settle(post) == []
+    [pull] = github.pulls()
+    assert github.read(pull.head, "basket") == "pears\n"
+    assert f"Checked by Postroom at {github.branches()[pull.head]}" in pull.body
+    assert "Written by `sh` and by a person with `postroom take`" in pull.body
+    assert git(project.folder, "log", "-1", "--format=%B", github.branches()[pull.head]) == "Add a basket"
+    assert "check passed" in await asyncio.to_thread(commands.postroom, post.settings.data, "runner", "log", name)
+
+
+@on_sqlite
+async def test_a_take_is_refused_with_its_reason(rig, seat):
+    await configure(rig, f"{STARTED}{say('Done')}")
+    _, run = await rig.finish(await rig.create(max_attempts=1))
+    assert "needs a terminal" in await asyncio.to_thread(commands.refuse, rig.folder, "take", run.id)
+    with pytest.raises(Forbidden):
+        await rig.runners.takes.start(Caller("anna", "agent"), run, "take-00000000")
+    with pytest.raises(Conflict, match="the daemon is on another machine"):
+        await rig.runners.takes.start(Caller("anna", "admin"), run, "take-00000000")
+    await seat.take("acme/shop#7", then="there is no run, todo or issue acme/shop#7")
+    await seat.take(await rig.create(queue="other"), then="has had no run yet")
+    await seat.take(run.id, then=READY)
+    await Seat(seat.terminal, rig.folder).take(run.id, then="already taken")
+    await rig.runners.stop(Caller("anna", "admin"), (await rig.runners.list_runs())[0].id)
+    _, run = await rig.finish(run.todo_id, 2)
+    rig.runners.log_file(run).unlink()
+    await seat.take(run.id, then="on another machine")
