@@ -311,3 +311,18 @@ async def test_a_description_is_replaced_with_or_without_the_title(hosted, forge
     assert [(each.title, each.body) for each in hosted.pulls()] == [("Old", "First")]
     await forge.describe_pull_request(number, "Second", title="New")
     assert [(each.title, each.body) for each in hosted.pulls()] == [("New", "Second")]
+
+
+async def test_open_pull_requests_protection_and_auto_merge(hosted, forge):
+    pull = await publish(hosted, forge, head="renovate/left-pad")
+    hosted.set_status(pull.head_sha, "pending")
+    assert [each.head for each in await forge.open_pulls()] == [pull.head]
+    seen = [await forge.merges_by_itself(pull.number)]
+    for is_on in (True, False):
+        hosted.set_auto_merge(pull.ref, is_on)
+        seen.append(await forge.merges_by_itself(pull.number))
+    assert seen == [False, True, False]
+    hosted.protect("renovate/*")
+    assert [await forge.is_protected(each) for each in (pull.head, "main", "gone")] == [True, False, False]
+    hosted.close(pull.ref)
+    assert await forge.open_pulls() == []

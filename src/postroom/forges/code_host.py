@@ -63,6 +63,13 @@ class CodeHost(ABC):
         return sorted(pulls, key=lambda each: each.number)
 
     @abstractmethod
+    async def open_pulls(self) -> list[PullRequest]: ...
+
+    @abstractmethod
+    async def merges_by_itself(self, number: int) -> bool:
+        """Whether a pull request is set to be merged once its checks pass."""
+
+    @abstractmethod
     async def retarget(self, number: int, base: str) -> None:
         """Change the base branch of a pull request. Idempotent."""
 
@@ -114,6 +121,13 @@ class CodeHost(ABC):
             await self.repository()  # raises if it is the repository that has become invisible
             return ""
 
+    async def is_protected(self, branch: str) -> bool:
+        """Whether a branch has any protection, even one that lets this account push. A missing branch has none."""
+        try:
+            return await self._is_protected(branch)
+        except Missing:
+            return False
+
     @abstractmethod
     async def delete_branch(self, branch: str) -> None:
         """Delete a branch. Idempotent."""
@@ -146,6 +160,9 @@ class CodeHost(ABC):
 
     @abstractmethod
     async def _branch_head(self, branch: str) -> str: ...
+
+    @abstractmethod
+    async def _is_protected(self, branch: str) -> bool: ...
 
     @abstractmethod
     async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:

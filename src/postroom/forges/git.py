@@ -10,7 +10,7 @@ from postroom.forges.responses import UPDATE_LOCATION, blocked
 WORKFLOW_SCOPE = "workflow permission. For the token of gh, run: gh auth refresh -s workflow"
 _FAILURES: list[tuple[str, type[ForgeError], str]] = [
     (r"Push cannot contain secrets", Rejected, "Remove the secret from the local branch's history, and retry."),
-    (r"non-fast-forward|fetch first", Rejected, "The branch has new commits. Merge them, then push again."),
+    (r"non-fast-forward|fetch first|stale info", Rejected, "The branch has new commits. Merge them, then push again."),
     (r"refusing to allow .* workflow", Denied, f"Changing workflow files needs the token's {WORKFLOW_SCOPE}"),
     (r"cannot lock ref.*(but expected|File exists)|Internal Server Error", Temporary, ""),
     (

@@ -33,6 +33,7 @@ from postroom.forges.model import (
 CONFLICT_RECHECKS_S = (0.5, 1.5, 3.0)
 _STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
 _VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
+_SCHEDULED, _UNSCHEDULED = "pull_scheduled_merge", "pull_cancel_scheduled_merge"
 _OURS = "postroom-screenshot-"
 
 
@@ -122,6 +123,14 @@ class Gitea(GitHubStyle):
         if pull.conflict:
             self._conflicts[number] = pull.head_sha
         return pull
+
+    async def merges_by_itself(self, number: int) -> bool:
+        """The pull request has no such field. Its timeline has each scheduling and each cancellation."""
+
+        def read(raw: Any) -> tuple[int, str] | None:
+            return (int(raw["id"]), raw["type"]) if raw["type"] in (_SCHEDULED, _UNSCHEDULED) else None
+
+        return max(await self._http.pages(f"issues/{number}/timeline", read), default=(0, ""))[1] == _SCHEDULED
 
     async def closing_pulls(self, issue: Ref) -> list[str]:
         def read(raw: Any) -> str | None:

@@ -68,6 +68,9 @@ class GitHub(GitHubStyle):
         url = self._graphql_url()
         return await self._http.write("POST", url, is_later_edit, {"query": _LAST_EDIT, "variables": {"id": node}})
 
+    async def merges_by_itself(self, number: int) -> bool:
+        return await self._http.get(f"pulls/{number}", lambda raw: raw.get("auto_merge") is not None)
+
     async def closing_pulls(self, issue: Ref) -> list[str]:
         """The timeline has each reference, but does not say whether it closes."""
         name = re.escape(self.location.repository)

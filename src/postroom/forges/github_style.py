@@ -25,6 +25,9 @@ class GitHubStyle(Forge):
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"pulls/{number}", self._pull)
 
+    async def open_pulls(self) -> list[PullRequest]:
+        return await self._http.pages("pulls", self._pull, {"state": "open", **self._page})
+
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PATCH", f"pulls/{number}", dict, {"base": base})
 
@@ -33,6 +36,9 @@ class GitHubStyle(Forge):
 
     async def request_review(self, number: int, account: str) -> None:
         await self._http.request("POST", f"pulls/{number}/requested_reviewers", body={"reviewers": [account]})
+
+    async def _is_protected(self, branch: str) -> bool:
+        return await self._http.get(f"branches/{quote(branch, safe='')}", lambda raw: bool(raw["protected"]))
 
     async def _add_eyes(self, comment_path: str) -> None:
         await self._http.request("POST", f"{comment_path}/reactions", body={"content": "eyes"})

@@ -120,6 +120,13 @@ class GitLab(Forge):
     async def pull_request(self, number: int) -> PullRequest:
         return await self._http.get(f"merge_requests/{number}", _read_pull)
 
+    async def open_pulls(self) -> list[PullRequest]:
+        return await self._http.pages("merge_requests", _read_pull, {"state": "opened", "scope": "all", **self._page})
+
+    async def merges_by_itself(self, number: int) -> bool:
+        """The field has kept its name for all kinds of auto-merge."""
+        return await self._http.get(f"merge_requests/{number}", lambda raw: bool(raw["merge_when_pipeline_succeeds"]))
+
     async def retarget(self, number: int, base: str) -> None:
         await self._http.write("PUT", f"merge_requests/{number}", dict, {"target_branch": base})
 
@@ -168,6 +175,9 @@ class GitLab(Forge):
     async def _react(self, ref: Ref, action: Action, key: int) -> None:
         """A review's key is its first note. GitLab answers 404 to a repetition, and for a system note."""
         await self._http.request("POST", f"{self._comment_path(ref, key)}/award_emoji", body={"name": "eyes"})
+
+    async def _is_protected(self, branch: str) -> bool:
+        return await self._http.get(f"repository/branches/{quote(branch, safe='')}", lambda raw: bool(raw["protected"]))
 
     async def _branch_head(self, branch: str) -> str:
         path = f"repository/branches/{quote(branch, safe='')}"

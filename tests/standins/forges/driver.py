@@ -198,6 +198,10 @@ class Hosted(ABC):
         """Reject all pushes to a branch."""
 
     @abstractmethod
+    def set_auto_merge(self, ref, is_on=True):
+        """Have a pull request merged once its checks pass. On Gitea, one of them must be pending or failed."""
+
+    @abstractmethod
     def archive(self): ...
 
     @abstractmethod

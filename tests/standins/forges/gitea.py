@@ -288,6 +288,12 @@ class GiteaRepository(Hosted):
     def protect(self, branch):
         self.api("POST", "branch_protections", rule_name=branch, enable_push=False)
 
+    def set_auto_merge(self, ref, is_on=True):
+        if is_on:
+            self.api("POST", f"pulls/{ref.number}/merge", retry_on=(405,), Do="squash", merge_when_checks_succeed=True)
+        else:
+            self.api("DELETE", f"pulls/{ref.number}/merge")
+
     def archive(self):
         self.api("PATCH", "", archived=True)
 

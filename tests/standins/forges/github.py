@@ -373,6 +373,12 @@ class GitHubServer(StandIn):
             return Reply(200, {"ref": f"refs/{ref}", "object": {"type": "commit", "sha": sha}})
         return refuse(404, "Not Found")
 
+    @route("GET", "branches/{branch}")
+    def get_branch(self, call, branch):
+        if branch in call.repository.branches():
+            return Reply(200, {"name": branch, "protected": call.repository.is_protected(branch)})
+        return refuse(404, "Branch not found")
+
     @route("DELETE", "git/refs/{ref}")
     def delete_ref(self, call, ref):
         return self.remove_branch(call, ref.removeprefix("heads/"), missing=refuse(422, "Reference does not exist"))
@@ -449,6 +455,7 @@ def show_pull(call, item):
     owner, source = (item.source.name.partition("/")[0], item.source.id) if item.source else ("stranger", 1)
     return show_item(call, item) | {
         "draft": item.draft,
+        "auto_merge": {"merge_method": "squash"} if item.auto_merge else None,
         "merged_at": timestamp(item.closed_at or item.updated_at) if item.state == "merged" else None,
         "closed_at": item.closed_at and timestamp(item.closed_at),
         "head": {"ref": item.head, "label": f"{owner}:{item.head}", "sha": item.sha, "repo": {"id": source}},

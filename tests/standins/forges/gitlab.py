@@ -296,7 +296,8 @@ class GitLabServer(StandIn):
     @route("GET", "repository/branches/{branch}")
     def get_branch(self, call, branch):
         sha = call.repository.branches().get(branch)
-        return Reply(200, {"name": branch, "commit": {"id": sha}}) if sha else refuse(404, "404 Branch Not Found")
+        shown = {"name": branch, "commit": {"id": sha}, "protected": call.repository.is_protected(branch)}
+        return Reply(200, shown) if sha else refuse(404, "404 Branch Not Found")
 
     @route("DELETE", "repository/branches/{branch}")
     def delete_branch(self, call, branch):
@@ -340,6 +341,7 @@ def show_item(call, item):
             "source_branch": item.head,
             "target_branch": item.base,
             "sha": item.sha,
+            "merge_when_pipeline_succeeds": item.auto_merge,
             "draft": item.title.startswith("Draft:"),
         }
         shown |= {"source_project_id": item.source.id if item.source else 1, "target_project_id": repository.id}

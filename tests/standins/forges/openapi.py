@@ -52,7 +52,8 @@ def _complete(value, schema):
         return [_complete(each, schema["items"]) for each in value]
     fields = schema.get("properties", {})
     given = {name: _complete(each, fields[name]) for name, each in value.items()}
-    return given | {name: _blank(fields[name]) for name in schema.get("required", ()) if name not in given}
+    missing = [name for name in schema.get("required", ()) if name not in given]
+    return given | {name: _blank(fields[name]) if name in fields else None for name in missing}  # some are undescribed
 
 
 def _blank(schema):

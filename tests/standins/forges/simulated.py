@@ -5,6 +5,7 @@ import re
 import uuid
 from dataclasses import dataclass, field
 from datetime import datetime
+from fnmatch import fnmatch
 
 from postroom.forges.model import Ref
 from standins.forges.driver import PNG, Hosted, SeenComment, SeenPull, git, line_range
@@ -40,6 +41,7 @@ class Item:
     state: str = "open"
     locked: bool = False
     draft: bool = False
+    auto_merge: bool = False
     confidential: bool = False
     labels: set = field(default_factory=set)
     assignees: set = field(default_factory=set)
@@ -91,7 +93,7 @@ class SimulatedRepository(Hosted):
         self.server, self.name, self.kind, self.url, self.tokens = server, name, server.kind, server.url, server.tokens
         self.id = next(ids)
         self.former_name = None
-        self.archived = False
+        self.archived, self.protected = False, []
         self.items, self.deleted, self.statuses, self.label_names = {}, set(), {}, []
         self.runs, self.uploads, self.private = [], {}, False
         self.folder = server.folder / f"{self.id}.git"
@@ -316,7 +318,14 @@ class SimulatedRepository(Hosted):
         self.deleted.add(self.items.pop(ref).ref)
 
     def protect(self, branch):
+        self.protected.append(branch)
         git(self.folder, "config", "--add", "receive.hideRefs", f"refs/heads/{branch}")
+
+    def is_protected(self, branch):
+        return any(fnmatch(branch, pattern) for pattern in self.protected)
+
+    def set_auto_merge(self, ref, is_on=True):
+        self.items[ref].auto_merge = is_on
 
     def archive(self):
         self.archived = True
