@@ -124,10 +124,19 @@ class Checkout:
         is_update: bool,
         published: Sequence[str],
         manner: Manner,
+        counterpart: str = "",
+        may_send: bool = True,
     ) -> Pushed:
         """Fast-forward the run's branch on the forge, without restoring any of its former heads, `published`."""
         push = Push(run, forge, url, base_url=base_url, manner=manner)
-        return push.send(bases=bases, issue=issue, is_update=is_update, published=published)
+        return push.send(
+            bases=bases,
+            issue=issue,
+            is_update=is_update,
+            published=published,
+            counterpart=counterpart,
+            may_send=may_send,
+        )
 
     def remove_merged(self, branch: str, commit: str, *, url: str) -> list[str]:
         """Delete the local branches of a pull request that was merged at `commit`, and return those that are kept.

@@ -76,6 +76,7 @@ class Start:
     is_merged: bool = False
     may_decline: bool = False
     publishes: bool = False
+    counterpart: str = ""
     target: str = ""
     target_name: str = ""
     has_foreign_code: bool = False

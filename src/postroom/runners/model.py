@@ -252,6 +252,8 @@ class StartDecision:
     """Whether the work will be pushed, and become a pull request."""
     branch: str = ""
     """The subject's branch, if it has a name of its own."""
+    counterpart: str = ""
+    """A person's branch on the forge that the run continues. The run's own branch then stays private."""
     target: str = ""
     """The revision that the pull request is meant for, if that may be another than the runner's base."""
     target_name: str = ""

@@ -89,6 +89,7 @@ class Steps:
             reuse=job.policy.reuse_workspace or job.slot.has_fallback,
             settings=isolation_for(config).git_settings,
             committer=job.agent if job.start.publishes else "",
+            counterpart=job.start.counterpart,
         )
         self._git = Repository(config.repository, **environment.fetch_variables)
         self._held = ExitStack()

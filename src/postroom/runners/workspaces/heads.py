@@ -33,13 +33,20 @@ class Heads:
     def add(self, commit: str) -> None:
         self._touch(commit)
 
-    def begin_push(self, commit: str) -> None:
-        self._touch(f"{commit}.pushing")
+    def begin_push(self, commit: str, run_id: str = "") -> None:
+        self._touch(name := f"{commit}.pushing")
+        (self._folder / name).write_text(run_id)
 
     def end_push(self, commit: str, *, has_arrived: bool) -> None:
-        if has_arrived:
-            self.add(commit)
-        (self._folder / f"{commit}.pushing").unlink(missing_ok=True)
+        pushing = self._folder / f"{commit}.pushing"
+        with suppress(FileNotFoundError):
+            pushing.replace(self._folder / commit) if has_arrived else pushing.unlink()
+
+    def pusher(self, commit: str) -> str:
+        """Return the id of the run whose publication has pushed a commit, or ""."""
+        with suppress(FileNotFoundError):
+            return (self._folder / commit).read_text()
+        return ""
 
     def rewrites(self) -> dict[str, Rewritten]:
         """Return what became of runs' commits, on all branches. A new signature would give another id."""

@@ -25,13 +25,15 @@ _CANNOT_NEGOTIATE = re.compile("negotiate-only|wait-for-done")
 
 @dataclass(frozen=True, kw_only=True)
 class Pushed:
-    state: Literal["pushed", "empty", "diverged"]
-    """`pushed` also if the forge already had the commit."""
+    state: Literal["pushed", "empty", "diverged", "withheld"]
+    """`pushed` also if the forge already had the commit. `withheld` if only `may_send` kept it from being pushed."""
     commit: str
     head: str
     """The branch's commit on the forge, which is later than `commit` if a person has added to it."""
     base: str
     notes: Sequence[str] = ()
+    is_sent: bool = False
+    """The commit reached the forge for this run, now or in an earlier attempt."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,38 +67,56 @@ class Push:
         self._git = Repository(run.repository or "")
         self._heads = Heads(self._git, remote_branch(run))
 
-    def send(self, *, bases: Sequence[str], issue: str, is_update: bool, published: Sequence[str]) -> Pushed:
-        """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point."""
-        git, run, branch = self._git, self._run, remote_branch(self._run)
+    def send(
+        self,
+        *,
+        bases: Sequence[str],
+        issue: str,
+        is_update: bool,
+        published: Sequence[str],
+        counterpart: str = "",
+        may_send: bool = True,
+    ) -> Pushed:
+        """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point.
+
+        `counterpart` is a person's branch that gets the commits instead. It is never created.
+        """
+        git, run, branch = self._git, self._run, counterpart or remote_branch(self._run)
         assert run.commit
-        for each in self._heads.in_doubt():
+        for each in (in_doubt := self._heads.in_doubt()):
             self._heads.end_push(each, has_arrived=self._forge_has(each))
         if self._base_url == self._url:
             tips = self._fetch(self._url, [branch, *bases])
         else:
             tips = self._fetch(self._base_url, bases) | self._fetch(self._url, [branch])
         tip = tips.get(branch, "")
+        if counterpart and not tip:
+            raise Rejected(f"the branch {branch} was deleted", hint=f"The work is on the local branch {run.branch}.")
         base = self._choose_base(bases, tips, tip if is_update else "")
         if not is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], run.commit):
             return Pushed(state="empty", commit=run.commit, head=tip, base=base)
-        kept = list(tips.values())
-        commit, notes = self._rewrite(run.commit, issue=issue, published=kept)
+        kept, published = list(tips.values()), [*published, *self._heads.known()]
+        # A commit that a person has removed keeps its id, or it could not be recognized below.
+        lost = rewrites.discarded(git, run.commit, published=published, kept=kept) if tip else ""
+        commit, notes = self._rewrite(run.commit, issue=issue, published=[*kept, lost] if lost else kept)
         if commit != run.commit:
             with suppress(GitError):  # a later run has moved the branch; publishing that run rewrites it
                 git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
         if tip and git.contains(tip, commit):
-            return Pushed(state="pushed", commit=commit, head=tip, base=base, notes=notes)
-        published = [*published, *self._heads.known()]
+            is_sent = self._heads.pusher(commit) == run.id or commit in in_doubt
+            return Pushed(state="pushed", commit=commit, head=tip, base=base, notes=notes, is_sent=is_sent)
         if tip and (not git.contains(commit, tip) or rewrites.discarded(git, commit, published=published, kept=kept)):
             return Pushed(state="diverged", commit=commit, head=tip, base=base)
+        if not may_send:
+            return Pushed(state="withheld", commit=commit, head=tip, base=base)
         self._upload(lfs.find_new(git, commit, published=kept))
         try:
-            self._push(commit, branch)
+            self._push(commit, branch, tip=tip)
         except Rejected:
             if self._fetch(self._url, [branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
             raise
-        return Pushed(state="pushed", commit=commit, head=commit, base=base, notes=notes)
+        return Pushed(state="pushed", commit=commit, head=commit, base=base, notes=notes, is_sent=True)
 
     def _rewrite(self, commit: str, *, issue: str, published: Sequence[str]) -> Rewritten:
         """Return the commit to push; raise Leaked."""
@@ -136,9 +156,11 @@ class Push:
                 except GitError:
                     raise error from None
 
-    def _push(self, commit: str, branch: str) -> None:
-        options = ("--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no")
-        self._heads.begin_push(commit)
+    def _push(self, commit: str, branch: str, *, tip: str) -> None:
+        """`commit` contains `tip`, so the lease forces nothing. It refuses a branch that was just reset or deleted."""
+        options = ["--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no"]
+        options += [f"--force-with-lease=refs/heads/{branch}:{tip}"] * bool(tip)
+        self._heads.begin_push(commit, self._run.id)
         try:
             self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}", resend=False)
         except ForgeError as error:

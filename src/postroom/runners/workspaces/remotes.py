@@ -109,6 +109,20 @@ def fetch_branch(git: Repository, branch: str) -> list[str]:
     return refresh(git, remote, "--prune", f"+refs/heads/{branch}*:refs/remotes/{remote}/{branch}*") if remote else []
 
 
+def fetch_counterpart(git: Repository, name: str, *, branch: str) -> str:
+    """Return the head of a person's branch, for the run's `branch`.
+
+    Its remote-tracking branch does not move, since the user's own `git push --force-with-lease` relies on that.
+    """
+    remote, ref = branch_remote(git), f"refs/postroom/fetched/{branch}"
+    failures = refresh(git, remote, "--refmap=", f"+refs/heads/{name}:{ref}") if remote else ["There is no remote."]
+    if failures:
+        raise RepositoryError(f"The branch {name} cannot be fetched. {failures[0]}")
+    commit = git.resolve(ref)
+    git("update-ref", "-d", ref)
+    return commit
+
+
 def current_commit(git: Repository, revision: str, *, online: bool, warnings: list[str]) -> str:
     """Resolve a revision. When online, a local branch that is behind its upstream stands for that upstream."""
     latest = ""

@@ -89,7 +89,10 @@ class Workspace:
         reuse: bool = False,
         settings: Settings = "included",
         committer: str = "",
+        counterpart: str = "",
     ) -> None:
+        """`counterpart` is a person's branch on the forge, which `branch` continues instead of its namesake."""
+        self._counterpart = counterpart
         self.folder = Path(folder).parent.resolve() / Path(folder).name
         self.branch = branch
         self._source = Repository(Path(repository).resolve())
@@ -160,13 +163,15 @@ class Workspace:
         }
         remote = remotes.branch_remote(self._fetcher)
         warnings += remotes.check_name(self._fetcher, self.branch, remote=remote if self._fetch else None)
-        failures = remotes.fetch_branch(self._fetcher, self.branch) if self._fetch else []
+        failures = remotes.fetch_branch(self._fetcher, self.branch) if self._fetch and not self._counterpart else []
         warnings += failures
         self._required = inheritance.find_commits(
             self._fetcher, inherited, base=self._base, online=self._fetch, warnings=warnings
         )
         base, refs, ref = commits[self._base], source.refs(*SHARED_REFS), f"refs/heads/{self.branch}"
-        counterpart = f"refs/remotes/{remote}/{self.branch}"
+        counterpart = f"refs/remotes/{remote}/{self._counterpart or self.branch}"
+        if self._counterpart:  # only the clone gets this ref
+            refs[counterpart] = remotes.fetch_counterpart(self._fetcher, self._counterpart, branch=self.branch)
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
         lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
         stale, heads = [], Heads(source, self.branch)
@@ -194,7 +199,7 @@ class Workspace:
         notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
         if stale:
             clone.settle()
-            start, refs = clone.files.refs().head, source.refs(*SHARED_REFS)
+            start, refs = clone.files.refs().head, refs | source.refs("refs/heads")
         conflict = None
         if lines:
             conflict = self._merge(lines, warnings)
@@ -384,7 +389,7 @@ class Workspace:
                     warnings.append(f"{name} is not merged, because an earlier merge has conflicts.")
                 continue
             try:
-                git("merge", "--quiet", "--ff", "-m", f"Merge {name} into {self.branch}", commit)
+                git("merge", "--quiet", "--ff", "-m", f"Merge {name} into {self._counterpart or self.branch}", commit)
             except GitError:
                 if not (paths := git.records("diff-files", "--name-only", "--diff-filter=U")):
                     raise
