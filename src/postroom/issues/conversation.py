@@ -47,11 +47,13 @@ class Conversation:
         is_new = not (earlier or decide.unheard(record, remark))
         if is_new and record.pull and not remark.is_bot:
             await OwnPulls(tx).reset_rounds(record.pull)
-        if is_new and activity.verdict == Verdict.APPROVED:
+        if is_new and remark.on_pull and activity.verdict == Verdict.APPROVED:
             await self.follow_ups.notify(tx, record, f"{activity.actor} approved {wording.name_of(record)}")
         awaits_approval = False
         match decide.remark(record, remark):
-            case Decline(reason):
+            case Decline(reason, is_said):
+                if is_said:
+                    await self.replies.say(tx, record.origin, f"Postroom has not started, because {reason}.")
                 request = describe(record, remark, "declined", reason=reason)
             case Stop():
                 await self.follow_ups.stop(tx, record, is_unheard=True)

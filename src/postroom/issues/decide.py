@@ -25,11 +25,12 @@ from postroom.issues.model import (
     milliseconds,
 )
 from postroom.issues.publishing.model import REPAIR, OwnPull
+from postroom.issues.theirs import rules as theirs
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.model import Facts
 from postroom.sources.providers.provider import prose, text
 from postroom.sources.rules import matches
-from postroom.sources.settings import NAME, Source, find_mentions
+from postroom.sources.settings import NAME, Source
 from postroom.sources.trust import has_name
 
 _IMAGE = re.compile(r"!\[|<img\s", re.IGNORECASE)
@@ -43,7 +44,8 @@ _WELL_KNOWN = frozenset(["approve", "assign", "cc", "hold", "lgtm", "ok-to-test"
 
 def withdrawal(record: Record, work: Work) -> str:
     """Return why a todo is no longer wanted, or an empty string."""
-    return pull_withdrawal(record, work) or issue_withdrawal(record) or _unassignment(record, work)
+    reason = pull_withdrawal(record, work) or issue_withdrawal(record) or _unassignment(record, work)
+    return reason or (theirs.withdrawal(record, work) if record.theirs else "")
 
 
 def pull_withdrawal(record: Record, work: Work) -> str:
@@ -70,7 +72,7 @@ def issue_withdrawal(record: Record) -> str:
         return f"{item} was deleted or transferred"
     if not issue.open:
         return f"{item} was closed"
-    return f"the label {label} was removed" if label and _lost_label(record, issue.labels) else ""
+    return f"the label {label} was removed" if label and not record.theirs and _lost_label(record, issue.labels) else ""
 
 
 def _lost_label(record: Record, labels: Sequence[str]) -> bool:
@@ -292,6 +294,8 @@ def _not_for_us(record: Record, remark: Remark) -> Decline | None:
     source, activity, view = record.source, remark.activity, record.forge
     if commands_in(activity.text) and not asks_for_changes(activity):
         return Decline("it has only commands for other bots")
+    if record.theirs and not remark.on_pull:
+        return theirs.unasked(record, remark)
     if not source.respond_to:
         is_praise = activity.verdict == Verdict.APPROVED and not activity.line_comments
         return Decline("the source has no respond_to") if is_praise or not remark.on_pull else None
@@ -331,8 +335,7 @@ def _follow_up(record: Record, *, takes_round: bool) -> FollowUp | Stop:
 
 
 def _mentions_us(source: Source, text: str, account: str) -> bool:
-    names = find_mentions(text) if "@" in text else []
-    return has_name(names, account) or any(map(source.issues.is_agent, names))
+    return bool(theirs.mentioned(source, text, account))
 
 
 # Failed checks and conflicts

@@ -1,6 +1,7 @@
 """Postroom's own words in a task: where the result will appear, and the ways to end."""
 
 from postroom.issues.model import FEEDBACK, Record, Work
+from postroom.issues.publishing.model import REPAIR
 
 _NEWS = "New comments reach you as messages from postroom, and are part of the task."
 _QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You go on once it is answered."
@@ -27,6 +28,8 @@ def for_subject(record: Record, work: Work, *, base: str) -> str:
     if not source.publish:
         shown = ["The result may be shown to the people on the issue."] * source.replies
         return "\n".join([*news, *shown, for_local_work(f"the source {source.name} does not publish")])
+    if record.pushes_to:
+        return "\n".join([*news, *_for_their_pull(record, work)])
     ways = _for_follow_up(record, work, base) if record.forge.pull_state == "open" else _for_new_pull(record, base)
     return "\n".join([*news, *ways])
 
@@ -46,6 +49,18 @@ def _for_new_pull(record: Record, base: str) -> list[str]:
         "- An answer, if the task needs no change: change no file, and call `complete` with the answer as the "
         f"result. It {place}.",
         _QUESTION,
+    ]
+
+
+def _for_their_pull(record: Record, work: Work) -> list[str]:
+    return [
+        f"Postroom pushes your work to {record.pushes_to}, the branch of somebody else's pull request. Do not rebase "
+        "or amend its commits. Its title and description stay as they are. The ways to end:",
+        "- A change: call `complete`. The result is posted there as a comment: write it in Markdown, and say what you "
+        f"changed and why. Also give a `title` for your commit {_TITLE}.",
+        "- A reply, if no change is needed: change no file, and call `complete` with the reply as the result.",
+        _QUESTION,
+        *[_RULES] * (work.todo.kind != REPAIR),
     ]
 
 

@@ -12,6 +12,7 @@ from postroom.issues.publishing.origin import Origin, facts_of
 from postroom.queue.todos.model import Todo
 from postroom.runners.model import TAKE
 from postroom.sources.settings import Source
+from postroom.sources.trust import has_name
 
 MAX_ROUNDS = 3
 SECOND_MS = 1000
@@ -148,6 +149,8 @@ class View:
     """The token's account."""
     is_complete: bool = True
     """False for what one event says. It may be late, so only its own changes count, and it names no `account`."""
+    theirs: PullRequest | None = None
+    """The pull request that `issue` is the conversation of, if it is one."""
 
     @property
     def pull_state(self) -> PullState | None:
@@ -179,6 +182,16 @@ class Record:
     since: int = 0
     """Comments on the issue from before this time are context, not requests."""
     now: int = 0
+    pushes_to: str = ""
+    """The branch of `theirs`, if the work at hand goes there. Known at a start and at a publication."""
+    refusal: str = ""
+    """Why it goes to a second pull request instead."""
+
+    @property
+    def theirs(self) -> PullRequest | None:
+        """The subject, if it is a person's pull request and the settings allow pushes to such."""
+        pull, source = self.forge.theirs, self.source
+        return pull if pull and (source.takes_pulls or has_name(source.repair_authors, pull.author)) else None
 
     @property
     def live(self) -> list[Work]:
@@ -206,6 +219,8 @@ class Decline:
     """Do nothing, for this reason."""
 
     reason: str
+    is_said: bool = False
+    """Its author is told, having asked in vain."""
 
 
 @dataclass(frozen=True)

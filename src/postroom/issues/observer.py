@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import get_args
 
 from postroom.agents.messages.store import MessageStore
-from postroom.issues.ledger.model import CONFIDENTIAL
+from postroom.issues.ledger.model import SECRET
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.outlets import Outlets
 from postroom.issues.publishing import merges, wording
@@ -106,12 +106,12 @@ class _Effects:
         if kind == "dead":
             message, outlet = wording.unpublished(effect), self.outlets.get(origin.source)
             if (entry := await Ledger(tx).get(origin.subject)) and entry.hold:
-                can_mend = bool(outlet and outlet.responds and origin.item) and entry.hold != CONFIDENTIAL
+                can_mend = bool(outlet and outlet.responds and origin.item) and entry.hold.startswith(SECRET)
                 message = wording.held(origin.name, entry.held_for, can_mend=can_mend)
             await self.replies.comment(tx, origin, message)
         for comment in filter(None, [publication.comment, *publication.notices] if publication else ()):
             await self.replies.comment(tx, comment.origin, comment.message)
-        if publication and publication.outcome in ("opened", "updated"):
+        if publication and publication.outcome in ("opened", "updated", "pushed"):
             await look_soon(tx, origin.source, origin.subject)  # people may have spoken before it was stored
             note = f"settled by {submission.todo_id}"
             await changes.dismiss_before(effect.id, subject=effect.thread, note=note)

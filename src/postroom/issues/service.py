@@ -30,6 +30,7 @@ from postroom.issues.publishing.replies import Replies
 from postroom.issues.recorder import Recorder
 from postroom.issues.starting import Starter
 from postroom.issues.store import IssueStore, look_soon
+from postroom.issues.theirs.watching import Watcher
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.model import Todo
@@ -65,6 +66,7 @@ class Issues:
         self._looks = Looks(
             outbox=outbox, recorder=self._recorder, replies=replies, follow_ups=follow_ups, conversation=conversation
         )
+        self._watcher = Watcher(todos=outbox.todos, replies=replies, connections=sources.forges)
         self._admission = admission = Admission(todos=outbox.todos, replies=replies)
         self._starter = Starter(todos=outbox.todos, sources=sources, conversation=conversation, admission=admission)
 
@@ -81,7 +83,9 @@ class Issues:
     async def take_webhook(self, source: Source, facts: Facts) -> bool:
         """Ask for a look at what a webhook is about. Return whether it is feedback, which skips the rules."""
         pull = await self._find_pull(source, facts) if source.publish else None
-        if not pull or pull.state == "merged":  # after a fast-forward, its head's checks are the base branch's
+        if not pull:
+            return await self._watcher.take_webhook(source, facts)
+        if pull.state == "merged":  # after a fast-forward, its head's checks are the base branch's
             return False
         await self._todos.transaction(lambda tx: look_soon(tx, source.name, pull.subject))
         return facts.provenance.is_check or decide.is_feedback(source, facts.issue.actions, facts.targets)
@@ -102,6 +106,7 @@ class Issues:
             if ref.pull and (pull := await OwnPulls(tx).by_number(poll.source.name, poll.repository, ref.number)):
                 await store.track(_origin(poll.source, pull.subject, pull.repository))
                 await store.wake(pull.subject)
+        await self._watcher.track_mentions(tx, poll)
         await _wake_issues(store, poll, {each.issue: milliseconds(each.at) for each in earliest.values()})
 
     async def look(self, poll: Poll) -> None:
@@ -129,6 +134,7 @@ class Issues:
                 await store.failed(due.subject, "an internal error occurred; the daemon's log has the traceback")
         if source.wait_for_blockers:
             await self._admission.review_blocked(poll)
+        await self._watcher.find_repairs(poll, is_sweep=is_sweep)
 
     async def problems(self) -> list[Problem]:
         """Return the subjects that cannot start or be looked at, or whose pull requests need a person."""

@@ -13,12 +13,13 @@ from postroom.issues import decide, fetching, guidance, routing, state, task
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import Conversation
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FEEDBACK, PART, Decline, Record, Work
+from postroom.issues.model import FEEDBACK, ISSUE, PART, Decline, Record, Work
 from postroom.issues.publishing.effects import describe
 from postroom.issues.publishing.model import REPAIR
 from postroom.issues.publishing.origin import Origin, facts_of, open_forge, origin_of
 from postroom.issues.rereading import reread
 from postroom.issues.store import IssueStore
+from postroom.issues.theirs import starting as theirs
 from postroom.issues.thread import Thread, read_thread
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
@@ -34,8 +35,8 @@ RETRY_START_S = 60
 RETRY_WAITING_S = 600
 PUSH_WAIT_S = 15
 MAX_IMAGES = 10
-ON_THEIR_COMMIT = ("reviewed", "mention", "checks")
-"""The presets' kinds of todo that can ask for changes to a pull request which Postroom did not open."""
+ON_THEIR_COMMIT = ("reviewed", "mention", "checks", ISSUE, FEEDBACK)
+"""The kinds of todo that can ask for changes to a pull request which Postroom did not open."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,7 +66,8 @@ class Starter:
             if decision.veto is not None:
                 return decision
         credentials = await fetching.variables(self.sources, runner, origin) if runner.fetch else {}
-        if source and origin and origin.item and todo.kind in ON_THEIR_COMMIT:
+        is_merged_in = todo.kind in ON_THEIR_COMMIT and facts_of(todo).get("ref") and not decision.counterpart
+        if source and origin and origin.item and is_merged_in:
             commit, checkout = str(facts_of(todo).get("ref")), Checkout(runner.repository, credentials)
             remote = await asyncio.to_thread(fetching.remote_of, runner, source, origin)
             if await asyncio.to_thread(checkout.obtain, commit, online=runner.fetch, remote=remote):
@@ -94,6 +96,11 @@ class Starter:
             or await self.admission.find_rival(forge, record, todo)
         ):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
+        if reason := await theirs.find_obstacle(db, runner, record):
+            say = self.conversation.replies.say
+            await self.todos.transaction(lambda tx: say(tx, origin, f"Postroom has not started, because {reason}."))
+            return StartDecision(veto=reason)
+        record = await theirs.begin(db, forge, record, work)
         poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
         if isinstance(news := await reread(poll, record, work) if is_for_agent else None, Decline):
             return StartDecision(veto=news.reason)
@@ -101,7 +108,7 @@ class Starter:
             await self.todos.transaction(lambda tx: TodoChanges(self.todos, tx).rewrite(todo, to_json(news).decode()))
             return StartDecision(veto="its request was edited, and is read again", retry_in_s=0)
         thread = await read_thread(poll, record, work)
-        opens_pull = source.publish and view.pull_state != "open"
+        opens_pull = source.publish and view.pull_state != "open" and not record.pushes_to
         templates = await asyncio.to_thread(checkout.pull_request_templates, runner.base) if opens_pull else {}
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         decision = StartDecision(
@@ -117,7 +124,7 @@ class Starter:
         )
         if is_for_agent:
             await self._include(poll, record, thread, todo)
-        decision = await _with_target(decision, runner, forge, record)
+        decision = await theirs.adapt(await _with_target(decision, runner, record), runner, forge, record, work)
         base = decision.target_name or await asyncio.to_thread(
             checkout.name_base, runner.base, repository.default_branch
         )
@@ -153,19 +160,18 @@ async def _note_route(tx: TodoTransaction, host: Origin, todo: Todo) -> None:
         await Ledger(tx).set_tracker(host.subject, todo.source)
 
 
-async def _with_target(decision: StartDecision, runner: Runner, forge: Forge, record: Record) -> StartDecision:
+async def _with_target(decision: StartDecision, runner: Runner, record: Record) -> StartDecision:
     """Name the branch that our pull request has as its base, or would get if the subject is a person's pull request."""
-    issue, pull = record.forge.issue, record.forge.pull
-    theirs = await forge.pull_request(issue.ref.number) if issue and issue.ref.pull else None
+    pull, other = record.forge.pull, record.forge.theirs
     if pull and pull.open:
         name = pull.base
-    elif theirs:
-        name = theirs.base if theirs.fork else theirs.head
+    elif other:
+        name = other.base if other.fork else other.head
     else:
         return decision
     remote = await asyncio.to_thread(fetching.remote_of, runner, record.source, record.origin)
     target = f"{remote}/{name}" if remote else name
-    return replace(decision, target=target, target_name=name, has_foreign_code=bool(theirs and theirs.fork))
+    return replace(decision, target=target, target_name=name, has_foreign_code=bool(other and other.fork))
 
 
 def _base_to_merge(runner: Runner, record: Record, work: Work) -> list[str]:

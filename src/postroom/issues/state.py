@@ -40,10 +40,13 @@ async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks:
     if origin.item:
         try:
             issue, history = await forge.thread(origin.ref)
+            theirs = await forge.pull_request(issue.ref.number) if issue.ref.pull else None
+            if theirs and theirs.fork:  # read after the head, its time shows whether that is newer than a request
+                issue = await forge.issue(issue.ref)
         except (Missing, Moved):
             await forge.require_visible()
         else:
-            view = replace(view, issue=issue, history=history)
+            view = replace(view, issue=issue, history=history, theirs=theirs)
     return view
 
 
@@ -127,9 +130,9 @@ async def open_remarks(db: Database | Transaction, record: Record) -> list[Activ
 
     An issue that has never had work has no conversation.
     """
-    has_work = record.work or record.pull or any(each.todo_id for each in record.requests.values())
-    comments = [each for each in remarks_in(record.forge.history) if each.action == Action.COMMENT]
-    since = decide.conversation_start(record)
+    has_work = record.work or record.pull or record.theirs or any(each.todo_id for each in record.requests.values())
+    comments = [each for each in remarks_in(record.forge.history) if each.action == Action.COMMENT or record.theirs]
+    since = record.since if record.theirs else decide.conversation_start(record)
     on_issue = [each for each in comments if milliseconds(each.at) >= since]
     on_pull = [each for each in remarks_in(record.forge.pull_history) if each.id not in record.handled]
     found = {request_key(record, each): each for each in (on_issue if has_work else []) + on_pull}

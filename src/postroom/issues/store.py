@@ -21,6 +21,13 @@ class Due(NamedTuple):
     """Of the pull request's state and checks at the last look that left nothing to do."""
 
 
+class PullKey(NamedTuple):
+    """Names a pull request that is not ours."""
+
+    repository: str
+    number: int
+
+
 class KnownEvent(NamedTuple):
     id: str
     todo_id: str | None
@@ -131,11 +138,11 @@ class IssueStore:
         """Record which of the messages for an attempt arrived."""
         await self._run("settle_mail", todo_id=todo_id)
 
-    async def seen(self, pull: OwnPull) -> set[str]:
+    async def seen(self, pull: OwnPull | PullKey) -> set[str]:
         """Return a pull request's former heads and repaired defects, and the remarks that release 0.3 handled."""
         return {key for (key,) in await self._run("seen", repository=pull.repository, number=pull.number)}
 
-    async def see(self, pull: OwnPull, keys: Iterable[str]) -> None:
+    async def see(self, pull: OwnPull | PullKey, keys: Iterable[str]) -> None:
         rows = [{"key": key} for key in sorted(set(keys))]
         await self._run("see", repository=pull.repository, number=pull.number, rows=rows)
 

@@ -58,6 +58,10 @@ def _issue(record: Record, thread: Thread) -> Iterator[str]:
         else:
             body = quoted(_cut(thread.body, MAX_BODY)) or "It has no description."
         yield f"{heading}\n\n{_byline(issue, thread)}\n\n{body}"
+    if record.pushes_to:
+        yield f"You work on a private copy of this pull request's branch, `{record.pushes_to}`. Your commits go there."
+    elif record.refusal and record.forge.pull_state != "open":
+        yield f"Your work goes to a second pull request and not to this one's branch, since {record.refusal}."
     if record.pull and record.forge.pull_state == "open":
         yield f"Your work so far is in the pull request {record.pull.url}"
     elif record.pull and record.forge.pull_state == "closed":

@@ -32,6 +32,7 @@ NEWER_FOR_SOURCE = {
     "max_open_pull_requests": 10,
     "yield_to_pull_requests": True,
     "wait_for_blockers": True,
+    "push_to_pull_requests": True,
 }
 
 

@@ -79,6 +79,10 @@ class ApiSettings(BaseModel):
     """Whether an issue waits while the forge marks it as blocked by an open one."""
     respond_to: Literal["comments", "mentions"] | None = None
     """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
+    push_to_pull_requests: bool = False
+    """Whether, with `publish`, the label or a mention on a person's pull request leads to a push to its branch."""
+    repair_authors: list[str] = []
+    """Accounts, such as `renovate[bot]`, whose pull requests get a repair pushed to their branch once a check fails."""
     ignore_checks: list[str] = []
     """Names of CI checks whose failure starts no repair, with `*` and `?` as wildcards."""
 
@@ -90,6 +94,8 @@ class ApiSettings(BaseModel):
                 raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")
             if getattr(self, name) and not self.token:
                 raise ValueError(f'{name} needs a token, such as token = "env:NAME"')
+        if self.repair_authors and not (self.publish and provider in FORGE_KINDS):
+            raise ValueError("repair_authors needs a forge, and publish = true")
         if self.poll and not self.repositories:
             raise ValueError('poll needs repositories, such as repositories = ["acme/shop"]')
         if self.fork and (len(self.repositories) != 1 or self.repositories[0].lower() == self.fork.lower()):
@@ -105,6 +111,11 @@ class ApiSettings(BaseModel):
     def is_followed(self) -> bool:
         """Whether the state of issues and pull requests is read from the API, if the provider has any."""
         return bool(self.poll or self.publish or self.replies or self.respond_to)
+
+    @property
+    def takes_pulls(self) -> bool:
+        """Whether the label or a mention on a person's pull request asks for a push."""
+        return self.publish and self.push_to_pull_requests
 
     def polls(self, repository: str) -> bool:
         """Return whether this repository is polled."""

@@ -11,6 +11,8 @@ from postroom.sources.trust import has_name
 
 MARKER = re.compile(r"^\\?<\\?!-- postroom:", re.MULTILINE)
 """A quoted marker does not count. The backslashes allow for services that escape HTML in Markdown."""
+PULL_RULE = "pull-labelled"
+"""The built-in rule that only a source with `push_to_pull_requests` has."""
 
 
 def is_own(action: Action, text: str) -> bool:
@@ -39,6 +41,17 @@ class IssuePolicy:
         if is_routine and self.is_agent(facts.author) and not self.is_request(issue):
             return f"{facts.author} is one of the source's accounts"
         return ""
+
+    def pull_objections(self, facts: Facts) -> dict[str, str]:
+        """Return, by name, what replaces the objection to built-in rules where pull requests get pushes."""
+        found = {}
+        if not has_name(facts.issue.added or (facts.labels if facts.action == "open" else ()), self.label):
+            found[PULL_RULE] = f"it does not add the label {self.label}"
+        elif MARKER.search(facts.text):
+            found[PULL_RULE] = "Postroom opened this pull request"
+        if facts.is_on_pull and facts.issue.did(Action.COMMENT, Action.REVIEW):
+            found["mention"] = "handled as part of the conversation"
+        return found
 
     def is_request(self, issue: IssueState) -> bool:
         """Return whether an event explicitly asks for work, so that even a finished issue is taken up again."""

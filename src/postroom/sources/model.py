@@ -105,6 +105,11 @@ class Facts:
     provenance: Annotated[Provenance, Field(exclude=True)] = field(default_factory=Provenance)
     issue: Annotated[IssueState, Field(exclude=True)] = field(default_factory=IssueState)
 
+    @property
+    def is_on_pull(self) -> bool:
+        """Whether a forge's event is about a pull request: it names a commit, or cannot vouch for the code."""
+        return bool(self.number and (self.ref or self.provenance.code != "own"))
+
 
 FACTS = frozenset(each.name for each in fields(Facts)) - {"id", "new_text", "old_text", "stops", "provenance", "issue"}
 """What rules can match, and titles can name."""

@@ -22,7 +22,7 @@ from postroom.errors import Invalid
 from postroom.sources.access import DEFAULT_URLS, FORGE_KINDS, ApiSettings
 from postroom.sources.bodies import parse
 from postroom.sources.hidden import remove_comments
-from postroom.sources.issues import IssuePolicy, is_own
+from postroom.sources.issues import PULL_RULE, IssuePolicy, is_own
 from postroom.sources.model import Facts, SourceName
 from postroom.sources.providers import OTHER_NAMES, PROVIDERS
 from postroom.sources.providers.generic import Signature
@@ -172,7 +172,8 @@ class Source(ApiSettings, BaseModel):
     def rules(self) -> list[Rule]:
         """Its own rules, then those that come with the provider. A rule without a name is called by its number."""
         own = [rule.model_copy(update={"name": rule.name or f"rule {n}"}) for n, rule in enumerate(self.rule, 1)]
-        return own + (load_preset(self.provider) if self.preset else [])
+        preset = load_preset(self.provider) if self.preset else []
+        return own + [rule for rule in preset if rule.name != PULL_RULE or self.takes_pulls]
 
     @cached_property
     def trust(self) -> TrustPolicy:
@@ -276,7 +277,9 @@ class Source(ApiSettings, BaseModel):
         objection = self.issues.objection(facts)
         no_accounts = "" if self.accounts else "the source has no accounts to be mentioned"
         preset = [rule for rule in self.rules if self.is_preset(rule.name)]
-        return {rule.name: objection or (no_accounts if "mentions" in rule.when else "") for rule in preset}
+        vetoes = {rule.name: objection or (no_accounts if "mentions" in rule.when else "") for rule in preset}
+        more = self.issues.pull_objections(facts) if self.takes_pulls else {}
+        return vetoes | {name: why for name, why in more.items() if name in vetoes}
 
     def _mentions(self, facts: Facts) -> list[str]:
         """Return whom a text calls and did not call before. Markdown is slow: it is read only if a rule may match."""

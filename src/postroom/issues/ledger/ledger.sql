@@ -16,6 +16,9 @@ select todo_id, source, repository from ledger_rounds
 join ledger_issues on ledger_issues.subject = ledger_rounds.subject
 where todo_id {in ids};
 
+-- name: describe
+update ledger_issues set title = :title, url = :url where subject = :subject;
+
 -- name: get
 select * from ledger_issues where subject = :subject;
 

@@ -9,7 +9,11 @@ from postroom.runners.evidence.model import Finding
 from postroom.runners.model import read_findings
 
 CONFIDENTIAL = "confidential"
-"""The key of the hold on a private request. That of a secret has its todo's id."""
+"""The key of the hold on a private request."""
+SECRET = "secret:"
+"""Followed by the id of the todo whose commits have one."""
+AUTO_MERGE = "auto-merge:"
+"""Followed by the id of the todo whose push would be merged unread."""
 
 
 @dataclass(frozen=True)

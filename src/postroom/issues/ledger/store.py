@@ -35,6 +35,9 @@ class Ledger:
             url=prose(facts, "url").partition("#")[0],  # a mention links its comment
         )
 
+    async def describe(self, subject: str, *, title: str, url: str) -> None:
+        await self._db.run("ledger.describe", subject=subject, title=title, url=url)
+
     async def note_todo(self, origin: Origin, todo: Todo) -> None:
         """Copy what should outlive a todo, which the caller's transaction has locked."""
         await self.touch(origin, todo)

@@ -17,7 +17,7 @@ from postroom.forges.markup import code_span, inert, inert_line, marker_of, pros
 from postroom.forges.model import PullRequest, Repository
 from postroom.issues import decide, parts, routing, state
 from postroom.issues.follow_ups import pull_news
-from postroom.issues.ledger.model import CONFIDENTIAL
+from postroom.issues.ledger.model import AUTO_MERGE, CONFIDENTIAL, SECRET
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import CATCH_UP, FEEDBACK, PART, Record
 from postroom.issues.publishing import description, evidence, screenshots, wording
@@ -28,6 +28,7 @@ from postroom.issues.publishing.origin import Origin, facts_of, open_forge
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import reply_target
 from postroom.issues.store import IssueStore
+from postroom.issues.theirs import reading
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
@@ -42,6 +43,7 @@ from postroom.sources.connections import Connections
 from postroom.sources.trust import has_name
 
 MAX_LEAKS = 5
+MERGES_UNREAD = "auto-merge is on, and would merge the push unread. Turn it off first"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -110,6 +112,7 @@ class Publisher:
         db = self._todos.db
         await IssueStore(db, origin.source).track(origin)
         record = await state.load(db, source, origin, await state.read_view(db, forge, origin, with_remarks=False))
+        record = await reading.with_destination(forge, record, record.work_of(todo))
         work = replace(work, ending=await self._ending_of(record, todo))
         if attempt.is_repeat and work.run.branch:
             pull = await forge.find_pull_request(remote_branch(work.run), include_closed=True)
@@ -117,7 +120,32 @@ class Publisher:
                 return await self._announce(work, pull, pull.head_sha)
         if reason := decide.withdrawal(record, record.work_of(todo)):
             return Publication(outcome="withdrawn", reason=reason)
-        return await self._publish(work, record)
+        return await (self._add_to_theirs if record.pushes_to else self._publish)(work, record)
+
+    async def _add_to_theirs(self, work: _Work, record: Record) -> Publication:
+        """Push to a person's pull request. It is not stored as ours, so nothing edits it or deletes its branch."""
+        pull, runs = record.theirs, await self._all_runs(work, record)
+        assert pull
+        if not (work.run.branch and any(run.changed for run in runs)):
+            return await self._unchanged(work, record)
+        pushed = await self._push(work, record, pull)
+        if pushed.state == "diverged":
+            return await self._catch_up(work, pushed, branch=pull.head, is_update=False)
+        if not pushed.is_sent:
+            return await self._unchanged(work, record)
+        await IssueStore(self._todos.db, work.origin.source).add_push(work.origin.subject, pushed.commit)
+        await self._runners.replace_commit(work.run, pushed.commit)
+        opening = " ".join([f"Pushed {pushed.commit} to this branch.", *pushed.notes])
+        comment = NewComment(
+            origin=work.origin, message=wording.report(opening, todo=work.todo, runs=runs, commit=pushed.commit)
+        )
+        left = wording.written(work.todo, "remaining")
+        notices = (NewComment(origin=work.origin, message=wording.unfinished("a request gets one push", left)),) * bool(
+            left
+        )
+        return Publication(
+            outcome="pushed", url=pull.url, comment=comment, notices=notices, fails_check=work.fails_check
+        )
 
     async def _find_objection(self, origin: Origin, todo: Todo, run: Run) -> str:
         """Another runner may have made the last attempt, or the settings may have changed since the start."""
@@ -130,7 +158,8 @@ class Publisher:
         if issue and not issue.ref.pull:
             return Ending(issue=origin.item, remaining=remaining)
         if issue:
-            return Ending(link=f"Follows up on {origin.item}", remaining=remaining)
+            why = f". Postroom has not pushed there, since {record.refusal}." * bool(record.refusal)
+            return Ending(link=f"Follows up on {origin.item}{why}", remaining=remaining)
         entry = await Ledger(self._todos.db).get(origin.subject)
         is_linked = entry and entry.tracker and re.fullmatch(r"https?://\S+", entry.url)
         return Ending(link=prose(f"Requested in {entry.url}") if entry and is_linked else "", remaining=remaining)
@@ -143,7 +172,7 @@ class Publisher:
         if pushed.state == "empty":
             return await self._unchanged(work, record)
         if pushed.state == "diverged":
-            return await self._catch_up(work, pushed, is_update=bool(pull))
+            return await self._catch_up(work, pushed, branch=remote_branch(work.run), is_update=bool(pull))
         await IssueStore(self._todos.db, work.origin.source).add_push(work.origin.subject, pushed.commit)
         await self._runners.replace_commit(work.run, pushed.commit)
         if not pull:
@@ -218,10 +247,9 @@ class Publisher:
             bases = [pull.base]
         else:
             bases = await asyncio.to_thread(checkout.bases, work.run, work.repository.default_branch)
-            if issue and issue.ref.pull:  # propose the change to that pull request's branch
-                theirs = await work.forge.pull_request(issue.ref.number)
+            if theirs := record.forge.theirs:  # propose the change to that pull request's branch
                 bases.insert(0, theirs.base if theirs.fork else theirs.head)
-        entry, hold = await Ledger(self._todos.db).get(origin.subject), f"secret:{work.todo.id}"
+        entry, hold = await Ledger(self._todos.db).get(origin.subject), SECRET + work.todo.id
         released = entry.released.split() if entry else []
         if entry and entry.hold:
             await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
@@ -233,8 +261,9 @@ class Publisher:
                 raise await self._hold(work, CONFIDENTIAL, reason)
         title = wording.written(work.todo, "title") or ("" if pull else _default_title(work, record))
         message = wording.written(work.todo, "commit_message") or " ".join(title.split())
+        unread = AUTO_MERGE + work.todo.id
         try:
-            return await asyncio.to_thread(
+            pushed = await asyncio.to_thread(
                 checkout.push,
                 work.run,
                 work.forge,
@@ -245,11 +274,16 @@ class Publisher:
                 is_update=bool(pull),
                 published=await state.published_commits(self._todos.db, origin.source, origin.subject),
                 manner=await self._runners.manner_of(work.runs, message=message, searches=hold not in released),
+                counterpart=record.pushes_to,
+                may_send=not pull or unread in released or not await work.forge.merges_by_itself(pull.number),
             )
         except Leaked as leak:
             rest = f" and {len(leak.found) - MAX_LEAKS} more" if leak.found[MAX_LEAKS:] else ""
             found = ", ".join(code_span(each.replace("`", "")) for each in leak.found[:MAX_LEAKS])
             raise await self._hold(work, hold, f"the search for secrets found {found}{rest}") from None
+        if pushed.state == "withheld":
+            raise await self._hold(work, unread, MERGES_UNREAD)
+        return pushed
 
     async def _hold(self, work: _Work, key: str, reason: str) -> PermanentFailure:
         await Ledger(self._todos.db).hold(work.origin.subject, key, reason)
@@ -302,9 +336,9 @@ class Publisher:
         comment = NewComment(origin=target, message=message) if answer or not is_chat else None
         return Publication(outcome="unchanged", comment=comment, notices=(notice,) * bool(left))
 
-    async def _catch_up(self, work: _Work, pushed: Pushed, *, is_update: bool) -> Publication:
+    async def _catch_up(self, work: _Work, pushed: Pushed, *, branch: str, is_update: bool) -> Publication:
         """Have a new run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
-        todo, branch = work.todo, remote_branch(work.run)
+        todo = work.todo
         if todo.kind == CATCH_UP and facts_of(todo).get("ref", pushed.head) == pushed.head:
             raise PermanentFailure(
                 f"{branch} has commits on the forge that the run lacks. Check that `git fetch` works in "

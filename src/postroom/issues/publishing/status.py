@@ -125,6 +125,7 @@ def _publication_state(todo: Todo, effect: Todo | None, *, has_pull: bool) -> st
     return {
         "opened": "ready for review",
         "updated": "ready for review",
+        "pushed": "done, and pushed to this pull request",
         "unchanged": "done, without changes",
         "diverged": "done, but not published",
         "withdrawn": f"not published, because {publication.reason}",

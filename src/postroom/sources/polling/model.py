@@ -49,6 +49,8 @@ class Poll:
     forge: Forge
     activities: list[Activity]
     """What is new, oldest first, without Postroom's own comments."""
+    account: str = ""
+    """The token's account, if the activities are searched for mentions of it."""
     _trusted: dict[str, bool] = field(default_factory=dict)
 
     async def trusts(self, account: str) -> bool:

@@ -80,6 +80,7 @@ class Poller:
         if is_polled := source.polls(poll.repository):
             changes = await forge.changes(start.cursor, label=source.trust.label)
             poll.activities = [each for each in changes.activities if not is_own(each.action, each.text)]
+            poll.account = await forge.account() if poll.activities and source.takes_pulls else ""
             key, now = (source.name, poll.repository), time.monotonic()
             if poll.activities or start.has_error or not start.cursor or now >= self._recheck_at.get(key, now):
                 warning = await _check_repository(source, forge)

@@ -1,0 +1,31 @@
+"""Ask the forge what the rules need to know about a person's pull request."""
+
+from dataclasses import replace
+
+from postroom.forges.code_host import CodeHost
+from postroom.forges.model import PullRequest
+from postroom.issues import decide, state, wording
+from postroom.issues.look import MAX_REPORTS, REPORT_BYTES
+from postroom.issues.model import Record, View, Work
+from postroom.issues.theirs import rules
+
+
+async def with_destination(host: CodeHost, record: Record, work: Work) -> Record:
+    """Add where a todo's work goes. It is asked again before the push, since a branch may become protected."""
+    if not (pull := record.theirs):
+        return record
+    is_protected = not pull.fork and await host.is_protected(pull.head)
+    refusal = rules.refusal(record, work, await host.repository(), is_protected=is_protected)
+    return replace(record, refusal=refusal, pushes_to="" if refusal else pull.head)
+
+
+async def as_ours(host: CodeHost, record: Record, pull: PullRequest) -> Record:
+    """Return a record with the checks of `pull`, to which the rules about defects apply as to our own."""
+    return replace(record, forge=await state.with_checks(View(pull=pull), host, record.source))
+
+
+async def describe_defects(host: CodeHost, checked: Record) -> str:
+    """Return the conflict and the failed checks with their logs, given a result of `as_ours`."""
+    failures = decide.failures(checked)
+    reports = {each.id: await host.failure_report(each, size=REPORT_BYTES) for each in failures[:MAX_REPORTS]}
+    return wording.repair(checked, failures, reports)

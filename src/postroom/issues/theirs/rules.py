@@ -1,0 +1,101 @@
+"""The rules about a person's pull request, as pure functions. Each one expects `record.theirs`."""
+
+from collections.abc import Collection
+
+from postroom.forges.model import Action, PullRequest, Repository
+from postroom.forges.tokens import is_gh
+from postroom.issues.model import (
+    FOLLOW_UPS,
+    ISSUE,
+    MAX_ROUNDS,
+    MENTION,
+    Decline,
+    FollowUp,
+    Record,
+    Remark,
+    Stop,
+    Wait,
+    Work,
+    milliseconds,
+)
+from postroom.sources.settings import Source, find_mentions
+from postroom.sources.trust import has_name
+
+ASKS_FOR_PUSH = (ISSUE, MENTION, *FOLLOW_UPS)
+"""The kinds of todo whose work goes to the branch. A request for a review, for one, gives no right to change it."""
+REPAIRED = "repaired@"
+"""Followed by a head that has had its automatic repair."""
+STOPPED = "stopped"
+
+
+def mentioned(source: Source, text: str, account: str) -> list[str]:
+    """Return those of our names that a text calls. `account` is the token's."""
+    names = find_mentions(text) if "@" in text else []
+    return [name for name in names if has_name([account], name) or source.issues.is_agent(name)]
+
+
+def unasked(record: Record, remark: Remark) -> Decline | None:
+    """Decline a comment or review, unless it mentions Postroom and is about a commit that its author could see."""
+    source, issue, pull, activity = record.source, record.forge.issue, record.theirs, remark.activity
+    assert issue
+    assert pull
+    if not (names := mentioned(source, activity.full_text, record.forge.account)):
+        return Decline("it does not mention Postroom")
+    if remark.is_bot:
+        return Decline("bots are heard only on Postroom's own pull requests")
+    people = [pull.author, record.forge.account if is_gh(source.token) else ""]
+    is_for_person = all(has_name(people, name) and not has_name([activity.actor], name) for name in names)
+    if is_for_person and not has_name(issue.labels, source.trust.label):
+        return Decline(f"{names[0]} is a person's account too, and the label {source.trust.label} is not set")
+    is_approved = any(each.todo.trusted and each.facts.get("ref") == pull.head_sha for each in record.work)
+    if pull.fork and not is_approved and issue.updated_at > activity.at:
+        reason = (
+            "the pull request has changed since, so its commit may not be the one that you saw. Look, and ask again"
+        )
+        return Decline(reason, is_said=True)
+    return None
+
+
+def withdrawal(record: Record, work: Work) -> str:
+    """Taking the label away ends what was asked for until then. A later mention needs no label."""
+    issue, label = record.forge.issue, record.source.trust.label
+    if not issue or has_name(issue.labels, label):
+        return ""
+    asked_at = work.requested_at or work.todo.created_at
+    removals = (each for each in record.forge.history if each.action == Action.UNLABELLED)
+    is_removed = any(has_name([each.target], label) and milliseconds(each.at) > asked_at for each in removals)
+    return f"the label {label} was removed" if is_removed or work.todo.kind == ISSUE else ""
+
+
+def refusal(record: Record, work: Work, repository: Repository, *, is_protected: bool) -> str:
+    """Return why a todo's work must not be pushed to the pull request's branch, or an empty string."""
+    pull = record.theirs
+    assert pull
+    reasons = {
+        "its branch is in a fork": pull.fork,
+        "its branch is the default branch": pull.head == repository.default_branch,
+        "its branch is protected": is_protected,
+        "Postroom pushes only to its own fork": bool(record.source.fork),
+        "the earlier work for it has a pull request of its own": has_second_pull(record),
+        "neither the label nor a mention has asked for a push": work.todo.kind not in ASKS_FOR_PUSH,
+    }
+    return next((reason for reason, applies in reasons.items() if applies), "")
+
+
+def has_second_pull(record: Record) -> bool:
+    """Return whether the subject's branch has work that was proposed separately, and not accepted."""
+    return record.forge.pull_state in ("open", "closed")
+
+
+def is_watched(source: Source, pull: PullRequest) -> bool:
+    """Return whether a failed check starts a repair that nobody has asked for."""
+    return pull.open and not pull.fork and has_name(source.repair_authors, pull.author)
+
+
+def repair(record: Record, head: str, handled: Collection[str]) -> Decline | Wait | FollowUp | Stop:
+    """Decide about a head with failed checks. Nothing restarts the count, so no push of anybody can cause a loop."""
+    if REPAIRED + head in handled or STOPPED in handled:
+        return Decline("")
+    if record.is_publishing or any(each.todo.trusted for each in record.live):
+        return Wait()  # the head is about to change
+    return Stop() if sum(each.startswith(REPAIRED) for each in handled) >= MAX_ROUNDS else FollowUp()

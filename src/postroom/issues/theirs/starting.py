@@ -1,0 +1,69 @@
+"""What is different about a run on a person's pull request."""
+
+import asyncio
+from dataclasses import replace
+
+from postroom.core.db import Database
+from postroom.core.settings import Runner
+from postroom.forges.code_host import CodeHost
+from postroom.issues import decide, fetching
+from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import ISSUE, Record, Work
+from postroom.issues.publishing.model import REPAIR
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.theirs import reading, rules
+from postroom.runners.model import StartDecision
+
+MEND = (
+    "Get this pull request ready for its merge: mend failed checks and conflicts, and address the reviews below that "
+    "are still open. Change nothing else. If nothing is left to do, say so."
+)
+
+
+async def find_obstacle(db: Database, runner: Runner, record: Record) -> str:
+    """Return why this runner must not work on the pull request, for the person who has asked."""
+    pull, origin = record.theirs, record.origin
+    if not pull:
+        return ""
+    if await OwnPulls(db).by_number(origin.source, origin.repository, pull.number):
+        return "this pull request is its own, and gets its repairs without a label"
+    if pull.fork and not (runner.sandbox or runner.wrapper):
+        return "code from a fork runs only in a sandbox, and the runner has neither `sandbox` nor a `wrapper`"
+    if not (pull.fork or runner.fetch):
+        return "it has to fetch this branch, and the runner has `fetch = false`"
+    return ""
+
+
+async def begin(db: Database, host: CodeHost, record: Record, work: Work) -> Record:
+    """List the work under the pull request's title, which a follow-up lacks, and add where it goes."""
+    if record.theirs:
+        await Ledger(db).describe(record.origin.subject, title=record.theirs.title, url=record.theirs.url)
+    return await reading.with_destination(host, record, work)
+
+
+async def adapt(decision: StartDecision, runner: Runner, host: CodeHost, record: Record, work: Work) -> StartDecision:
+    """Start from the forge's head of the branch, and give a label its task. A fork's commit is merged by its id."""
+    pull, kind = record.theirs, work.todo.kind
+    if not pull:
+        return decision
+    mends = kind == ISSUE or (kind == REPAIR and "branch" not in work.facts)
+    if mends:
+        checked, is_same = await reading.as_ours(host, record, pull), pull.head_sha == work.facts.get("ref")
+        if kind == REPAIR and (reason := decide.outdated(checked, work)):
+            return StartDecision(veto=reason)
+        if kind == ISSUE:
+            defects = await reading.describe_defects(host, checked) if is_same or not pull.fork else ""
+            decision = replace(decision, task=f"{MEND}\n\n{defects}".strip(), may_decline=True)
+    if pull.fork or rules.has_second_pull(record):
+        return decision
+    remote = await asyncio.to_thread(fetching.remote_of, runner, record.source, record.origin)
+    base = f"{remote}/{pull.base}"
+    decision = replace(
+        decision,
+        counterpart=pull.head,
+        merge=[base] if mends and pull.conflict else [],
+        published=[*decision.published, pull.head_sha],
+        is_merged=False,
+    )
+    # Compared with the red head itself, a check that still fails would count as failing on the base too.
+    return replace(decision, target=base, target_name=pull.base) if record.pushes_to else decision

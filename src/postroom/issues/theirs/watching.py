@@ -1,0 +1,136 @@
+"""Notice what no rule does on people's pull requests: a mention, and the failed checks of `repair_authors`."""
+
+import asyncio
+import time
+from collections import defaultdict
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from postroom.forges.errors import ForgeError
+from postroom.forges.model import Action, CheckState, PullRequest
+from postroom.issues import decide, state
+from postroom.issues.model import MAX_ROUNDS, FollowUp, Record, Stop, View, Wait, milliseconds
+from postroom.issues.publishing.model import REPAIR
+from postroom.issues.publishing.origin import Origin
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.replies import Replies
+from postroom.issues.store import IssueStore, PullKey, look_soon
+from postroom.issues.theirs import reading, rules
+from postroom.queue.todos.requests import Draft, NewTodo
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sources.access import is_repository
+from postroom.sources.connections import Connections
+from postroom.sources.lookups import PERMISSION_TIMEOUT_S
+from postroom.sources.model import Facts
+from postroom.sources.polling.model import Poll
+from postroom.sources.polling.store import wake_poller
+from postroom.sources.rules import fit_key
+from postroom.sources.settings import Source
+
+LATE_WEBHOOK_MS = 3_600_000
+"""A webhook does not say when its comment was written."""
+STOPPED = f"Postroom has stopped after {MAX_ROUNDS} automatic repairs, and a check of this pull request still fails."
+
+
+@dataclass(frozen=True, kw_only=True)
+class Watcher:
+    todos: Todos
+    replies: Replies
+    connections: Connections
+    _settled: defaultdict[tuple[str, str], set[str]] = field(default_factory=lambda: defaultdict(set))
+    """By source and repository, the heads whose checks are not read again until a webhook or the next sweep."""
+
+    async def track_mentions(self, tx: TodoTransaction, poll: Poll) -> None:
+        """Begin to look at the pull requests on which a poll has found a mention."""
+        source = poll.source
+        for each in state.remarks_in(poll.activities) if source.takes_pulls else ():
+            ref = each.issue.ref
+            is_request = ref.pull and rules.mentioned(source, each.full_text, poll.account)
+            if is_request and not await OwnPulls(tx).by_number(source.name, poll.repository, ref.number):
+                await _track(tx, source, poll.repository, state.item_of(source, ref), since=milliseconds(each.at))
+
+    async def take_webhook(self, source: Source, facts: Facts) -> bool:
+        """Ask for a look at a pull request that is not ours. Return whether the event should skip the rules."""
+        if not is_repository(facts.repository):
+            return False
+        may_mention = facts.issue.did(Action.REVIEW) or (facts.issue.did(Action.COMMENT) and "@" in facts.text)
+        if source.takes_pulls and facts.is_on_pull and may_mention and facts.number[1:].isdecimal():
+
+            async def look(tx: TodoTransaction) -> None:
+                since = int(1000 * time.time()) - LATE_WEBHOOK_MS
+                origin = await _track(tx, source, facts.repository, facts.number, since=since)
+                await look_soon(tx, source.name, origin.subject)
+
+            await self.todos.transaction(look)
+        if not (
+            source.repair_authors and facts.provenance.is_check and facts.outcome not in ("", "pending", "success")
+        ):
+            return False
+        self._settled[source.name, facts.repository.lower()].discard(facts.ref)
+        await self.todos.transaction(lambda tx: wake_poller(tx, source.name, facts.repository))
+        with suppress(ForgeError, TimeoutError):  # the poll reports it
+            async with asyncio.timeout(PERMISSION_TIMEOUT_S):
+                pulls = await (await self.connections.get(source.name, facts.repository)).open_pulls()
+                return any(each.head_sha == facts.ref and rules.is_watched(source, each) for each in pulls)
+        return False
+
+    async def find_repairs(self, poll: Poll, *, is_sweep: bool) -> None:
+        source, settled = poll.source, self._settled[poll.source.name, poll.repository.lower()]
+        if is_sweep:
+            settled.clear()
+        for pull in await poll.forge.open_pulls() if source.repair_authors else ():
+            if rules.is_watched(source, pull) and pull.head_sha not in settled and await self._inspect(poll, pull):
+                settled.add(pull.head_sha)
+
+    async def _inspect(self, poll: Poll, pull: PullRequest) -> bool:
+        """Return whether nothing more is expected of this head."""
+        source, forge, db, item = poll.source, poll.forge, self.todos.db, state.item_of(poll.source, pull.ref)
+        origin = await _origin(IssueStore(db, source.name), source, poll.repository, item)
+        checked = await reading.as_ours(forge, Record(source=source, origin=origin), pull)
+        if not decide.failures(checked):
+            states = {each.state for each in checked.forge.checks.results}
+            return bool(states) and states <= {CheckState.PASSED, CheckState.NEUTRAL}
+        key = PullKey(poll.repository, pull.number)
+        await IssueStore(db, source.name).track(origin)
+        before = await state.load(db, source, origin, View())
+        decision = rules.repair(before, pull.head_sha, await IssueStore(db, source.name).seen(key))
+        if not isinstance(decision, FollowUp | Stop):
+            return not isinstance(decision, Wait)
+        text = await reading.describe_defects(forge, checked) if isinstance(decision, FollowUp) else ""
+        await self.todos.add_queues([source.queue])
+
+        async def act(tx: TodoTransaction) -> None:
+            store = IssueStore(tx, source.name)
+            await store.lock(origin.subject)
+            if (
+                rules.repair(await state.load(tx, source, origin, View()), pull.head_sha, await store.seen(key))
+                != decision
+            ):
+                return
+            if isinstance(decision, Stop):
+                await store.see(key, [rules.STOPPED])
+                await self.replies.say(tx, origin, STOPPED)
+                return
+            await store.see(key, [rules.REPAIRED + pull.head_sha])
+            facts = {"repository": origin.repository, "number": item, "text": text, "ref": pull.head_sha}
+            title = f"Fix the failed checks of {origin.thread}"
+            new = NewTodo(queue=source.queue, kind=REPAIR, title=title, payload=facts, subject=origin.subject)
+            await self.todos.create_in(tx, [Draft(todo=new, created_by=f"source:{source.name}", source=source.name)])
+
+        await self.todos.transaction(act)
+        return False
+
+
+async def _origin(store: IssueStore, source: Source, repository: str, item: str) -> Origin:
+    """A known subject keeps its spelling of the repository."""
+    known = [subject for _, subject, _ in await store.subjects_of(repository, [item]) if "@" not in subject]
+    subject = known[0] if known else fit_key(f"{source.provider}:{repository}{item}")
+    return Origin(source=source.name, subject=subject, repository=repository, item=item)
+
+
+async def _track(tx: TodoTransaction, source: Source, repository: str, item: str, *, since: int) -> Origin:
+    store = IssueStore(tx, source.name)
+    origin = await _origin(store, source, repository, item)
+    await store.track(origin, since=since)
+    return origin

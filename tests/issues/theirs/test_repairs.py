@@ -1,0 +1,56 @@
+"""`repair_authors`, and pull requests that merge by themselves."""
+
+from issues.feedback.followed import Followed, on, sqlite
+from issues.publishing.project import settle
+from postroom.issues.ledger.service import Board
+from postroom.issues.publishing.effects import DAEMON
+
+pytestmark = sqlite
+RENOVATE = {"by": "stranger", "repair_authors": ["stranger"], "push_to_pull_requests": False}
+
+
+async def test_a_listed_authors_pull_request_is_repaired_only_once_it_is_red(theirs, hosted):
+    await theirs.begin(**RENOVATE)
+    other = hosted.commit("other", {"other": ""})
+    hosted.open_pull("other")
+    hosted.set_status(other, "failed")
+    hosted.set_status(theirs.first, "pending")
+    assert await theirs.rest() == []
+    hosted.set_status(theirs.first, "failed", description="No such import")
+    [todo] = await theirs.rest()
+    assert (todo.kind, "No such import" in theirs.tasks()[0], len(theirs.commits())) == ("repair", True, 2)
+
+
+@on("github")
+async def test_repairs_that_stay_red_end(theirs, hosted):
+    await theirs.begin(**RENOVATE)
+    for _ in range(5):
+        hosted.set_status(theirs.head(), "failed")
+        todos = await theirs.rest()
+    assert (len(todos), len(theirs.commits())) == (3, 4)
+    assert sum("stopped after 3" in each for each in theirs.comments()) == 1
+
+
+async def test_a_push_that_would_be_merged_unread_is_held(theirs, hosted):
+    await theirs.begin(**RENOVATE)
+    hosted.set_status(theirs.first, "pending")
+    hosted.set_auto_merge(theirs.ref)
+    hosted.set_status(theirs.first, "failed")
+    await theirs.rest(failures=1)
+    assert (theirs.head(), (await theirs.listed()).is_held) == (theirs.first, True)
+    assert ("auto-merge is on" in theirs.status(), "auto-merge is on" in theirs.comments()[-1]) == (True, True)
+    hosted.set_auto_merge(theirs.ref, False)
+    await theirs.retry_dead()
+    assert len(theirs.commits()) == 2
+
+
+@on("github")
+async def test_so_is_one_to_our_own_pull_request_until_a_person_releases_it(post, hosted):
+    ours = await Followed(post, hosted).open(poll=True)
+    hosted.set_auto_merge(ours.ref)
+    hosted.set_status(head := ours.head(), "failed")
+    await ours.state.polling.poll_now("forge")
+    [note] = await settle(post)
+    assert (ours.head(), "auto-merge is on" in note) == (head, True)
+    await Board(ours.state.todos).release(DAEMON, ours.subject)
+    assert (await settle(post), ours.head() != head) == ([], True)

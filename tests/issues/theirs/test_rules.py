@@ -1,0 +1,90 @@
+"""The rules about a person's pull request, as tables."""
+
+from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
+
+import pytest
+
+from postroom.forges.model import Action, Activity, Issue, PullRequest, Ref, Repository
+from postroom.issues.model import Decline, FollowUp, Record, Remark, Stop, View, Wait, Work
+from postroom.issues.publishing.origin import Origin
+from postroom.issues.theirs import rules
+from postroom.sources.settings import Source
+
+NOW = datetime(2026, 1, 1, tzinfo=UTC)
+
+
+def record(*, source=(), pull=(), issue=(), account="bot", **fields):
+    settings = {"token": "env:TOKEN", "repositories": ["acme/shop"], "poll": True, "publish": True, **dict(source)}
+    pull = {"number": 8, "author": "ann", "open": True, "head": "feature", "head_sha": "a", "fork": False, **dict(pull)}
+    issue = {"ref": Ref(number=8, pull=True), "labels": (), "updated_at": NOW, **dict(issue)}
+    return Record(
+        source=Source(name="forge", provider="github", push_to_pull_requests=True, **settings),
+        origin=Origin(source="forge", subject="github:acme/shop#8", repository="acme/shop", item="#8"),
+        forge=View(issue=Issue.model_construct(**issue), theirs=PullRequest.model_construct(**pull), account=account),
+        **fields,
+    )
+
+
+def work(kind="feedback", *, trusted=True, ref="a"):
+    return Work(todo=SimpleNamespace(kind=kind, trusted=trusted, is_finished=False, payload=f'{{"ref": "{ref}"}}'))
+
+
+CHANGED_FORK = {"pull": {"fork": True}, "issue": {"updated_at": NOW + timedelta(seconds=1)}}
+
+
+@pytest.mark.parametrize(
+    ("text", "actor", "state", "reason"),
+    [
+        ("@bot do it", "ben", {}, ""),
+        ("do it, `@bot`", "ben", {}, "does not mention"),
+        ("@bot do it", "ci[bot]", {}, "bots are heard only"),
+        ("@ann do it", "ben", {"account": "ann"}, "a person's account"),
+        ("@ann do it", "ann", {"account": "ann"}, ""),
+        ("@ann do it", "ben", {"account": "ann", "issue": {"labels": ["postroom"]}}, ""),
+        ("@cy do it", "ben", {"account": "cy", "source": {"token": "gh"}}, "a person's account"),
+        ("@bot do it", "ben", {"pull": {"fork": True}}, ""),
+        ("@bot do it", "ben", CHANGED_FORK, "ask again"),
+        ("@bot do it", "ben", CHANGED_FORK | {"work": [work()]}, ""),
+        ("@bot do it", "ben", CHANGED_FORK | {"work": [work(ref="b"), work(trusted=False)]}, "ask again"),
+    ],
+)
+def test_which_remarks_ask_for_work(text, actor, state, reason):
+    activity = Activity.model_construct(action=Action.COMMENT, actor=actor, at=NOW, text=text)
+    found = rules.unasked(record(**state), Remark(key="1", activity=activity, is_bot=actor.endswith("]")))
+    assert reason in found.reason if reason else found is None
+
+
+@pytest.mark.parametrize(
+    ("state", "kind", "is_protected", "reason"),
+    [
+        ({}, "issue", False, ""),
+        ({}, "catch-up", False, ""),
+        ({}, "review", False, "asked for a push"),
+        ({}, "issue", True, "protected"),
+        ({"pull": {"head": "main"}}, "issue", False, "default"),
+        ({"pull": {"fork": True}}, "issue", False, "in a fork"),
+        ({"source": {"fork": "bot/shop"}}, "issue", False, "its own fork"),
+    ],
+)
+def test_where_postroom_may_push(state, kind, is_protected, reason):
+    repository = Repository.model_construct(default_branch="main")
+    found = rules.refusal(record(**state), work(kind), repository, is_protected=is_protected)
+    assert reason in found if reason else not found
+
+
+@pytest.mark.parametrize(
+    ("state", "handled", "decision"),
+    [
+        ({}, [], FollowUp()),
+        ({}, ["repaired@a"], Decline("")),
+        ({}, ["repaired@b", "repaired@c"], FollowUp()),
+        ({}, ["repaired@b", "repaired@c", "repaired@d"], Stop()),
+        ({}, ["repaired@b", "repaired@c", "repaired@d", "stopped"], Decline("")),
+        ({"is_publishing": True}, [], Wait()),
+        ({"work": [work()]}, [], Wait()),
+        ({"work": [work(trusted=False)]}, [], FollowUp()),
+    ],
+)
+def test_when_a_red_head_is_repaired(state, handled, decision):
+    assert rules.repair(record(**state), "a", handled) == decision

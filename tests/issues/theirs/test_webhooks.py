@@ -1,0 +1,27 @@
+"""A real daemon that learns of a person's pull request only from the webhooks of a real Gitea."""
+
+import pytest
+
+from issues.feedback.test_loop import wait_for
+from issues.publishing.project import configure
+from processes import free_port, serve
+
+
+@pytest.mark.timeout(400)
+def test_a_failed_check_a_mention_and_a_label_each_give_one_push(gitea, tmp_path):
+    def wait_for_pushes(count):
+        wait_for(lambda: sum("Pushed" in each.body for each in gitea.comments(pull)) == count)
+        wait_for(lambda: "pushed to this pull request" in str(gitea.comments(pull)))
+
+    port, settings = free_port(), {"push_to_pull_requests": True, "repair_authors": ["owner"], "poll_interval_s": 3600}
+    configure(tmp_path, gitea, accounts=["bot"], **settings)
+    gitea.add_webhook(f"http://127.0.0.1:{port}/hooks/forge", "secret")
+    with serve(tmp_path, POSTROOM_HOOKS_PORT=str(port)):
+        head, pull = gitea.commit("feature", {"feature": ""}), gitea.open_pull("feature")
+        gitea.set_status(head, "failed")
+        wait_for_pushes(1)
+        gitea.comment(pull, "@bot once more")
+        wait_for_pushes(2)
+        gitea.label(pull)
+        wait_for_pushes(3)
+    assert (len(gitea.read("feature", "cart").split()), len(gitea.pulls())) == (3, 1)
