@@ -49,17 +49,16 @@ def withdrawal(record: Record, work: Work) -> str:
 
 
 def pull_withdrawal(record: Record, work: Work) -> str:
-    """The end of our pull request ends its subject's work, except what was asked for afterwards."""
-    if record.forge.pull_state in (None, "open"):
+    """The end of our pull request ends its subject's work, except what was asked for afterwards or elsewhere."""
+    is_from_elsewhere = not record.origin.item and work.todo.source != record.source.name  # such as a schedule
+    if record.forge.pull_state in (None, "open") or (is_from_elsewhere and work.todo.kind not in FOLLOW_UPS):
         return ""
     if work.requested_at is not None:
         starts_over = _is_after_pull(record, work.requested_at)
     else:
         ended_at = record.pull and record.pull.closed_at
         is_about_pull = work.todo.kind in FOLLOW_UPS and "branch" in work.facts
-        is_own_task = work.todo.source != record.source.name and work.todo.kind not in FOLLOW_UPS  # as a schedule's
-        began_at = (work.todo.claimed_at if work.is_started else record.now) if is_own_task else work.todo.created_at
-        starts_over = bool(ended_at and (began_at or 0) >= ended_at and not is_about_pull)
+        starts_over = bool(ended_at and work.todo.created_at >= ended_at and not is_about_pull)
     return "" if starts_over else _ending(record)
 
 

@@ -13,6 +13,7 @@ from postroom.issues.publishing.effects import DAEMON
 from postroom.queue.schedules.model import Definition
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.settings import load_settings_file
+from processes import until
 
 
 class Desk:
@@ -107,9 +108,19 @@ async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
     assert await fire() == [1]
     (desk.data / "agent").write_text(FIX)
     assert await fire() == [2]
+
+    (desk.data / "agent").write_text(
+        f"touch {desk.data}/begun; until test -e {desk.data}/go; do sleep 0.1; done; {FIX}"
+    )
+    await desk.state.schedules.run_now(admin, "nightly")
+    await until((desk.data / "begun").exists, 60)
     hosted.merge(hosted.pulls()[0].ref)
+    await desk.state.polling.poll_now("forge")
+    (desk.data / "go").touch()
     await desk.look()
-    assert (await fire(), len(hosted.pulls())) == ([3], 2)
+    await desk.post.let_pass(11)  # the merged branch is deleted once its run has ended
+    assert await desk.look() == []
+    assert [len(hosted.read(each.head, "cart").split()) for each in hosted.pulls() if each.state == "open"] == [3]
 
 
 @sqlite
