@@ -20,7 +20,7 @@ POLL_S = 1
 AGENT = """\
 date +%s.%N > {data}/next; mv {data}/next {data}/started
 echo $POSTROOM_RUN >> cart
-{python} -m postroom todo complete $(grep -o 'td_[^ ]*' | head -1) --result '{{"summary": "Some", "remaining": "{left}"}}'
+{python} -m postroom todo complete $(grep -o 'td_[^ ]*' | head -1) --result '{{"remaining": "{left}"}}'
 """
 ABOUT = """\
 On a loopback Gitea that is polled every {poll_s} s, without setup. The clock stops when the agent program has started.

@@ -44,9 +44,22 @@ def write_context(
         parts.append(f"## {which or _TEMPLATE}\n\n{fenced(_cut(text, MAX_LINKED_BODY), 'markdown')}")
     if rest := list(templates)[MAX_TEMPLATES:]:
         parts.append(f"Further templates: {', '.join(rest)}")
-    sections = [*map(Section, _issue(record, thread)), *_conversation(record, work, thread), *map(Section, parts)]
+    sections = [
+        *_first_request(record, work),
+        *map(Section, _issue(record, thread)),
+        *_conversation(record, work, thread),
+        *map(Section, parts),
+    ]
     style = "## The repository's latest commit subjects"
     return sections + [Section(f"{style}\n\n" + fenced("\n".join(subjects)), style)] * bool(subjects)
+
+
+def _first_request(record: Record, work: Work) -> Iterator[Section]:
+    """Without an issue, a new conversation would not know what a follow-up's work is for."""
+    asking = (each for each in reversed(record.work) if each.todo.trusted and each.todo.kind not in FOLLOW_UPS)
+    if not record.origin.item and (first := next(asking, work)).todo.id != work.todo.id:
+        text = write_request(record, first)
+        yield Section(f"## The first request: {first.todo.title}\n\n{text}", f"{first.todo.id} {text}")
 
 
 def _issue(record: Record, thread: Thread) -> Iterator[str]:

@@ -15,7 +15,7 @@ from postroom.runners.permissions import describe_permissions
 
 PROMPT = """\
 Work on one todo from Postroom's queue {todo.queue}. Nobody watches this session.
-When it is done, call Postroom's tool `complete` with id {todo.id} and lease_id {todo.lease_id}, and a short result.
+When it is done, call Postroom's tool `complete` with id {todo.id} and lease_id {todo.lease_id}, and your result.
 If it cannot be done, call `fail` with the same two and the reason.
 If you need a person's decision, call `ask` with the same two and your question, then end your turn.
 Stay on the branch {branch}. Postroom commits what you leave uncommitted.
