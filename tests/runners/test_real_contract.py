@@ -150,8 +150,7 @@ def test_an_image_reaches_the_model(site, tmp_path):
     assert "<image " in shown(site, 0)
 
 
-@pytest.mark.parametrize("program", ACP_SHELL_TOOLS)
-async def test_in_the_sandbox_all_is_granted_the_key_stays_outside_and_the_conversation_is_kept(program, tmp_path):
+def boxed_acp(tmp_path, program):
     site = Boxed(tmp_path, program)
     url = site.model.url
     site.daemon_variables |= {
@@ -164,6 +163,12 @@ async def test_in_the_sandbox_all_is_granted_the_key_stays_outside_and_the_conve
         ".qwen/settings.json",
         {"modelProviders": {"openai": [provider]}, "env": {"PLAN": KEY}, "model": {"name": "stand-in"}},
     )
+    return site
+
+
+@pytest.mark.parametrize("program", ACP_SHELL_TOOLS)
+async def test_in_the_sandbox_all_is_granted_the_key_stays_outside_and_the_conversation_is_kept(program, tmp_path):
+    site = boxed_acp(tmp_path, program)
     steps = [site.shell(f"{NO_KEY} && echo half > cart"), COMPLETE, "First try."]
     play(site, [*steps, site.shell("grep half cart && echo full > cart"), COMPLETE, "Second try."], {})
     async with site.serving(allow_tools=[], check="! grep -Rals 'First tr[y]' ~/ && grep full cart"):

@@ -6,6 +6,7 @@ import pytest
 
 import commands
 from issues.publishing.project import Project, settle
+from issues.talk import Talk
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, Forbidden
 from requirements import require
@@ -126,3 +127,44 @@ async def test_a_take_is_refused_with_its_reason(rig, seat):
     _, run = await rig.finish(run.todo_id, 2)
     rig.runners.log_file(run).unlink()
     await seat.take(run.id, then="on another machine")
+
+
+@on_sqlite
+async def test_a_session_has_the_services_and_the_keyboard_ends_only_its_foreground(rig, seat):
+    require("bwrap")
+    check = {"name": "test", "command": "true", "prepare": "test ! -e cart || ! echo no tables"}
+    check["services"] = [{"command": "$PYTHON -m http.server 4567", "port": 4567}]
+    await configure(rig, f"touch cart; {STARTED} exit 1", sandbox=True, checks=[check])
+    _, run = await rig.finish(await rig.create(max_attempts=1))
+    await seat.take(run.id, then=READY)
+    assert "failed before this turn" in seat.screen
+    await seat.enter("echo $((6 * 7)); sleep 999", then="42")
+    seat.terminal.type("C-c")
+    await seat.sees(READY, more_than=1)
+    await seat.enter("curl -sI 127.0.0.1:4567", then="200 OK")
+    await seat.enter(r"printf '\033[c\033[6n'; exit", then=QUESTION)  # the terminal answers these as if typed
+    await seat.enter("l", then="exit code 0")
+    assert seat.screen.count(QUESTION) == 1
+
+
+@on_sqlite
+async def test_a_comment_waits_for_the_agent_and_the_issue_tells_of_unfinished_work(post, github, seat):
+    talk = Talk(post, github)
+    await talk.begin(talk.gated())
+    async with talk.during_run():
+        await seat.take(name := f"{github.name}{talk.issue}", then="Opening a shell")
+    await seat.enter("echo pears > basket; exit", then=QUESTION)
+    await seat.enter("l", then="exit code 0")
+    assert (await settle(post), github.pulls()) == ([], [])
+    assert ["left it unfinished" in each for each in talk.comments()] == [True]
+    github.comment(talk.issue, "Use cents")
+    await seat.take(name, then="Opening a shell")
+    await talk.poll()
+    await seat.enter("exit", then=QUESTION)
+    await seat.finish("Adds a basket.")
+    assert [todo.kind for todo in await talk.rest()] == ["issue", "feedback"]
+    [pull] = github.pulls()
+    assert (pull.body.startswith("Adds a basket."), "Use cents" in talk.tasks()[-1]) == (True, True)
+    github.close(talk.issue)
+    await seat.take(name, then=f"cannot be taken: {talk.issue} was closed")
+    assert (await talk.rest())[-1].reason == "cancelled"

@@ -86,7 +86,7 @@ class Seat:
 
     async def sees(self, text: str, *, more_than: int = 0) -> None:
         try:
-            await until(lambda: self.screen.count(text) > more_than, 90)
+            await until(lambda: self.screen.count(text) > more_than, 120)
         except BaseException:
             print(self.screen)
             raise

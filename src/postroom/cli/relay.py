@@ -14,6 +14,7 @@ RESET = b"\x18\x1b[?1000;1002;1003;1004;1006;2004;2026;2031l\x1b[<99u\x1b[>4m\x1
 QUIET_S = 0.1
 MAX_DRAIN_S = 1.0
 _CHUNK = 65536
+_OTHER_SCREEN, _OWN_SCREEN = b"\x1b[?1049h", b"\x1b[?1049l"
 
 
 @contextmanager
@@ -37,14 +38,16 @@ def open_pty() -> Iterator[tuple[int, int]]:
 
 def relay(master: int, *, until: int) -> None:
     """Copy both ways until the descriptor `until` is readable; raise EOFError if the terminal has hung up."""
-    modes, typed = termios.tcgetattr(0), b""
+    modes, typed, reset = termios.tcgetattr(0), b"", RESET
     os.set_blocking(master, False)
     tty.setraw(0, termios.TCSANOW)
     try:
         while True:
             readable, writable, _ = select.select([master, until, *[0] * (not typed)], [master] * bool(typed), [])
-            if master in readable:
-                _show(os.read(master, _CHUNK))
+            if master in readable and (shown := os.read(master, _CHUNK)):
+                _show(shown)
+                if _OTHER_SCREEN in shown or _OWN_SCREEN in shown:
+                    reset = RESET if shown.rfind(_OWN_SCREEN) > shown.rfind(_OTHER_SCREEN) else _OWN_SCREEN + RESET
             elif until in readable:
                 break
             if writable:
@@ -52,7 +55,7 @@ def relay(master: int, *, until: int) -> None:
                     typed = typed[os.write(master, typed) :]
             if 0 in readable and not (typed := os.read(0, _CHUNK)):
                 raise EOFError
-        _show(RESET)
+        _show(reset)
         _drain()
     finally:
         with suppress(termios.error):

@@ -26,7 +26,7 @@ class Gemini(AcpProgram):
         subfolder=".gemini",
     )
     key = KEY
-    resume_options = ("--resume", "{}")
+    resume_options = ("--resume", "{}", "--skip-trust")
 
     def _options(self) -> list[str]:
         return ["--acp", "--skip-trust", *(("--include-directories", self.attachments) if self.attachments else ())]
@@ -44,6 +44,9 @@ class Gemini(AcpProgram):
             for empty in files[1:]:
                 empty.unlink()
             files[0].rename(files[0].with_name(f"session-1970-01-01T00-00-{session[:8]}.jsonl"))
+
+    def before_opening(self, session: str) -> None:
+        self.before_resuming(session)
 
     def _find_accounts(self, outside: Outfit) -> Iterator[Account]:
         """The method that the user has chosen wins over any variable."""

@@ -1,4 +1,4 @@
-"""`console.py SESSION COMMAND…`: inside any isolation, make stdin the command's terminal, and become the command.
+"""`console.py SESSION COMMAND…`: inside any isolation, run the command with stdin as its terminal.
 
 What runs around it keeps the supervisor's pipe as its output, and gets no signal from the keyboard.
 """
@@ -11,6 +11,9 @@ import termios
 
 from postroom.runners.programs import program_for
 
+_IGNORED = (signal.SIGPIPE, signal.SIGXFSZ, signal.SIGINT, signal.SIGQUIT, signal.SIGHUP, signal.SIGTTOU)
+"""Python ignores some of these, and so may a daemon that was started in the background."""
+
 
 def main(session: str, *command: str) -> None:
     if not os.isatty(0):
@@ -18,12 +21,21 @@ def main(session: str, *command: str) -> None:
     if session:
         program_for(command[0]).before_opening(session)
     if os.getsid(0) != os.getpid():
-        if os.getpgrp() == os.getpid() and (child := os.fork()):  # the leader of a group cannot begin a session
-            sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
         os.setsid()
     fcntl.ioctl(0, termios.TIOCSCTTY, 0)
-    for number in (signal.SIGPIPE, signal.SIGXFSZ, signal.SIGINT, signal.SIGQUIT, signal.SIGHUP):
-        signal.signal(number, signal.SIG_DFL)  # Python ignores some, and so may a daemon in the background
+    if not (child := os.fork()):
+        _become(command)
+    signal.signal(signal.SIGHUP, lambda *_: os.killpg(child, signal.SIGHUP))
+    while os.WIFSTOPPED(os.waitpid(child, os.WUNTRACED)[1]):  # after Ctrl-Z, no shell is there to type `fg` into
+        os.killpg(child, signal.SIGCONT)
+
+
+def _become(command: tuple[str, ...]) -> None:
+    os.setpgid(0, 0)
+    signal.signal(signal.SIGTTOU, signal.SIG_IGN)
+    os.tcsetpgrp(0, os.getpid())
+    for number in _IGNORED:
+        signal.signal(number, signal.SIG_DFL)
     os.dup2(0, 1)
     os.dup2(0, 2)
     try:
