@@ -11,7 +11,7 @@ from postroom.issues.outlets import Outlets
 from postroom.issues.publishing import merges, wording
 from postroom.issues.publishing.delivery import PostedReply
 from postroom.issues.publishing.effects import COMMENT, PUBLISH, NewComment, Publication, Submission
-from postroom.issues.publishing.origin import Origin, origin_of, parse_origin
+from postroom.issues.publishing.origin import Origin, facts_of, origin_of, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.publishing.replies import Replies, reply_target
 from postroom.issues.publishing.status import is_reported
@@ -71,7 +71,10 @@ class _Effects:
         if kind in ("asked", "dead"):
             target = await reply_target(OwnPulls(tx), origin, todo)
             on_forge = self._is_host(origin) and bool(target.item)
-            failure = wording.failure(todo, responds=outlet.responds and on_forge, on_forge=on_forge)
+            is_on_theirs = target == origin and facts_of(todo).get("ref")  # there, a plain comment starts nothing
+            failure = wording.failure(
+                todo, responds=outlet.responds and on_forge and not is_on_theirs, on_forge=on_forge
+            )
             await self.replies.comment(
                 tx, target, wording.question(todo, on_forge=on_forge) if kind == "asked" else failure
             )

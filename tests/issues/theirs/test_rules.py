@@ -60,6 +60,8 @@ def test_which_remarks_ask_for_work(text, actor, state, reason):
     [
         ({}, "issue", False, ""),
         ({}, "catch-up", False, ""),
+        ({}, "follow-up", False, ""),
+        ({}, "take", False, ""),
         ({}, "review", False, "asked for a push"),
         ({}, "issue", True, "protected"),
         ({"pull": {"head": "main"}}, "issue", False, "default"),

@@ -18,10 +18,11 @@ from postroom.issues.model import (
     Work,
     milliseconds,
 )
+from postroom.runners.model import TAKE
 from postroom.sources.settings import Source, find_mentions
 from postroom.sources.trust import has_name
 
-ASKS_FOR_PUSH = (ISSUE, MENTION, *FOLLOW_UPS)
+ASKS_FOR_PUSH = (ISSUE, MENTION, TAKE, "follow-up", *FOLLOW_UPS)
 """The kinds of todo whose work goes to the branch. A request for a review, for one, gives no right to change it."""
 REPAIRED = "repaired@"
 """Followed by a head that has had its automatic repair."""
