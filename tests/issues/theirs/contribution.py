@@ -14,6 +14,7 @@ class Contribution(Talk):
     def __init__(self, post, hosted):
         self.post, self.hosted, self.state = post, hosted, post.app.state
         self.folder, self.repository, self.branch = post.settings.data / "shop", hosted.name, "feature"
+        self.author = "owner" if hosted.kind == "gitea" else "stranger"  # Gitea lets no reader propose a branch
 
     async def begin(self, script=FIX, *, ref=None, by="owner", **settings):
         """`ref` is a pull request to take instead of a new one."""

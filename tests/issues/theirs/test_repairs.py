@@ -1,29 +1,34 @@
 """`repair_authors`, and pull requests that merge by themselves."""
 
 from issues.feedback.followed import Followed, on, sqlite
-from issues.publishing.project import settle
+from issues.publishing.project import FIX, settle
 from postroom.issues.ledger.service import Board
 from postroom.issues.publishing.effects import DAEMON
+from standins.forges.driver import git
 
 pytestmark = sqlite
-RENOVATE = {"by": "stranger", "repair_authors": ["stranger"], "push_to_pull_requests": False}
+
+
+async def open_update(theirs, script=FIX):
+    await theirs.begin(script, by=theirs.author, repair_authors=[theirs.author], push_to_pull_requests=False)
 
 
 async def test_a_listed_authors_pull_request_is_repaired_only_once_it_is_red(theirs, hosted):
-    await theirs.begin(**RENOVATE)
+    await open_update(theirs, "git switch feature && touch cart && git add cart && git commit -m Mend")
     other = hosted.commit("other", {"other": ""})
-    hosted.open_pull("other")
+    hosted.open_pull("other", by="bot")
     hosted.set_status(other, "failed")
     hosted.set_status(theirs.first, "pending")
     assert await theirs.rest() == []
     hosted.set_status(theirs.first, "failed", description="No such import")
     [todo] = await theirs.rest()
     assert (todo.kind, "No such import" in theirs.tasks()[0], len(theirs.commits())) == ("repair", True, 2)
+    assert not git(theirs.folder, "branch", "--list", "feature")
 
 
 @on("github")
 async def test_repairs_that_stay_red_end(theirs, hosted):
-    await theirs.begin(**RENOVATE)
+    await open_update(theirs)
     for _ in range(5):
         hosted.set_status(theirs.head(), "failed")
         todos = await theirs.rest()
@@ -32,7 +37,7 @@ async def test_repairs_that_stay_red_end(theirs, hosted):
 
 
 async def test_a_push_that_would_be_merged_unread_is_held(theirs, hosted):
-    await theirs.begin(**RENOVATE)
+    await open_update(theirs)
     hosted.set_status(theirs.first, "pending")
     hosted.set_auto_merge(theirs.ref)
     hosted.set_status(theirs.first, "failed")

@@ -48,10 +48,10 @@ async def test_a_mention_gives_one_push_to_that_branch_and_nothing_else_changes(
 
 
 async def test_a_label_asks_to_mend_checks_conflicts_and_reviews(theirs, hosted):
-    await theirs.begin("echo both > feature", by="stranger")
+    await theirs.begin("echo both > feature", by=theirs.author)
     base = hosted.commit("main", {"feature": "ours\n"})
     hosted.set_status(theirs.first, "failed", name="lint")
-    hosted.review(theirs.ref, "Rename it")
+    hosted.review(theirs.ref, "Rename it", verdict="commented")
     hosted.label(theirs.ref, "bug")
     assert await theirs.rest() == []
     async with hosted.connect() as forge:

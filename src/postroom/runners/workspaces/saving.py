@@ -61,6 +61,8 @@ class State:
     """Commits that need no rescue: those that the submodules started with, and those that were squashed."""
     merged: list[str] = field(default_factory=list)
     """The commits that `prepare` was to merge."""
+    counterpart: str = ""
+    """The person's branch that the run continues. Only that person makes a local one of its name."""
     objects: list[str] = field(default_factory=list)
     """Object directories that the submodules borrow from."""
     copied: list[str] = field(default_factory=list)
@@ -350,6 +352,7 @@ class Saver:
             (ref, commit)
             for ref, commit in refs.below("refs/heads/").items()
             if ref.split("/")[2] not in reserved and ref not in state.refs and commit not in old
+            if ref != f"refs/heads/{state.counterpart}"
         ]
         for ref, commit in sorted(made)[:MAX_BRANCHES]:
             name = ref.removeprefix("refs/heads/")

@@ -204,7 +204,9 @@ class Workspace:
         if lines:
             conflict = self._merge(lines, warnings)
             start = clone.files.refs().head
-        state = State(base=base, start=start, tip=start, refs=refs, merged=list(lines.values()))
+        state = State(
+            base=base, start=start, tip=start, refs=refs, merged=list(lines.values()), counterpart=self._counterpart
+        )
         self._furnish(state, leftover, copy=copy, warnings=warnings)
         state.write(self._state_file)
         notice = "" if is_merged else " ".join(dict.fromkeys(notices))
