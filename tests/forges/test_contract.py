@@ -323,6 +323,7 @@ async def test_open_pull_requests_protection_and_auto_merge(hosted, forge):
         seen.append(await forge.merges_by_itself(pull.number))
     assert seen == [False, True, False]
     hosted.protect("renovate/*")
-    assert [await forge.is_protected(each) for each in (pull.head, "main", "gone")] == [True, False, False]
+    hosted.commit("other", {"other": ""})
+    assert [await forge.is_protected(each) for each in (pull.head, "other", "gone")] == [True, False, False]
     hosted.close(pull.ref)
     assert await forge.open_pulls() == []

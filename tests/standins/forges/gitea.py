@@ -289,7 +289,10 @@ class GiteaRepository(Hosted):
         self.api("POST", "branch_protections", rule_name=branch, enable_push=False)
 
     def set_auto_merge(self, ref, is_on=True):
-        if is_on:
+        if is_on:  # Gitea waits only for the checks that the base requires
+            self.api(
+                "POST", "branch_protections", rule_name="main", enable_status_check=True, status_check_contexts=["ci"]
+            )
             self.api("POST", f"pulls/{ref.number}/merge", retry_on=(405,), Do="squash", merge_when_checks_succeed=True)
         else:
             self.api("DELETE", f"pulls/{ref.number}/merge")
