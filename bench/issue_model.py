@@ -8,8 +8,10 @@ from contextlib import ExitStack
 
 import psycopg
 
-from issues.model.checks import describe, judge
+from issues.model import checks, ways
+from issues.model.checks import describe
 from issues.model.launcher import launching
+from issues.model.people import People
 from issues.model.trial import play
 from postgres import serve_postgres
 from requirements import require
@@ -25,6 +27,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--count", type=int, default=20, help="the number of seeds")
     parser.add_argument("--forge", choices=[*STAND_INS, "gitea"], help="default: GitHub for even seeds, else GitLab")
+    parser.add_argument("--ways", action="store_true", help="tasks, schedules, parts and people's pull requests")
     parser.add_argument("--postgresql", action="store_true", help="use PostgreSQL instead of SQLite")
     parser.add_argument("--release", metavar="REVISION", help="test this git revision instead of the working tree")
     parser.add_argument("--verbose", action="store_true", help="print the history of passing seeds too")
@@ -48,14 +51,15 @@ def main() -> None:
             database = create_database(postgres, f"seed_{seed}") if postgres else None
             with ExitStack() as stack:
                 server = gitea or stack.enter_context(STAND_INS[forge].serve())
-                outcome = play(seed, hosted=server.create_repository(), launcher=launcher, database=database)
-            verdict = judge(outcome)
+                hosted, people = server.create_repository(), ways.Requesters if options.ways else People
+                outcome = play(seed, hosted=hosted, launcher=launcher, database=database, people=people)
+            verdict = (ways if options.ways else checks).judge(outcome)
             totals += verdict.totals
             daemons_s += outcome.cpu_s
             kinds = sorted({kind for kind, _ in verdict.faults})
             for kind in kinds:
                 failures[kind].append(seed)
-            exits = [name for name in verdict.totals if name.startswith("problem exits")]
+            exits = [name for name in verdict.totals if name.startswith("problem exits") and verdict.totals[name]]
             print(f"seed {seed} on {forge}:", "; ".join(["FAILED" if kinds else "ok", *kinds, *exits]), flush=True)
             if kinds or options.verbose:
                 print(describe(outcome, verdict), end="\n\n", flush=True)

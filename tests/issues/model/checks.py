@@ -19,6 +19,14 @@ class Verdict:
 
 
 def judge(outcome):
+    verdict = count(outcome)
+    for opening in [] if outcome.error else outcome.history.find("open"):
+        verdict.faults += _Issue(outcome, opening, verdict.totals).faults()
+    return verdict
+
+
+def count(outcome):
+    """Return the totals, and the faults of the daemon as a whole."""
     verdict, history = Verdict(), outcome.history
     verdict.totals.update(f"act: {each.kind}" for each in history.entries if each.by in ("owner", "stranger"))
     verdict.totals.update(
@@ -36,9 +44,6 @@ def judge(outcome):
         verdict.faults.append(("traceback", "see the daemon's log"))
     if outcome.error:
         verdict.faults.append(("no rest", outcome.error))
-        return verdict
-    for opening in history.find("open"):
-        verdict.faults += _Issue(outcome, opening, verdict.totals).faults()
     return verdict
 
 
@@ -79,7 +84,7 @@ class _Issue:
                 yield f"{noun} {fault[0]}", f"entry {each.number} ({each}) {fault[1]}".strip()
         yield from self._check_pulls()
         yield from self._check_tasks()
-        yield from self._check_rewrites()
+        yield from find_restored(self.history, self.issue)
 
     def _find(self, *kinds, **fields):
         return self.history.find(*kinds, issue=self.issue, **fields)
@@ -190,13 +195,13 @@ class _Issue:
                 if not (is_reporters and any(each.may_follow(text) for each in labels)):
                     yield "untrusted text", f"entry {run.number} has {text.token} of entry {text.number}"
 
-    # What a person removed stays removed.
 
-    def _check_rewrites(self):
-        for rewrite in self._find("rewrite"):
-            pushes = [each for each in self._find("push", by="bot") if each.number > rewrite.number]
-            if push := next((each for each in pushes if each.lines & rewrite.lines), None):
-                restored = push.lines & rewrite.lines
-                first = next(each for each in self._find("push", by="bot") if each.lines & restored)
-                kind = "removal undone" + " after an unacknowledged push" * (first.note == UNACKNOWLEDGED)
-                yield kind, f"entry {push.number} restores {brief(restored)}, removed in entry {rewrite.number}"
+def find_restored(history, issue):
+    """What a person removed stays removed."""
+    pushes = history.find("push", by="bot", issue=issue)
+    for rewrite in history.find("rewrite", issue=issue):
+        if push := next((each for each in pushes if each.number > rewrite.number and each.lines & rewrite.lines), None):
+            restored = push.lines & rewrite.lines
+            first = next(each for each in [*pushes, push] if each.lines & restored)
+            kind = "removal undone" + " after an unacknowledged push" * (first.note == UNACKNOWLEDGED)
+            yield kind, f"entry {push.number} restores {brief(restored)}, removed in entry {rewrite.number}"

@@ -1,6 +1,7 @@
 """The daemon under test: its settings, its kills and restarts, and what it has stored."""
 
 import sqlite3
+import sys
 import threading
 import time
 from contextlib import suppress
@@ -23,6 +24,12 @@ while read -r line <&3; do issue=$line; done
 for log in $(grep -ls '^<<<<<<<' log-*); do kept=$(grep -v '^[<=>]' "$log"); echo "$kept" > "$log"; done
 echo "$issue $POSTROOM_RUN" >> "log-$issue"
 echo "$issue $POSTROOM_RUN" > "$POSTROOM_RUN"
+if grep -q inparts "$1/task-$POSTROOM_RUN" && ! git branch --show-current | grep -q part-3; then
+  id=$(grep -o 'td_[^ ]*' "$1/task-$POSTROOM_RUN" | head -1)
+  until "$3" -m postroom todo complete "$id" --result '{"summary": "Some.", "remaining": "More"}'; do
+    test $? = 3 || break; sleep 0.2
+  done
+fi
 echo Done.
 """
 """Saves its task, and waits for the proxy to name its issue. Its work is a new file and a line in a shared one.
@@ -63,10 +70,12 @@ class Daemon:
         source |= {"repositories": [hosted.name], "poll": True, "poll_interval_s": 86_400, "accounts": ["bot"]}
         source |= {"require_label": True, "replies": True, "publish": True, "todos_per_issue": 100}
         runner = {"name": "fixer", "queues": ["inbox"], "repository": f"{self.data}/shop", "base": "origin/main"}
-        runner |= {"program": "bash", "arguments": ["-c", AGENT, "agent", str(self.data), url.rpartition(":")[2]]}
+        arguments = ["-c", AGENT, "agent", str(self.data), url.rpartition(":")[2], sys.executable]
+        runner |= {"program": "bash", "arguments": arguments}
         runner |= {"runs_an_hour": 10_000, "at_once": 2}
         if self.launcher.has_dispositions:
             source |= NEWER_FOR_SOURCE | {"poll_interval_s": 86_400}
+            runner |= {"publish_to": "forge"} if not self.launcher.is_release else {}
             runner |= {"evidence": True, "check": "true", "author": "bot <bot@example.test>"}
             signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
             for name, value in signing.items():
@@ -108,11 +117,11 @@ class Daemon:
     def log(self):
         return (self.data / "daemon.log").read_text()
 
-    def call(self, method, path):
+    def call(self, method, path, body=None):
         """Return the response, or None while the daemon is down."""
         with suppress(httpx2.TransportError, OSError):
             headers = {"authorization": f"Bearer {(self.data / ADMIN_TOKEN).read_text()}"}
-            return self._http.request(method, path, headers=headers)
+            return self._http.request(method, path, headers=headers, json=body)
         return None
 
     def sql(self, statement):

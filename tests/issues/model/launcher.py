@@ -35,8 +35,8 @@ CONSTANTS = {
 
 
 class Launcher:
-    def __init__(self, process):
-        self._process = process
+    def __init__(self, process, *, is_release):
+        self._process, self.is_release = process, is_release
         self.has_dispositions = json.loads(process.stdout.readline())
 
     def start(self, *, data, database, clock):
@@ -57,7 +57,7 @@ def launching(release=None):
         variables = os.environ | {"PYTHONPATH": f"{folder}/src:{ROOT}/tests", "GIT_CONFIG_GLOBAL": os.devnull}
         command, pipe = [sys.executable, "-P", "-m", __name__], subprocess.PIPE
         with subprocess.Popen(command, env=variables, stdin=pipe, stdout=pipe, text=True) as process:
-            yield Launcher(process)
+            yield Launcher(process, is_release=bool(release))
 
 
 def _replace(path, value):

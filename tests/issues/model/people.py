@@ -5,6 +5,7 @@ from functools import partial
 
 from issues.model.history import ISSUE_CLOSED, LABEL_OFF
 from postroom.forges.git import environment
+from postroom.forges.model import Ref
 from standins.forges.driver import git
 from standins.forges.simulated import SimulatedRepository
 
@@ -14,8 +15,8 @@ MAX_ISSUES = 2
 class People:
     """Used under the proxy's lock, so the history has the forge's order."""
 
-    def __init__(self, hosted, history, folder):
-        self.hosted, self.history = hosted, history
+    def __init__(self, hosted, history, daemon):
+        self.hosted, self.history, self._daemon, folder = hosted, history, daemon, daemon.data / "people"
         self.is_simulated = isinstance(hosted, SimulatedRepository)
         self.branches = {}
         """Postroom's branch for each issue, while it exists."""
@@ -30,6 +31,14 @@ class People:
         [act] = random.choices(acts, weights)
         self._began = self.history.clock.seconds()
         return act()
+
+    def issue_of(self, subject):
+        issues = [each.issue for each in self.history.find("open")]
+        marks = "#!" if self.hosted.kind == "gitlab" else "##"
+        [issue] = [
+            each for each in issues if isinstance(each, Ref) and subject.endswith(f"{marks[each.pull]}{each.number}")
+        ]
+        return issue
 
     def see_push(self, branch, *, note):
         self._fetch(branch)
@@ -131,15 +140,18 @@ class People:
             return self._record("find a conflict in", "owner", issue=issue, pull=pull)
         self.hosted.merge(pull)
         entry = self._record("merge", "owner", issue=issue, pull=pull)
-        if not self.history.holds(ISSUE_CLOSED, issue=issue):
+        if self._closes(issue, pull) and not self.history.holds(ISSUE_CLOSED, issue=issue):
             self._record("close", "owner", issue=issue, note="by the merge")
         return entry
+
+    def _closes(self, issue, pull):
+        return True
 
     def _push(self, issue):
         self._check_out(issue)
         self._commit(issue)
         self._send(issue)
-        return self._record("push", "owner", issue=issue)
+        return self._record("push", "owner", issue=issue, lines=self._lines("HEAD"))
 
     def _rewrite(self, issue, how):
         """Drop the last commit, or replace its changes. A branch's only commit is always amended."""

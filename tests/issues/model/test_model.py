@@ -2,6 +2,7 @@
 
 import pytest
 
+from issues.model import ways
 from issues.model.checks import describe, judge
 from issues.model.launcher import launching
 from issues.model.trial import play
@@ -23,3 +24,11 @@ def test_no_request_is_lost(seed, hosted, database_url, launcher):
     outcome = play(seed, hosted=hosted, launcher=launcher, database=database_url)
     verdict = judge(outcome)
     assert not verdict.faults, describe(outcome, verdict)
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(("seed", "hosted"), [(2, "github"), (5, "gitlab")], indirect=["hosted"])
+def test_no_change_is_lost_on_the_other_ways_in(seed, hosted, launcher):
+    outcome = play(seed, hosted=hosted, launcher=launcher, people=ways.Requesters)
+    verdict = ways.judge(outcome)
+    assert (verdict.faults, verdict.totals["finished changes"] > 0) == ([], True), describe(outcome, verdict)

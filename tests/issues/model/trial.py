@@ -38,18 +38,19 @@ class Outcome:
     requests: list[dict] | None
     """None for a release that stores no dispositions."""
     todos: list[dict]
+    finished_runs: set[str]
     problems: list[dict]
     log: str
     cpu_s: float
 
 
-def play(seed, *, hosted, launcher, database=None):
+def play(seed, *, hosted, launcher, database=None, people=People):
     """Run a seed in a new repository. Threads and processes race, so a repetition can take another course."""
     with ExitStack() as stack:
         data = Path(stack.enter_context(temporary_folder(ignore_cleanup_errors=True)))
         clock = Clock(data / "clock", is_real=not isinstance(hosted, SimulatedRepository))
         daemon = Daemon(launcher, data=data, database=database, clock=clock)
-        trial = _Trial(write_script(seed), hosted, daemon, _connect(hosted, clock, stack))
+        trial = _Trial(write_script(seed), hosted, daemon, _connect(hosted, clock, stack), people)
         daemon.configure(hosted, stack.enter_context(serve(trial.answer)))
         stack.enter_context(closing(daemon))
         try:
@@ -65,6 +66,7 @@ def play(seed, *, hosted, launcher, database=None):
             error=error,
             requests=daemon.rows("requests", columns) if launcher.has_dispositions else None,
             todos=daemon.rows("todos", "id queue kind subject state reason blocked trusted note"),
+            finished_runs={each["id"] for each in daemon.rows("runs", "id", "outcome = 'done'")},
             problems=status.json()["problems"] if status else [],
             log=daemon.log(),
             cpu_s=daemon.cpu_s,
@@ -89,10 +91,10 @@ def _connect(hosted, clock, stack):
 
 
 class _Trial:
-    def __init__(self, script, hosted, daemon, forward):
+    def __init__(self, script, hosted, daemon, forward, people):
         self.script, self.daemon, self.clock, self._forward = script, daemon, daemon.clock, forward
         self.history = History(self.clock)
-        self.people = People(hosted, self.history, daemon.data / "people")
+        self.people = people(hosted, self.history, daemon)
         self._lock = threading.Lock()
         """Requests and acts take turns."""
         self._wants_poll = threading.Event()
@@ -163,10 +165,10 @@ class _Trial:
     def _start_run(self, request):
         run = request.path.rpartition("/")[2]
         [(subject, todo)] = self.daemon.sql(f"select subject, todo_id from runs where id = '{run}'")
-        [issue] = [each.issue for each in self.history.find("open") if subject.endswith(str(each.issue))]
+        issue = self.people.issue_of(subject)
         tokens = frozenset(TOKEN.findall((self.daemon.data / f"task-{run}").read_text()))
         note = f"{run[-8:]} for {todo[-8:]} reads {brief(tokens)}"
-        self.history.add("run", "agent", issue=issue, lines=tokens, note=note)
+        self.history.add("run", "agent", issue=issue, token=run, lines=tokens, note=note)
         return Reply(200, f"{issue.number}\n".encode())
 
     def _perform(self, step, when, *, in_request=False):
