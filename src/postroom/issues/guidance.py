@@ -8,7 +8,7 @@ _QUESTION = "- A question, or a proposal that needs agreement first: call `ask`.
 _TITLE = "that names the change, in the style of the repository's commits, and a `commit_message` if that needs a body"
 _RULES = (
     'If a reviewer states a standing rule, such as one that begins with "from now on", also add it to the '
-    "repository's AGENTS.md or CLAUDE.md. Postroom keeps no memory of it."
+    "repository's AGENTS.md or CLAUDE.md, whichever it has. Postroom keeps no memory of it."
 )
 
 

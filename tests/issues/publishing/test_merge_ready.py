@@ -47,7 +47,7 @@ async def test_the_agent_words_it_and_people_keep_their_edits(project, hosted):
     script = "touch a; git add a; git commit -qm wip; touch b"
     await project.work(script + complete(title="fix: count", summary="Why.", commit_message="fix: count\n\nBody"))
     [pull] = hosted.pulls()
-    assert (pull.title, pull.head, pull.body.startswith("Why.\n\nCloses #1")) == (
+    assert (pull.title, pull.head, pull.body.startswith("Why.\n\n<!-- postroom wrote")) == (
         "fix: count",
         "postroom/1-fix-cart",
         True,

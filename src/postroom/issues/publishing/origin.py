@@ -36,7 +36,9 @@ class Origin(Record):
 
     @property
     def name(self) -> str:
-        """What people call it, as in `acme/shop#7`."""
+        """What people call it, as in `acme/shop#7`. A task has its todo's short id."""
+        if self.subject.startswith("todo:td_") and len(self.subject) > len("todo:td_123456"):
+            return f"td_{self.subject[-6:]}"
         return self.subject.partition(":")[2] if self.item else self.subject
 
     @property
