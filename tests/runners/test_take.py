@@ -157,9 +157,10 @@ async def test_a_comment_waits_for_the_agent_and_the_issue_tells_of_unfinished_w
     await seat.enter("l", then="exit code 0")
     assert (await settle(post), github.pulls()) == ([], [])
     assert ["left it unfinished" in each for each in talk.comments()] == [True]
-    github.comment(talk.issue, "Use cents")
     await seat.take(name, then="Opening a shell")
+    github.comment(talk.issue, "Use cents")
     await talk.poll()
+    assert [each.is_pending for each in await talk.requests() if each.kind == "comment"] == [True]
     await seat.enter("exit", then=QUESTION)
     await seat.finish("Adds a basket.")
     assert [todo.kind for todo in await talk.rest()] == ["issue", "feedback"]

@@ -56,12 +56,13 @@ class TodoChanges:
         return await self._report(changed, is_transition=bool(was_blocked))
 
     async def take_over(self, id: str, *, owner: str, claim_key: str, lease_s: int, note: str) -> bool:
-        """Claim a trusted todo that is not done. Its present owner is released with the note, and learns so later."""
+        """Claim a trusted todo that is not done. The note releases its present owner, and answers an open question."""
         store = TodoStore(self.tx)
         held = [todo.lease_id for todo in await store.load([id]) if todo.state == "claimed" and todo.lease_id]
         await self._report(
             await store.release([Outcome(id=id, lease_id=each, outcome="released", note=note) for each in held])
         )
+        await self.tx.run("blocking.answer", id=id, name=owner, answer=note)
         await self.tx.run("blocking.join_follow_ups", ids=[id])
         lease = {"owner": owner, "claim_key": claim_key, "lease_s": lease_s, "lease_id": new_id("ls")}
         return await self._report(await self.tx.run("todos.take_over", id=id, **lease))
