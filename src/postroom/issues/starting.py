@@ -89,6 +89,23 @@ class Starter:
         view = await state.with_checks(view, forge, source) if todo.kind == REPAIR else view
         record = await state.load(db, source, origin, view)
         work = replace(record.work_of(todo), todo=todo)  # with its questions
+        poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
+        if veto := await self._find_veto(runner, poll, record, work):
+            return veto
+        record = await theirs.begin(db, forge, record, work)
+        thread = await read_thread(poll, record, work)
+        decision = await self._prepare(runner, forge, record, work, thread)
+        if is_for_agent:
+            await self._include(poll, record, thread, todo)
+        decision = await theirs.adapt(await _with_target(decision, runner, record), runner, forge, record, work)
+        base = decision.target_name or await asyncio.to_thread(
+            checkout.name_base, runner.base, repository.default_branch
+        )
+        return replace(decision, guidance=guidance.for_subject(record, work, base=base))
+
+    async def _find_veto(self, runner: Runner, poll: Poll, record: Record, work: Work) -> StartDecision | None:
+        forge, todo, origin, db = poll.forge, work.todo, record.origin, self.todos.db
+        is_for_agent = todo.claim_key != TAKE
         if reason := decide.withdrawal(record, work) or decide.outdated(record, work) * is_for_agent:
             return StartDecision(veto=reason)
         if is_for_agent and (
@@ -100,35 +117,29 @@ class Starter:
             say = self.conversation.replies.say
             await self.todos.transaction(lambda tx: say(tx, origin, f"Postroom has not started, because {reason}."))
             return StartDecision(veto=reason)
-        record = await theirs.begin(db, forge, record, work)
-        poll = Poll(source=source, repository=origin.repository, forge=forge, activities=[])
         if isinstance(news := await reread(poll, record, work) if is_for_agent else None, Decline):
             return StartDecision(veto=news.reason)
         if news:  # the next claim has the new payload
             await self.todos.transaction(lambda tx: TodoChanges(self.todos, tx).rewrite(todo, to_json(news).decode()))
             return StartDecision(veto="its request was edited, and is read again", retry_in_s=0)
-        thread = await read_thread(poll, record, work)
+        return None
+
+    async def _prepare(self, runner: Runner, forge: Forge, record: Record, work: Work, thread: Thread) -> StartDecision:
+        source, view, checkout = record.source, record.forge, Checkout(runner.repository)
         opens_pull = source.publish and view.pull_state != "open" and not record.pushes_to
         templates = await asyncio.to_thread(checkout.pull_request_templates, runner.base) if opens_pull else {}
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
-        decision = StartDecision(
+        return StartDecision(
             merge=await asyncio.to_thread(_base_to_merge, runner, record, work),
             task=task.write_request(record, work),
             context=task.write_context(record, work, thread, templates=templates, subjects=subjects),
             images=await _read_images(forge, record, thread),
-            may_decline=todo.kind == FEEDBACK,
-            published=await state.published_commits(db, source.name, origin.subject),
+            may_decline=work.todo.kind == FEEDBACK,
+            published=await state.published_commits(self.todos.db, source.name, record.origin.subject),
             is_merged=view.pull_state == "merged",
             publishes=source.publish,
             branch=await self.admission.admit(forge, record, work),
         )
-        if is_for_agent:
-            await self._include(poll, record, thread, todo)
-        decision = await theirs.adapt(await _with_target(decision, runner, record), runner, forge, record, work)
-        base = decision.target_name or await asyncio.to_thread(
-            checkout.name_base, runner.base, repository.default_branch
-        )
-        return replace(decision, guidance=guidance.for_subject(record, work, base=base))
 
     async def _await_push(self, origin: Origin) -> None:
         """A publication rewrites the local branch, so a run that starts meanwhile would have to save to another."""

@@ -1,0 +1,153 @@
+"""Open our pull request for a pushed branch, and keep its description and evidence true."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import PurePath
+from typing import NamedTuple
+
+from postroom.forges.accounts import has_bot_name
+from postroom.forges.errors import Denied, Missing, Rejected
+from postroom.forges.markup import inert, inert_line, with_marker
+from postroom.forges.model import PullRequest
+from postroom.issues.follow_ups import pull_news
+from postroom.issues.model import Record
+from postroom.issues.publishing import description, evidence, screenshots, wording
+from postroom.issues.publishing.effects import NewComment, Publication
+from postroom.issues.publishing.model import OwnPull
+from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.publishing.work import DoneWork, default_title
+from postroom.issues.store import IssueStore
+from postroom.queue.notifications.service import Notifications
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.runners.checkout import Pushed, remote_branch
+from postroom.runners.evidence.model import PAGES
+from postroom.runners.model import Run
+from postroom.runners.service import Runners
+from postroom.sources.connections import Connections
+from postroom.sources.trust import has_name
+
+
+class Update(NamedTuple):
+    publication: Publication | None
+    """None if the branch is as it was."""
+    notices: tuple[NewComment, ...]
+
+
+class Proposer:
+    def __init__(
+        self, *, outbox: Outbox, runners: Runners, connections: Connections, notifications: Notifications | None
+    ) -> None:
+        self._notifications = notifications
+        self._todos = outbox.todos
+        self._daemon = outbox.daemon
+        self._runners = runners
+        self._connections = connections
+
+    async def open(self, work: DoneWork, record: Record, pushed: Pushed) -> Publication:
+        runs, title = work.all_runs, wording.written(work.todo, "title")
+        title = _title(work, title or default_title(work, record))
+        words = wording.written(work.todo, "description") or wording.summary_of(work.todo) or work.run.summary
+        block = evidence.block(runs, commit=pushed.commit, base=pushed.base, notes=pushed.notes)
+        pull = await work.forge.create_pull_request(
+            head=remote_branch(work.run),
+            base=pushed.base,
+            title=title,
+            body=with_marker(f"{description.write(words, title=title, ending=work.ending)}\n\n{block}", work.marker),
+            draft=work.fails_check,
+        )
+        return await self.announce(work, pull, pushed.head)
+
+    async def announce(self, work: DoneWork, pull: PullRequest, head: str) -> Publication:
+        await self._record(work, pull, head)
+        if _has_pages([work.run]):
+            await screenshots.show(work.forge, pull.number, work.run, self._runners.find_screenshot)
+        requests = await IssueStore(self._todos.db, work.origin.source).requests(work.origin.subject)
+        await self._ask(work, pull, [each.actor for each in requests if each.kind == "label" and each.todo_id][-1:])
+        return Publication(outcome="opened", url=pull.url, fails_check=work.fails_check)
+
+    async def update(self, work: DoneWork, record: Record, pull: PullRequest, pushed: Pushed) -> Update:
+        pull, notices = await self._revise(work, record, pull)
+        await self._record(work, pull, pushed.head)
+        return Update(await self._report(work, record, pull, pushed), tuple(notices))
+
+    async def _revise(self, work: DoneWork, record: Record, pull: PullRequest) -> tuple[PullRequest, list[NewComment]]:
+        """Bring the description up to date. A title alone is that of the commit."""
+        words = wording.written(work.todo, "description")
+        has_new_ending = bool(record.pull and record.pull.remaining != work.ending.remaining)
+        if not (words or has_new_ending):
+            return pull, []
+        present = await work.forge.pull_request(pull.number)
+        title = _title(work, wording.written(work.todo, "title")) if words else ""
+        new = description.revise(present, words=words, title=title, ending=work.ending, has_new_ending=has_new_ending)
+        if (new.title, new.body) != (present.title, present.body):
+            await work.forge.describe_pull_request(
+                pull.number, new.body, title=new.title * (new.title != present.title)
+            )
+        notice = NewComment(origin=work.origin.at_pull(pull.number), message=wording.unrevised(new.unused))
+        return pull.model_copy(update={"title": new.title}), [notice] * bool(new.unused)
+
+    async def _report(self, work: DoneWork, record: Record, pull: PullRequest, pushed: Pushed) -> Publication | None:
+        is_unchanged = pushed.head == pull.head_sha and not any(run.changed for run in work.runs)
+        if is_unchanged and not _has_pages([work.run]):  # a reviewer may have asked just for screenshots
+            return None
+        runs = work.all_runs
+        body = (await work.forge.pull_request(pull.number)).body  # as late as possible, since people edit it too
+        new = evidence.replace(body, evidence.block(runs, commit=pushed.commit, base=pull.base, notes=pushed.notes))
+        if new is None:
+            message = wording.report("Pushed an update.", todo=work.todo, runs=runs, commit=pushed.commit)
+        else:
+            message = wording.update(work.todo, work.run, commit=pushed.commit)
+            await work.forge.describe_pull_request(pull.number, new)
+            if _has_pages(runs):
+                await screenshots.show(work.forge, pull.number, work.run, self._runners.find_screenshot)
+        if is_unchanged:
+            return None
+        reviews = [each for each in record.requests.values() if (each.kind, each.todo_id) == ("review", work.todo.id)]
+        await self._ask(work, pull, [each.actor for each in reviews])
+        comment = NewComment(origin=work.origin.at_pull(pull.number), message=message)
+        return Publication(outcome="updated", url=pull.url, comment=comment, fails_check=work.fails_check)
+
+    async def _ask(self, work: DoneWork, pull: PullRequest, accounts: Sequence[str]) -> None:
+        """Ask people for their review. A forge refuses that for the author, and for outsiders."""
+        source = self._connections.source(work.origin.source)
+        for each in dict.fromkeys(filter(None, accounts)) if pull.open else ():
+            if not (has_name([pull.author, *source.bots], each) or has_bot_name(each) or source.issues.is_agent(each)):
+                with suppress(Rejected, Denied, Missing):
+                    await work.forge.request_review(pull.number, each)
+
+    async def _record(self, work: DoneWork, pull: PullRequest, head: str) -> None:
+        own = OwnPull(
+            source=work.origin.source,
+            repository=work.origin.repository,
+            number=pull.number,
+            subject=work.origin.subject,
+            todo_id=work.todo.id,
+            queue=work.todo.queue,
+            title=pull.title,
+            url=pull.url,
+            branch=pull.head,
+            base=pull.base,
+            head=head,
+            daemon=self._daemon,
+            folder=work.run.repository or "",
+            remaining=work.ending.remaining,
+            program=PurePath(work.run.program or "").name,
+        )
+
+        async def record(tx: TodoTransaction) -> None:
+            if self._notifications and not await OwnPulls(tx).by_number(own.source, own.repository, own.number):
+                await self._notifications.add(tx, [pull_news(own, f"Pull request for {work.origin.name}")])
+            await OwnPulls(tx).record(own)
+            await IssueStore(tx, own.source).see(own, [head])
+
+        await self._todos.transaction(record)
+
+
+def _has_pages(runs: Sequence[Run]) -> bool:
+    return any(each.kind in PAGES for run in runs for each in run.evidence)
+
+
+def _title(work: DoneWork, text: str) -> str:
+    """A tracker's key in the title would have its integration end the request at the first merge."""
+    return inert_line(inert(text) if work.ending.remaining else text)

@@ -1,0 +1,114 @@
+"""Push the commits of a done todo, or hold them until a person has looked."""
+
+import asyncio
+import shlex
+
+from postroom.forges.markup import code_span
+from postroom.forges.model import PullRequest
+from postroom.issues import routing, state
+from postroom.issues.ledger.model import AUTO_MERGE, CONFIDENTIAL, SECRET
+from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import CATCH_UP, Record
+from postroom.issues.publishing import wording
+from postroom.issues.publishing.effects import DAEMON, Publication
+from postroom.issues.publishing.origin import facts_of
+from postroom.issues.publishing.work import DoneWork, default_title
+from postroom.issues.store import IssueStore
+from postroom.queue.outbox.model import PermanentFailure
+from postroom.queue.outbox.service import Outbox
+from postroom.queue.todos.requests import NewTodo
+from postroom.runners.checkout import Checkout, Leaked, Pushed
+from postroom.runners.service import Runners
+from postroom.sources.connections import Connections
+
+MAX_LEAKS = 5
+MERGES_UNREAD = "auto-merge is on, and would merge the push unread. Turn it off first"
+
+
+class Pusher:
+    def __init__(self, *, outbox: Outbox, runners: Runners, connections: Connections) -> None:
+        self._todos = outbox.todos
+        self._runners = runners
+        self._connections = connections
+
+    async def push(self, work: DoneWork, record: Record, pull: PullRequest | None) -> Pushed:
+        checkout, issue, origin = Checkout(work.run.repository or ""), record.forge.issue, work.origin
+        target = await work.forge.push_target(work.repository)
+        if pull and pull.head_repository != target.id:
+            raise PermanentFailure(
+                f"the branch of {pull.url} is not in {target.name}. Set `fork` as it was before, and retry."
+            )
+        if pull:
+            bases = [pull.base]
+        else:
+            bases = await asyncio.to_thread(checkout.bases, work.run, work.repository.default_branch)
+            if theirs := record.forge.theirs:  # propose the change to that pull request's branch
+                bases.insert(0, theirs.base if theirs.fork else theirs.head)
+        entry, hold = await Ledger(self._todos.db).get(origin.subject), SECRET + work.todo.id
+        released = entry.released.split() if entry else []
+        if entry and entry.hold:
+            await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
+        if issue and issue.confidential and not pull and CONFIDENTIAL not in released:
+            raise await self._hold(work, CONFIDENTIAL, "the issue is confidential, and a merge request is not")
+        if CONFIDENTIAL not in released and (work.todo.source != origin.source or not origin.item):
+            lineage = await routing.read_lineage(self._todos.db, work.todo)
+            if reason := await routing.find_secrecy(self._connections, lineage, origin, target):
+                raise await self._hold(work, CONFIDENTIAL, reason)
+        title = wording.written(work.todo, "title") or ("" if pull else default_title(work, record))
+        message = wording.written(work.todo, "commit_message") or " ".join(title.split())
+        unread = AUTO_MERGE + work.todo.id
+        try:
+            pushed = await asyncio.to_thread(
+                checkout.push,
+                work.run,
+                work.forge,
+                target.clone_url,
+                base_url=work.repository.clone_url,
+                bases=bases,
+                issue="" if work.ending.remaining else origin.item,
+                is_update=bool(pull),
+                published=await state.published_commits(self._todos.db, origin.source, origin.subject),
+                manner=await self._runners.manner_of(work.runs, message=message, searches=hold not in released),
+                counterpart=record.pushes_to,
+                may_send=not pull or unread in released or not await work.forge.merges_by_itself(pull.number),
+            )
+        except Leaked as leak:
+            rest = f" and {len(leak.found) - MAX_LEAKS} more" if leak.found[MAX_LEAKS:] else ""
+            found = ", ".join(code_span(each.replace("`", "")) for each in leak.found[:MAX_LEAKS])
+            raise await self._hold(work, hold, f"the search for secrets found {found}{rest}") from None
+        if pushed.state == "withheld":
+            raise await self._hold(work, unread, MERGES_UNREAD)
+        return pushed
+
+    async def note(self, work: DoneWork, pushed: Pushed) -> None:
+        """Store which commit the push has made of the run's provisional ones."""
+        await IssueStore(self._todos.db, work.origin.source).add_push(work.origin.subject, pushed.commit)
+        await self._runners.replace_commit(work.run, pushed.commit)
+
+    async def _hold(self, work: DoneWork, key: str, reason: str) -> PermanentFailure:
+        await Ledger(self._todos.db).hold(work.origin.subject, key, reason)
+        command = shlex.join(["postroom", "issues", "release", work.origin.name])
+        return PermanentFailure(f"it is held, since {reason}. To publish it as it is: {command}")
+
+    async def catch_up(self, work: DoneWork, pushed: Pushed, *, branch: str, is_update: bool) -> Publication:
+        """Have a new run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
+        todo = work.todo
+        if todo.kind == CATCH_UP and facts_of(todo).get("ref", pushed.head) == pushed.head:
+            raise PermanentFailure(
+                f"{branch} has commits on the forge that the run lacks. Check that `git fetch` works in "
+                f'{work.run.repository}, then run: postroom todo follow-up {todo.id} "Merge the new commits"'
+            )
+        text = "Commits were pushed to this branch during your last run. Check that they and your work fit together."
+        about = {"ref": pushed.head, **({"branch": branch} if is_update else {})}
+        new = NewTodo(
+            id=f"{work.effect_id}-{CATCH_UP}",
+            queue=todo.queue,
+            kind=CATCH_UP,
+            title="Merge the commits pushed during the last run",
+            payload={"repository": work.origin.repository, "text": text, "follow_up_of": todo.id, **about},
+            priority=todo.priority,
+            assignee=todo.assignee,
+            subject=work.origin.subject,
+        )
+        await self._todos.create(DAEMON, [new], source=todo.source)
+        return Publication(outcome="diverged", reason=f"{new.id} merges the new commits of {branch}")

@@ -1,0 +1,50 @@
+"""A done todo, with all that its publication needs."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from postroom.forges.forge import Forge
+from postroom.forges.model import Repository
+from postroom.issues.model import PART, Record
+from postroom.issues.publishing.description import Ending
+from postroom.issues.publishing.effects import PULL_MARKER
+from postroom.issues.publishing.origin import Origin
+from postroom.queue.todos.model import Todo
+from postroom.runners.model import Run
+
+
+@dataclass(frozen=True, kw_only=True)
+class DoneWork:
+    effect_id: str
+    origin: Origin
+    todo: Todo
+    runs: Sequence[Run]
+    """The todo's runs, newest first."""
+    forge: Forge
+    repository: Repository
+    all_runs: Sequence[Run]
+    """Also the runs of other todos for the same pull request."""
+    ending: Ending
+
+    @property
+    def run(self) -> Run:
+        return self.runs[0]
+
+    @property
+    def fails_check(self) -> bool:
+        """Such work is done only if the base fails too."""
+        return self.run.fails_check
+
+    @property
+    def marker(self) -> str:
+        return PULL_MARKER + self.effect_id
+
+
+def default_title(work: DoneWork, record: Record) -> str:
+    return (record.forge.issue and work.todo.kind != PART and _approved_title(record)) or work.todo.title
+
+
+def _approved_title(record: Record) -> str:
+    """Return the issue's title as a trusted todo has it. An untrusted author may have edited the current one."""
+    titles = (each.facts.get("title") for each in record.work if each.todo.trusted)
+    return str(next(filter(None, titles), record.pull.title if record.pull else ""))
