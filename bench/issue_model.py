@@ -27,7 +27,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--count", type=int, default=20, help="the number of seeds")
     parser.add_argument("--forge", choices=[*STAND_INS, "gitea"], help="default: GitHub for even seeds, else GitLab")
-    parser.add_argument("--ways", action="store_true", help="tasks, schedules, parts and people's pull requests")
+    parser.add_argument("--ways", action="store_true", help="tasks, schedules, Slack, parts and people's pull requests")
     parser.add_argument("--postgresql", action="store_true", help="use PostgreSQL instead of SQLite")
     parser.add_argument("--release", metavar="REVISION", help="test this git revision instead of the working tree")
     parser.add_argument("--verbose", action="store_true", help="print the history of passing seeds too")

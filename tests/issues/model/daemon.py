@@ -1,5 +1,7 @@
 """The daemon under test: its settings, its kills and restarts, and what it has stored."""
 
+import hmac
+import json
 import sqlite3
 import sys
 import threading
@@ -80,7 +82,10 @@ class Daemon:
             signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
             for name, value in signing.items():
                 git(self.data / "shop", "config", name, value)
-        (self.data / "postroom.toml").write_text(tomlkit.dumps({"source": [source], "runner": [runner]}))
+        chat = {"name": "chat", "provider": "slack", "secrets": ["secret"], "rule": [{"name": "everything"}]}
+        chat |= {"publish": True, "disclose": True, "trusted_authors": ["U1"], "todos_per_issue": 100}
+        sources = [source] if self.launcher.is_release else [source, chat]
+        (self.data / "postroom.toml").write_text(tomlkit.dumps({"source": sources, "runner": [runner]}))
 
     def start(self):
         """Start or restart. A killed daemon's leases are ended, as time would end them."""
@@ -123,6 +128,16 @@ class Daemon:
             headers = {"authorization": f"Bearer {(self.data / ADMIN_TOKEN).read_text()}"}
             return self._http.request(method, path, headers=headers, json=body)
         return None
+
+    def send_from_slack(self, event):
+        """Return whether the signed webhook was accepted."""
+        now, body = str(int(time.time())), json.dumps({"type": "event_callback", **event}).encode()
+        digest = hmac.new(b"secret", f"v0:{now}:".encode() + body, "sha256").hexdigest()
+        headers = {"content-type": "application/json", "x-slack-request-timestamp": now}
+        with suppress(httpx2.TransportError, OSError):
+            headers["x-slack-signature"] = f"v0={digest}"
+            return self._http.post("http://localhost/hooks/chat", content=body, headers=headers).raise_for_status()
+        return False
 
     def sql(self, statement):
         with self._querying:

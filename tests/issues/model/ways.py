@@ -1,4 +1,4 @@
-"""The other ways in: tasks, a schedule, work in parts, and a person's pull request."""
+"""The other ways in: tasks, a schedule, a Slack thread, work in parts, and a person's pull request."""
 
 from functools import partial
 from typing import NamedTuple
@@ -37,10 +37,13 @@ class Requesters(People):
             for weight, act in ((1, self._open_in_parts), (1, self._open_pull), (1.5, self._open_task)):
                 yield weight * (1 if opened else 10), act
             yield 1 if opened else 7, self._open_schedule
+            yield 1 if opened else 7, self._open_thread
         for each in opened:
             issue, pulls = each.issue, self.history.open_pulls(each.issue)
             if each.note == "schedule":
                 yield 4, partial(self._fire, issue)
+            elif each.note == "thread":
+                yield 3, partial(self._write_in_thread, "comment", issue)
             elif each.note == "parts" and not self.history.holds(LABEL_OFF, issue=issue):
                 yield 0.3, partial(self._change, "unlabel", issue=issue)
             for pull in pulls:
@@ -77,6 +80,16 @@ class Requesters(People):
     def _fire(self, task):
         if (answer := self._daemon.call("POST", f"schedules/{task}/run-now")) and answer.is_success:
             self._record("fire", "owner", issue=task)
+
+    def _open_thread(self):
+        self._write_in_thread("open", Task(900 + len(self.history.entries)), note="thread")
+
+    def _write_in_thread(self, kind, task, **fields):
+        token, number = next(self._tokens), len(self.history.entries)
+        place = {"type": "app_mention", "channel": "C1", "thread_ts": f"{task.number}.1", "ts": f"{1000 + number}.1"}
+        event = {"event_id": token, "event": {**place, "user": "U1", "text": f"{task} {token}"}}
+        if self._daemon.send_from_slack(event):
+            self._record(kind, "owner", issue=task, token=token, **fields)
 
     def _open_pull(self):
         branch = f"theirs-{len(self.history.entries)}"
