@@ -19,7 +19,9 @@ async def test_the_work_of_a_job_from_release_0_2_is_saved_and_continued(rig):
     job |= {"worktree": str(worktree), "branch": branch, "runner": {"repository": str(rig.shop), "base": "HEAD"}}
     (rig.folder / "runs").mkdir()
     (rig.folder / "runs/run_0.json").write_text(json.dumps(job))
-    row = dict.fromkeys(("subject", "program", "protocol", "repository", "workspace", "base", "check_command"))
+    row = dict.fromkeys(
+        ("subject", "program", "protocol", "repository", "workspace", "base", "check_command", "taken_by")
+    )
     row |= {"id": "run_0", "runner": "anna", "agent": "anna", "todo_id": id, "lease_id": todo["lease_id"]}
     await rig.runners.db.run("runners.start", **row)
     assert (await rig.finish(id))[1].branch == branch

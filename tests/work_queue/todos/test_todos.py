@@ -149,7 +149,9 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
     for title in "ab":
         await anna.create("builds", title)
     todo, database = await claim(anna, lease_s=30), post.app.state.database
-    unset = dict.fromkeys(("subject", "program", "protocol", "repository", "workspace", "base", "check_command"))
+    unset = dict.fromkeys(
+        ("subject", "program", "protocol", "repository", "workspace", "base", "check_command", "taken_by")
+    )
     await database.run(
         "runners.start", id="r", runner="r", agent="anna", todo_id=todo["id"], lease_id=todo["lease_id"], **unset
     )
