@@ -151,6 +151,8 @@ class View:
     """False for what one event says. It may be late, so only its own changes count, and it names no `account`."""
     theirs: PullRequest | None = None
     """The pull request that `issue` is the conversation of, if it is one."""
+    is_about_our_pull: bool = False
+    """That pull request is Postroom's own after all, and so belongs to another subject."""
 
     @property
     def pull_state(self) -> PullState | None:

@@ -12,7 +12,6 @@ from postroom.core.problem import Problem
 from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
-from postroom.forges.markup import marker_of
 from postroom.forges.model import Issue
 from postroom.issues import decide, state
 from postroom.issues.admission import Admission
@@ -22,7 +21,7 @@ from postroom.issues.look import Looks
 from postroom.issues.model import milliseconds
 from postroom.issues.observer import observe
 from postroom.issues.outlets import Outlets
-from postroom.issues.publishing.effects import PULL_MARKER, describe
+from postroom.issues.publishing.effects import describe
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
@@ -177,12 +176,9 @@ class Issues:
         await _wake_issues(store, poll, {issue: None for item, issue in issues.items() if item not in settled})
 
     async def _is_ours(self, poll: Poll, pull: Issue) -> bool:
-        """A pull request that we are just opening is not stored yet, but its marker names the effect."""
         if own := await self._pulls.by_number(poll.source.name, poll.repository, pull.ref.number):
             return own.state != "merged"
-        marker = marker_of(pull.body) or ""
-        is_opening = marker.startswith(PULL_MARKER) and pull.author == await poll.forge.account()
-        return is_opening and bool(await self._db.run("issues.is_effect", id=marker.removeprefix(PULL_MARKER)))
+        return await state.is_our_pull(self._db, poll.forge, poll.source.name, poll.repository, pull)
 
     async def _find_pull(self, source: Source, facts: Facts) -> OwnPull | None:
         name, repository = source.name, facts.repository

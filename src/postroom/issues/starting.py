@@ -104,7 +104,7 @@ class Starter:
         return replace(decision, guidance=guidance.for_subject(record, work, base=base))
 
     async def _find_veto(self, runner: Runner, poll: Poll, record: Record, work: Work) -> StartDecision | None:
-        forge, todo, origin, db = poll.forge, work.todo, record.origin, self.todos.db
+        forge, todo, origin = poll.forge, work.todo, record.origin
         is_for_agent = todo.claim_key != TAKE
         if reason := decide.withdrawal(record, work) or decide.outdated(record, work) * is_for_agent:
             return StartDecision(veto=reason)
@@ -113,7 +113,7 @@ class Starter:
             or await self.admission.find_rival(forge, record, todo)
         ):
             return StartDecision(veto=f"it waits for {reason}", retry_in_s=RETRY_WAITING_S)
-        if reason := await theirs.find_obstacle(db, runner, record):
+        if reason := theirs.find_obstacle(runner, record):
             say = self.conversation.replies.say
             await self.todos.transaction(lambda tx: say(tx, origin, f"Postroom has not started, because {reason}."))
             return StartDecision(veto=reason)

@@ -10,9 +10,11 @@ from postroom.core.db import Database, Transaction
 from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import Missing, Moved
 from postroom.forges.forge import Forge
-from postroom.forges.model import Action, Activity, CheckState, PullRequest, Quoted, Ref
+from postroom.forges.markup import marker_of
+from postroom.forges.model import Action, Activity, CheckState, Issue, PullRequest, Quoted, Ref
 from postroom.issues import decide
 from postroom.issues.model import Checks, Record, Remark, View, milliseconds
+from postroom.issues.publishing.effects import PULL_MARKER
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.origin import Origin
 from postroom.issues.publishing.pulls import OwnPulls
@@ -46,8 +48,18 @@ async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks:
         except (Missing, Moved):
             await forge.require_visible()
         else:
-            view = replace(view, issue=issue, history=history, theirs=theirs)
+            is_ours = bool(theirs) and await is_our_pull(db, forge, origin.source, origin.repository, issue)
+            view = replace(view, issue=issue, history=history, theirs=theirs, is_about_our_pull=is_ours)
     return view
+
+
+async def is_our_pull(db: Database, forge: Forge, source: str, repository: str, pull: Issue) -> bool:
+    """A pull request that we are just opening is not stored yet, but its marker names the effect."""
+    if await OwnPulls(db).by_number(source, repository, pull.ref.number):
+        return True
+    marker = marker_of(pull.body) or ""
+    is_opening = marker.startswith(PULL_MARKER) and pull.author == await forge.account()
+    return is_opening and bool(await db.run("issues.is_effect", id=marker.removeprefix(PULL_MARKER)))
 
 
 async def read_pull(host: CodeHost, own: OwnPull) -> PullRequest | None:
@@ -128,8 +140,10 @@ def remarks_in(history: Sequence[Activity]) -> list[Activity]:
 async def open_remarks(db: Database | Transaction, record: Record) -> list[Activity]:
     """Return the remarks that have no disposition or have not reached an agent, oldest first.
 
-    An issue that has never had work has no conversation.
+    An issue that has never had work has no conversation. That of our own pull request belongs to its subject alone.
     """
+    if record.theirs and record.forge.is_about_our_pull:
+        return []
     has_work = record.work or record.pull or record.theirs or any(each.todo_id for each in record.requests.values())
     comments = [each for each in remarks_in(record.forge.history) if each.action == Action.COMMENT or record.theirs]
     since = record.since if record.theirs else decide.conversation_start(record)

@@ -10,6 +10,7 @@ from issues.feedback.followed import on, sqlite
 from issues.publishing.project import FIX, configure, settle
 from issues.publishing.test_threads import Linear, Slack
 from postroom.issues.publishing.effects import DAEMON
+from postroom.issues.publishing.proposing import Proposer
 from postroom.queue.schedules.model import Definition
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.settings import load_settings_file
@@ -22,10 +23,10 @@ class Desk:
     def __init__(self, post, hosted):
         self.post, self.hosted, self.state, self.data = post, hosted, post.app.state, post.settings.data
 
-    async def configure(self, chat=None, **runner):
+    async def configure(self, chat=None, source=(), **runner):
         polling = {"repositories": [self.hosted.name], "poll": True, "poll_interval_s": 3600, "respond_to": "comments"}
         runner = {"publish_to": "forge", "base": "origin/main"} | runner
-        configure(self.data, self.hosted, runner=runner, branch="postroom/{number}-{topic}", **polling)
+        configure(self.data, self.hosted, runner=runner, branch="postroom/{number}-{topic}", **polling, **dict(source))
         settings = tomlkit.parse(self.post.settings.config.read_text())
         settings["source"].extend([chat] if chat else [])
         self.post.settings.config.write_text(tomlkit.dumps(settings))
@@ -179,3 +180,20 @@ def test_publish_to_must_name_a_forge(tmp_path):
     (file := tmp_path / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner], "source": [source]}))
     with pytest.raises(ValueError, match="publish_to of the runner a must name"):
         load_settings_file(file)
+
+
+@sqlite
+@on("github")
+async def test_a_mention_on_our_pull_request_counts_although_a_poll_sees_it_first(desk, hosted, monkeypatch):
+    async def overtaken(self, *arguments):
+        monkeypatch.undo()
+        hosted.comment(hosted.pulls()[0].ref, "@bot round it")
+        await desk.state.polling.poll_now("forge")
+        await self._record(*arguments)
+
+    await desk.configure(source={"push_to_pull_requests": True})
+    monkeypatch.setattr(Proposer, "_record", overtaken)
+    await desk.add()
+    assert await desk.look() + await desk.look() == []
+    [pull] = hosted.pulls()
+    assert len(hosted.read(pull.head, "cart").split()) == 2

@@ -10,7 +10,6 @@ from postroom.issues import decide, fetching
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import ISSUE, Record, Work
 from postroom.issues.publishing.model import REPAIR
-from postroom.issues.publishing.pulls import OwnPulls
 from postroom.issues.theirs import reading, rules
 from postroom.runners.model import StartDecision
 
@@ -20,12 +19,11 @@ MEND = (
 )
 
 
-async def find_obstacle(db: Database, runner: Runner, record: Record) -> str:
+def find_obstacle(runner: Runner, record: Record) -> str:
     """Return why this runner must not work on the pull request, for the person who has asked."""
-    pull, origin = record.theirs, record.origin
-    if not pull:
+    if not (pull := record.theirs):
         return ""
-    if await OwnPulls(db).by_number(origin.source, origin.repository, pull.number):
+    if record.forge.is_about_our_pull:
         return "this pull request is its own, and gets its repairs without a label"
     if pull.fork and not (runner.sandbox or runner.wrapper):
         return "code from a fork runs only in a sandbox, and the runner has neither `sandbox` nor a `wrapper`"
