@@ -101,3 +101,17 @@ async def test_a_follow_up_revises_what_no_person_has_edited(talk, hosted):
     assert (pull.title, pull.body.startswith("Mine. Rounds down.")) == ("Truncate", True)
     assert f"Closes {talk.issue}" in pull.body
     assert "> Truncates." in talk.comments(talk.ref)[-1]
+
+
+@sqlite
+@on("github")
+async def test_what_a_follow_up_has_said_outlasts_a_push_during_its_run(talk, hosted):
+    await talk.opened()
+    talk.script(talk.gated(finish(talk, summary="Left tax out", remaining="Tax")))
+    hosted.comment(talk.ref, "Do tax later")
+    async with talk.during_run():
+        hosted.commit(talk.branch, {"more": ""})
+        talk.script("true")
+    assert (await talk.rest())[-1].kind == "catch-up"
+    assert "> Left tax out" in talk.payloads()[-1]["text"]
+    assert f"Part of {talk.issue}. Left for after its merge:\n\n> Tax" in newest(hosted).body

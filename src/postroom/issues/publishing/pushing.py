@@ -1,6 +1,7 @@
 """Push the commits of a done todo, or hold them until a person has looked."""
 
 import asyncio
+import hashlib
 import shlex
 
 from postroom.forges.markup import code_span
@@ -18,11 +19,20 @@ from postroom.queue.outbox.model import PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.requests import NewTodo
 from postroom.runners.checkout import Checkout, Leaked, Pushed
+from postroom.runners.markdown import quoted
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
 
 MAX_LEAKS = 5
 MERGES_UNREAD = "auto-merge is on, and would merge the push unread. Turn it off first"
+CATCH_UP_TASK = """\
+Your last work is not pushed yet, since somebody has changed the branch meanwhile, to {head}. Postroom has combined \
+the two in your workspace, and says below if that has left a conflict. Check that they fit together.
+
+Your work is pushed then, also if you change nothing more. Nobody has seen your last result, so call `complete` with \
+all of it again: what you did and why, and the `title` and any `description` that you gave. It was:
+
+{result}"""
 
 
 class Pusher:
@@ -98,13 +108,13 @@ class Pusher:
                 f"{branch} has commits on the forge that the run lacks. Check that `git fetch` works in "
                 f'{work.run.repository}, then run: postroom todo follow-up {todo.id} "Merge the new commits"'
             )
-        text = "Commits were pushed to this branch during your last run. Check that they and your work fit together."
+        text = CATCH_UP_TASK.format(head=pushed.head, result=quoted(wording.clip(wording.summary_of(todo))))
         about = {"ref": pushed.head, **({"branch": branch} if is_update else {})}
         new = NewTodo(
-            id=f"{work.effect_id}-{CATCH_UP}",
+            id=f"{work.effect_id}-{hashlib.sha256(work.effect_id.encode()).hexdigest()[:6]}",  # short ids show its end
             queue=todo.queue,
             kind=CATCH_UP,
-            title="Merge the commits pushed during the last run",
+            title="Check the commits pushed during the last run",
             payload={"repository": work.origin.repository, "text": text, "follow_up_of": todo.id, **about},
             priority=todo.priority,
             assignee=todo.assignee,
