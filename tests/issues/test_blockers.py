@@ -21,6 +21,7 @@ async def test_a_blocked_issue_starts_at_the_poll_after_its_last_blocker_is_gone
     hosted.unblock(talk.issue, second)
     await talk.rest()
     assert (len(hosted.pulls()), len(talk.tasks()), "waits" in talk.status()) == (1, 1, False)
+    assert ["blocked" in each.read_text() for each in talk.data.glob("prompt-*")] == [False]
 
 
 @on("gitea")

@@ -17,7 +17,7 @@ from postroom.runners import sandbox
 from postroom.runners.environment import Secrets, find_unset
 from postroom.runners.gaps import Gap, find_gaps
 from postroom.runners.job import MIN_FREE_BYTES
-from postroom.runners.lineup import find_account, name_of, tried_commands, variants
+from postroom.runners.lineup import agents_of, find_account, name_of, tried_commands, variants
 from postroom.runners.model import Pause
 from postroom.runners.programs import Account
 from postroom.runners.sandbox import bubblewrap
@@ -82,8 +82,7 @@ class Member:
 
     @property
     def agents(self) -> list[str]:
-        name = self.settings.name
-        return [name, *(f"{name}-{number}" for number in range(2, self.settings.at_once + 1))]
+        return agents_of(self.settings)
 
     @property
     def serves(self) -> set[str]:

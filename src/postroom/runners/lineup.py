@@ -75,6 +75,10 @@ def tried_commands(runner: Runner) -> Commands:
     return Commands(runner.setup, "\n".join([runner.check, *checks]))
 
 
+def agents_of(runner: Runner) -> list[str]:
+    return [runner.name, *(f"{runner.name}-{number}" for number in range(2, runner.at_once + 1))]
+
+
 def name_of(program: str | None) -> str:
     return PurePath(program or "").name
 

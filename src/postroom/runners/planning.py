@@ -4,16 +4,17 @@ import hashlib
 import re
 from collections.abc import Collection, Sequence
 from contextlib import suppress
-from dataclasses import fields
+from dataclasses import fields, replace
 from pathlib import Path
 
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
+from postroom.core.settings import Runner
 from postroom.queue.todos.model import Todo
 from postroom.runners.evidence.model import PAGES
 from postroom.runners.fleet import Choice
 from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Take, Task
-from postroom.runners.lineup import config_of
+from postroom.runners.lineup import agents_of, config_of
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.programs import Usage
 from postroom.runners.prompt import list_sections, summarize, write_prompt
@@ -75,6 +76,18 @@ def build_job(
             own_holder=choice.own_holder,
         ),
     )
+
+
+def without_postponements(todo: Todo, runner: Runner, runs: Sequence[Run]) -> Todo:
+    """A runner releases a todo that has to wait. At its start, the reasons for that are no longer true."""
+    attempts = [
+        each
+        for each in todo.attempts
+        if each.outcome != "released"
+        or each.owner not in agents_of(runner)
+        or any(each.claimed_at <= run.started_at <= each.ended_at for run in runs)
+    ]
+    return replace(todo, attempts=tuple(attempts))
 
 
 def _choose_workspace(data: Path, name: Path, earlier: Sequence[Run]) -> Path:

@@ -25,7 +25,7 @@ from postroom.runners.fleet import Choice, Fleet, Member
 from postroom.runners.job import Environment, Job, RunFiles, Take
 from postroom.runners.lineup import variants
 from postroom.runners.model import Pause, Run, StartDecision
-from postroom.runners.planning import build_job
+from postroom.runners.planning import build_job, without_postponements
 from postroom.runners.prompt import save_images
 from postroom.runners.store import RunStore
 
@@ -182,7 +182,7 @@ class Scheduler:
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
         job = build_job(
-            todo=todo,
+            todo=without_postponements(todo, runner, earlier),
             choice=choice,
             agent=agent.name,
             data=self.data,
