@@ -3,12 +3,14 @@
 from postroom.issues.model import FEEDBACK, Record, Work
 from postroom.issues.publishing.model import REPAIR
 
-_NEWS = "New comments reach you as messages from postroom, and are part of the task."
+_NEWS = "New comments reach you by themselves, as messages from postroom, and are part of the task."
 _QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You go on once it is answered."
-_TITLE = "that names the change, in the style of the repository's commits, and a `commit_message` if that needs a body"
+_TITLE = (
+    "that names the change, in the style of the repository's commits, and the whole `commit_message` if it needs a body"
+)
 _RULES = (
     'If a reviewer states a standing rule, such as one that begins with "from now on", also add it to the '
-    "repository's AGENTS.md or CLAUDE.md, whichever it has. Postroom keeps no memory of it."
+    "repository's CLAUDE.md if that is all it has, or else to AGENTS.md. Postroom keeps no memory of it."
 )
 
 
@@ -40,12 +42,13 @@ def _for_new_pull(record: Record, base: str) -> list[str]:
         f"Postroom pushes your work, and opens a pull request into {base} of {record.origin.repository}. "
         "The ways to end:",
         "- A change: call `complete`. The result is the description of the pull request: write it in Markdown for a "
-        "reviewer, and say what you changed and why. Fill in the repository's template, if it has one. Also give a "
-        f"`title` {_TITLE}. They cover all the work on the branch, also that of earlier turns and runs. Postroom "
-        "itself links the request, reports the checks, and names you as the author.",
+        "reviewer, and say what you changed and why. Fill in the repository's template, if the task shows one. "
+        f"Also give a `title` {_TITLE}. They cover all the unmerged work on the branch, also that of earlier "
+        "turns and runs. Postroom itself links the request, reports the checks, and names the agent: add none of that.",
         "- One part, if several pull requests are asked for, or the whole is too large for one review: finish a part "
         "that can be merged alone, and also give `complete` what is left, as `remaining`. After the merge you go on "
-        "with that, from the new base. Create no todos for it. The last part has no `remaining`.",
+        "with that, from the new base. Create no todos for it. Only the last part, "
+        "which has no `remaining`, ends the request.",
         "- An answer, if the task needs no change: change no file, and call `complete` with the answer as the "
         f"result. It {place}.",
         _QUESTION,

@@ -50,7 +50,7 @@ def write_context(
         *_conversation(record, work, thread),
         *map(Section, parts),
     ]
-    style = "## The repository's latest commit subjects"
+    style = "## Examples of the repository's commit subjects"
     return sections + [Section(f"{style}\n\n" + fenced("\n".join(subjects)), style)] * bool(subjects)
 
 
@@ -107,9 +107,9 @@ def _point_to(record: Record, work: Work, entry: Entry) -> str:
     if not (request and request.todo_id == todo.id):
         return ""
     if any(each.answer == entry.activity.text.strip() for each in todo.questions):
-        return "This is the answer below."
+        return "[Its text is the answer below.]"
     is_above = todo.kind == FEEDBACK and wording.body(entry.activity) in prose(work.facts, "text")
-    return "This is the request at the top." * is_above
+    return "[Its text is the request at the top.]" * is_above
 
 
 def _heading(record: Record, entry: Entry) -> str:

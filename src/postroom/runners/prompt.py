@@ -27,7 +27,7 @@ Stay on the branch {branch}. Postroom commits what you leave uncommitted.
 {task}
 {earlier}
 """
-_ONLY_NEWS = "This has only what is new. What you were told earlier in this conversation still holds."
+_ONLY_NEWS = "The task below has only what is new. What you were told earlier in this conversation still holds."
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
 MAX_PREDECESSORS = 20
@@ -45,7 +45,8 @@ def list_sections(todo: Todo, start: StartDecision, *, images: Path) -> tuple[li
         for each in todo.questions
         if each.answer
     }
-    earlier = [*(Section(text, f"{at} {text}") for text, at in notes.items()), Section(_describe_predecessors(todo))]
+    earlier = [Section("## Earlier attempts and answers")] * bool(notes)
+    earlier += [*(Section(text, f"{at} {text}") for text, at in notes.items()), Section(_describe_predecessors(todo))]
     return task, earlier
 
 

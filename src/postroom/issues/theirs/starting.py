@@ -14,8 +14,8 @@ from postroom.issues.theirs import reading, rules
 from postroom.runners.model import StartDecision
 
 MEND = (
-    "Get this pull request ready for its merge: mend failed checks and conflicts, and address the reviews below that "
-    "are still open. Change nothing else. If nothing is left to do, say so."
+    "Get this pull request ready for its merge. Below are its failed checks, conflicts and reviews, if it has any: "
+    "mend those, and address the reviews that are still open. Change nothing else. If nothing is left to do, say so."
 )
 
 

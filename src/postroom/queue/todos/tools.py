@@ -77,10 +77,10 @@ async def complete(
     id: Id,
     lease_id: LeaseId,
     result: Any = None,
-    title: Annotated[str, Field(description="Of the pull request, if one follows.")] = "",
-    commit_message: Annotated[str, Field(description="By default the title.")] = "",
+    title: Annotated[str, Field(description="Names the commit, and a new pull request.")] = "",
+    commit_message: Annotated[str, Field(description="The whole message; by default the title.")] = "",
     screenshots: Screenshots = None,
-    description: Annotated[str, Field(description="Replaces an open pull request's.")] = "",
+    description: Annotated[str, Field(description="Only to replace that of your open pull request.")] = "",
     remaining: Annotated[str | None, Field(description="What is left for a further pull request.")] = None,
 ) -> CallToolResult:
     """Complete a todo. The result is Markdown or any JSON."""
