@@ -43,7 +43,7 @@ class People:
     def see_push(self, branch, *, note):
         self._fetch(branch)
         lines = self._lines("FETCH_HEAD")
-        opened = {str(each.issue.number): each.issue for each in self.history.find("open")}
+        opened = {log_of(each.issue): each.issue for each in self.history.find("open")}
         changed = self._git("diff", "--name-only", "main...FETCH_HEAD", "--", "log-*").split()
         for issue in [opened[name.removeprefix("log-")] for name in changed]:
             self.branches[issue] = branch
@@ -196,6 +196,11 @@ class People:
         if ref.pull:
             return max(each["id"] for each in self.hosted.api("GET", f"pulls/{ref.number}/reviews"))
         return max(each["id"] for each in self.hosted.api("GET", f"issues/{ref.number}/timeline") if each["label"])
+
+
+def log_of(issue):
+    """Return the word for an issue in the agent's files. On GitLab, a merge request can have the same number."""
+    return f"{issue.number}{'p' * issue.pull}"
 
 
 def brief(lines):

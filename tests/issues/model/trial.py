@@ -12,7 +12,7 @@ import httpx2
 from issues.model.clock import Clock
 from issues.model.daemon import Daemon
 from issues.model.history import UNACKNOWLEDGED, History
-from issues.model.people import People, brief
+from issues.model.people import People, brief, log_of
 from issues.model.script import moment_of, write_script
 from issues.publishing.proxy import HOP_BY_HOP
 from leftovers import temporary_folder
@@ -169,7 +169,7 @@ class _Trial:
         tokens = frozenset(TOKEN.findall((self.daemon.data / f"task-{run}").read_text()))
         note = f"{run[-8:]} for {todo[-8:]} reads {brief(tokens)}"
         self.history.add("run", "agent", issue=issue, token=run, lines=tokens, note=note)
-        return Reply(200, f"{issue.number}\n".encode())
+        return Reply(200, f"{log_of(issue)}\n".encode())
 
     def _perform(self, step, when, *, in_request=False):
         self.history.add("step", "model", note=when + " (delayed)" * (step.fault == "delay" and when != "at rest"))

@@ -17,6 +17,7 @@ class Task(NamedTuple):
     """Stands for an issue in the history."""
 
     number: int
+    pull: bool = False
 
     def __str__(self):
         return f"task-{self.number}"
