@@ -137,3 +137,13 @@ async def test_the_pull_requests_of_release_0_3_are_listed_and_counted(database_
         await db.close()
     assert [(each.merged, each.closed, each.time_to_merge_s) for each in page.totals] == [(1, 1, 60)]
     assert [each.name for each in page.issues] == ["Acme/shop#2", "Acme/shop#1", "Acme/shop#3"]
+
+
+async def test_work_is_found_by_its_pull_request(talk, hosted):
+    await talk.opened()
+    board, mark = talk.state.board, "!" if hosted.kind == "gitlab" else "#"
+    url = (await board.get(DAEMON, talk.subject)).pull.url
+    for name in (url, f"{url}/files#diff-1", f"{hosted.name}{mark}{talk.ref.number}"):
+        assert (await board.get(DAEMON, name)).subject == talk.subject
+    with pytest.raises(NotFound):
+        await board.get(DAEMON, f"{hosted.name}{'#!'.strip(mark)}2")

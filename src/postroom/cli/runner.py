@@ -76,7 +76,7 @@ def find_run(name: str) -> str:
         rounds = call("GET", f"/v1/issues/{quote(name, safe='')}")["rounds"]
     except NotFound:
         raise NotFound(
-            f"there is no run, todo or issue {name}", hint="see `postroom runner runs` or `postroom issues`"
+            f"there is no run, todo or issue {name}", hint="name an issue as in acme/shop#7; see `postroom issues`"
         ) from None
     return _last_run(name, [each["todo_id"] for each in rounds])
 

@@ -95,7 +95,7 @@ def _connect(checkout: Checkout, options: Options, settings: Settings, dialog: D
         plan=plan,
         name=location.repository,
         is_update=bool(plan.source and plan.has_runner),
-        invitation=f'Add the label "{plan.label}" to an issue at {access.repository.url}\nOr run: postroom do "…"',
+        invitation=f'Add the label "{plan.label}" to an issue at {access.repository.url} or run: postroom do "…"',
         outcome=outcome,
         notes=notes,
     )

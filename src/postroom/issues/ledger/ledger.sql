@@ -29,6 +29,17 @@ select * from ledger_issues where subject = :name
 order by updated_at desc
 limit 1;
 
+-- name: of_pull
+-- GitLab numbers its merge requests apart from its issues.
+select * from ledger_issues
+where subject in (
+  select subject from pull_requests
+  where lower(repository) = lower(:repository) and number = :number
+    and (replace(url, '/merge_requests/', '') <> url) = :is_merge_request
+)
+order by updated_at desc
+limit 1;
+
 -- name: page
 select * from ledger_issues
 where (updated_at, subject) < (:updated_at, :subject)

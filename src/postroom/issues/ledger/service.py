@@ -17,6 +17,7 @@ from postroom.queue.todos.service import Todos
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"
+_ADDRESS = r"https?://[^/]+/(.+?)(?:/-)?/(issues|pulls?|merge_requests)/(\d+)(?:[/#?].*|\W*)"
 _FIRST = "999999999999999-"
 
 
@@ -63,7 +64,14 @@ class Board:
         return await self.get(caller, name)
 
     async def _named(self, name: str) -> Entry:
-        name = re.sub(r"^https?://[^/]+/(.+?)(?:/-)?/issues/(\d+)\W*$", r"\1#\2", name.strip())
+        """Find work by the name or address of its issue, or of one of its pull requests."""
+        name = name.strip()
+        if found := re.fullmatch(_ADDRESS, name):
+            name = f"{found[1]}{'!' if found[2] == 'merge_requests' else '#'}{found[3]}"
+        if found := re.fullmatch(r"(.+)([#!])([0-9]{1,9})", name):
+            pull = {"repository": found[1], "number": int(found[3]), "is_merge_request": found[2] == "!"}
+            for row in await self._db.run("ledger.of_pull", **pull):
+                return Entry(*row)
         for row in await self._db.run("ledger.named", name=name):
             return Entry(*row)
         raise NotFound(f"Postroom has not worked on {name}", hint="name it as in acme/shop#7; see `postroom issues`")
