@@ -6,6 +6,7 @@ import pytest
 
 import commands
 from issues.publishing.project import Project, settle
+from issues.publishing.test_routing import Desk
 from issues.talk import Talk
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, Forbidden
@@ -107,7 +108,23 @@ async def test_an_edit_in_a_shell_reaches_the_open_pull_request_as_a_persons(pos
     assert f"Checked by Postroom at {github.branches()[pull.head]}" in pull.body
     assert "Written by `sh` and by a person with `postroom take`" in pull.body
     assert git(project.folder, "log", "-1", "--format=%B", github.branches()[pull.head]) == "Add a basket"
+    assert "Pushed a person's work" in project.comments(pull.ref)[-1]
     assert "check passed" in await asyncio.to_thread(commands.postroom, post.settings.data, "runner", "log", name)
+
+
+@on_sqlite
+async def test_an_edit_after_the_merge_of_a_task_is_proposed_as_the_persons_alone(post, github, seat):
+    desk = Desk(post, github)
+    await desk.configure()
+    id = await desk.add()
+    await desk.look()
+    github.merge(github.pulls()[0].ref)
+    await desk.look()
+    await seat.take(id, then="Opening a shell")
+    await seat.enter("echo pears > basket; exit", then=QUESTION)
+    await seat.finish("Add a basket")
+    [pull] = [each for each in github.pulls() if each.state == "open"]
+    assert (pull.title, "`sh`" in pull.body, "by a person" in pull.body) == ("Add a basket", False, True)
 
 
 @on_sqlite

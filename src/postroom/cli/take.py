@@ -3,6 +3,7 @@
 import json
 import os
 import select
+import signal
 import socket
 import sys
 import termios
@@ -62,6 +63,7 @@ def take(work: str) -> int:
             raise Unavailable("the run has not started", hint=f"postroom runner log {run['id']}")
         connection, _ = listener.accept()
     choices: list[str] = []
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the terminal's modes are restored
     with connection, suppress(KeyboardInterrupt, EOFError, ConnectionError):
         choices.extend(_serve(connection))
     outcome = _report(run["id"])

@@ -54,7 +54,7 @@ class Takes:
             return
         if await self._is_needless(todo):
             with suppress(Conflict):
-                await self._todos.cancel(Caller(todo.owner or "", "admin"), todo.id, "nothing was changed")
+                await self._todos.cancel(Caller(todo.owner or "", "admin"), todo.id, reason)
         else:
             note = f"{reason}\n\n{UNFINISHED.format(id=todo.id)}"
             outcome = Outcome(id=todo.id, lease_id=lease_id, outcome="asked", note=note)
@@ -76,7 +76,7 @@ class Takes:
         scheduler.announce(last.runner)
         if refusal:
             await self.set_aside(todo, lease_id=todo.lease_id or "", reason=f"It could not be opened: {refusal}.")
-            raise Conflict(f"the work cannot be taken: {refusal}", hint=f"postroom trace {todo.id}")
+            raise Conflict(f"the work cannot be taken: {refusal}")
         runs = await self._store.find("for_subject", subject=subject)
         return next(each for each in runs if each.lease_id == todo.lease_id)
 

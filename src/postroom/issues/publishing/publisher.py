@@ -7,7 +7,7 @@ from postroom.errors import NotFound
 from postroom.forges.markup import marker_of, prose
 from postroom.issues import decide, parts, routing, state
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FEEDBACK, PART, Record
+from postroom.issues.model import FEEDBACK, Record
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.description import Ending
 from postroom.issues.publishing.effects import DAEMON, Message, NewComment, Publication, Submission
@@ -28,6 +28,8 @@ from postroom.runners.checkout import remote_branch
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
+
+ABOUT_ALL = "The evidence is about the whole pull request."
 
 
 class Publisher:
@@ -99,7 +101,7 @@ class Publisher:
         if not pushed.is_sent:
             return await self._unchanged(work, record)
         await self._pusher.note(work, pushed)
-        opening = " ".join([f"Pushed {pushed.commit} to this branch.", *pushed.notes])
+        opening = " ".join([f"Pushed {pushed.commit} to this branch.", *pushed.notes, ABOUT_ALL])
         comment = NewComment(
             origin=work.origin, message=wording.report(opening, todo=work.todo, runs=runs, commit=pushed.commit)
         )
@@ -118,9 +120,10 @@ class Publisher:
         return (await routing.read_lineage(self._todos.db, todo)).objection(self._connections)
 
     async def _earlier_runs(self, record: Record, todo: Todo) -> list[Run]:
-        """Return the runs of other todos for the present pull request. Each part has its own."""
-        end = next((number + 1 for number, each in enumerate(record.work) if each.todo.kind == PART), None)
-        others = [each.todo.id for each in record.work[:end] if each.todo.id != todo.id]
+        """Return the runs of other todos, since the last merge."""
+        pulls = await self._pulls.of_subject(record.origin.subject)
+        since = max((each.closed_at or 0 for each in pulls if each.state == "merged"), default=0)
+        others = [each.todo.id for each in record.work if each.todo.id != todo.id and each.todo.created_at >= since]
         return [run for id in others for run in await self._runners.list_runs(id)]
 
     async def _ending_of(self, record: Record, todo: Todo) -> Ending:

@@ -71,7 +71,8 @@ def update(todo: Todo, run: Run, *, commit: str) -> Message:
     warnings = sum(each.level == "warning" for each in run.evidence)
     check = ", on which the check fails" if run.fails_check else ""
     pointer = f" The description has {warnings} warning{'s' * (warnings > 1)} about it." if warnings else ""
-    return Message(text=description(todo, run, closing=f"Pushed an update: {commit}{check}.{pointer}", block=""))
+    what = "a person's work from `postroom take`" if run.taken_by else "an update"
+    return Message(text=description(todo, run, closing=f"Pushed {what}: {commit}{check}.{pointer}", block=""))
 
 
 def question(todo: Todo, *, on_forge: bool) -> Message:

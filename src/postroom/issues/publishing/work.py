@@ -6,11 +6,12 @@ from dataclasses import dataclass
 from postroom.forges.forge import Forge
 from postroom.forges.model import Repository
 from postroom.issues.model import PART, Record
+from postroom.issues.publishing import wording
 from postroom.issues.publishing.description import Ending
 from postroom.issues.publishing.effects import PULL_MARKER
 from postroom.issues.publishing.origin import Origin
 from postroom.queue.todos.model import Todo
-from postroom.runners.model import Run
+from postroom.runners.model import TAKE, Run
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,6 +42,8 @@ class DoneWork:
 
 
 def default_title(work: DoneWork, record: Record) -> str:
+    if work.todo.kind == TAKE and not record.forge.issue:
+        return wording.summary_of(work.todo)  # the person's one line
     return (record.forge.issue and work.todo.kind != PART and _approved_title(record)) or work.todo.title
 
 
