@@ -1,6 +1,7 @@
 """`postroom do`: give this repository's runner a task, and follow it to its pull request."""
 
 import os
+import re
 import subprocess
 import sys
 import time
@@ -18,7 +19,7 @@ from postroom.cli.output import short
 from postroom.core.files import decode, normalize_newlines
 from postroom.core.request import call, call_until
 from postroom.core.text import clean
-from postroom.errors import Conflict, Invalid, NotFound, PostroomError
+from postroom.errors import Conflict, Invalid, NotFound, PostroomError, Unavailable
 
 MAX_CHARACTERS = 60_000
 MAX_TITLE = 72
@@ -54,13 +55,13 @@ def do(words: tuple[str, ...], name: str | None, no_wait: bool) -> None:
     runner = _choose(runners, roots, name)
     queue = runner["queues"][0]
     is_shared = any(queue in each["queues"] and each["runner"] != runner["runner"] for each in runners)
-    title = output.cut(output.clean(text.splitlines()[0].lstrip("# ")) or "A task from the terminal", MAX_TITLE)
+    title = output.cut(output.clean(re.sub(r"^#+ ", "", text.splitlines()[0])) or "A task from the terminal", MAX_TITLE)
     new = {"queue": queue, "title": title, "payload": {"text": text}, "assignee": runner["name"] if is_shared else None}
     todo = call("POST", "/v1/todos", new)["todo"]
     remember(todo["id"])
     if no_wait:
         output.answer(todo, f"{short(todo['id'])} is queued for {runner['runner']}")
-        output.next_steps("postroom issues" if runner["publish_to"] else f"postroom todo show {short(todo['id'])}")
+        output.next_steps(f"postroom todo show {short(todo['id'])}")
         return
     watch = _Watch(todo["id"], runner["runner"])
     try:
@@ -101,7 +102,8 @@ def _choose(runners: list[Any], roots: list[str], name: str | None) -> Any:
         each for each in runners if each["name"] == each["runner"] and os.path.realpath(each["repository"]) in roots
     ]
     if not here:
-        raise NotFound(f"no runner works on {roots[0]}", hint="postroom init")
+        others = ", ".join(sorted({each["repository"] for each in runners}))
+        raise NotFound(f"no runner works on {roots[0]}" + f", only on {others}" * bool(others), hint="postroom init")
     found = [each for each in here if (each["name"] == name if name else each["publish_to"])] or here * (not name)
     if len(found) != 1:
         names = ", ".join(each["name"] for each in here)
@@ -140,6 +142,10 @@ class _Watch:
                 return PHASES.get(run["phase"], "starting") + (f" (turn {run['rounds']})" if run["rounds"] > 1 else "")
         if todo["available_at"] and todo["note"]:
             return f"it will be tried again: {todo['note'].splitlines()[0]}"
+        if todo["state"] != "claimed" and todo["queue"] in [
+            each["name"] for each in _get("/v1/queues") if each["paused"]
+        ]:
+            return f"queued, while its queue is paused: postroom queue set {todo['queue']} --resume"
         agents = [each for each in _get("/v1/runners") if each["runner"] == self._runner]
         is_free = todo["state"] == "claimed" or any(each["status"] == "idle" for each in agents)
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
@@ -180,4 +186,7 @@ class _Watch:
 
 
 def _get(path: str, **query: Any) -> Any:
+    with suppress(Unavailable):
+        return call("GET", path, **query)
+    click.echo(f"The daemon does not answer. Waiting {RESTART_S} s for it.", err=True)
     return call_until(lambda _: call("GET", path, **query), RESTART_S, lambda _: True)

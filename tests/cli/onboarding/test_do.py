@@ -58,7 +58,11 @@ async def test_without_a_remote_the_work_is_on_a_branch(local, init, tmp_path):
 
         act(tmp_path, f"touch {tmp_path}/started; until test -e {tmp_path}/go; do sleep 0.1; done; echo late > cart")
         variables = os.environ | {"POSTROOM_DATA": str(tmp_path / "d")}
-        with subprocess.Popen([sys.executable, "-m", "postroom", "do", "Wait"], cwd=local, env=variables) as watching:
+        assert init(local, "set", "shop", "--pause", name="queue")[0] == 0
+        command = [sys.executable, "-m", "postroom", "do", "Wait"]
+        with subprocess.Popen(command, cwd=local, env=variables, stderr=subprocess.PIPE, text=True) as watching:
+            advice = next(line for line in watching.stderr if " s  " in line).partition(": postroom queue ")[2]
+            assert init(local, *advice.split(), name="queue")[0] == 0
             await until((tmp_path / "started").exists, 60)
             watching.send_signal(signal.SIGINT)
             assert watching.wait(60) == 130
