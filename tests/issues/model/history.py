@@ -29,6 +29,7 @@ class Entry:
     """The unique text that a person wrote."""
     lines: frozenset = frozenset()
     """What a rewrite removed, what a pushed branch holds, or the tokens in a run's task."""
+    branch: str = ""
     note: str = ""
 
     def may_follow(self, other):

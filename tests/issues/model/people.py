@@ -47,7 +47,7 @@ class People:
         changed = self._git("diff", "--name-only", "main...FETCH_HEAD", "--", "log-*").split()
         for issue in [opened[name.removeprefix("log-")] for name in changed]:
             self.branches[issue] = branch
-            self.history.add("push", "bot", issue=issue, lines=lines, note=note)
+            self.history.add("push", "bot", issue=issue, branch=branch, lines=lines, note=note)
 
     def see_pulls(self):
         known = {each.pull for each in self.history.find("pull")}
@@ -151,7 +151,7 @@ class People:
         self._check_out(issue)
         self._commit(issue)
         self._send(issue)
-        return self._record("push", "owner", issue=issue, lines=self._lines("HEAD"))
+        return self._record("push", "owner", issue=issue, branch=self.branches[issue], lines=self._lines("HEAD"))
 
     def _rewrite(self, issue, how):
         """Drop the last commit, or replace its changes. A branch's only commit is always amended."""

@@ -181,5 +181,6 @@ class _Subject:
         for before, push in zip(
             changes := self.find("push", "rewrite", "close pull", "merge"), changes[1:], strict=False
         ):
-            if before.kind == push.kind == "push" and push.by == "bot" and (lost := before.lines - push.lines):
+            is_on_top = before.kind == push.kind == "push" and before.branch == push.branch
+            if is_on_top and push.by == "bot" and (lost := before.lines - push.lines):
                 yield "lost commit", f"entry {push.number} lacks {brief(lost)}"
