@@ -285,3 +285,17 @@ async def test_an_unassignment_that_no_poll_has_seen_stops_the_push(talk, hosted
         hosted.unassign(talk.issue)
     assert await settle(talk.post) == []
     assert list(hosted.branches()) == ["main"]
+
+
+@sqlite
+@on("github")
+async def test_a_push_that_arrives_just_after_the_merge_is_named_and_kept(talk, hosted, monkeypatch):
+    await talk.opened()
+    body = hosted.pulls()[0].body
+    monkeypatch.setattr("postroom.runners.workspaces.lfs.find_new", lambda *_, **__: hosted.merge(talk.ref) or [])
+    hosted.comment(talk.ref, "Add more")
+    await talk.rest()
+    await talk.rest()
+    [comment] = talk.comments(talk.ref)[1:]
+    assert f"merged just before Postroom pushed {hosted.branches()[talk.branch]}" in comment
+    assert hosted.pulls()[0].body == body

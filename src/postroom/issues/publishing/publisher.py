@@ -5,6 +5,7 @@ from typing import Any
 
 from postroom.errors import NotFound
 from postroom.forges.markup import marker_of, prose
+from postroom.forges.model import PullRequest
 from postroom.issues import decide, parts, routing, state
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, Record
@@ -24,7 +25,7 @@ from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.model import Todo
-from postroom.runners.checkout import remote_branch
+from postroom.runners.checkout import Pushed, remote_branch
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections
@@ -101,6 +102,8 @@ class Publisher:
         if not pushed.is_sent:
             return await self._unchanged(work, record)
         await self._pusher.note(work, pushed)
+        if missed := await _missed_merge(work, pull, pushed):
+            return missed
         opening = " ".join([f"Pushed {pushed.commit} to this branch.", *pushed.notes, ABOUT_ALL])
         comment = NewComment(
             origin=work.origin, message=wording.report(opening, todo=work.todo, runs=runs, commit=pushed.commit)
@@ -149,6 +152,8 @@ class Publisher:
         await self._pusher.note(work, pushed)
         if not pull:
             return await self._proposer.open(work, record, pushed)
+        if missed := await _missed_merge(work, pull, pushed):
+            return missed
         update = await self._proposer.update(work, record, pull, pushed)
         publication = update.publication or await self._unchanged(work, record)
         return publication.model_copy(update={"notices": update.notices})
@@ -168,6 +173,17 @@ class Publisher:
         notice = NewComment(origin=target, message=wording.unfinished("there is no change to merge", left))
         comment = NewComment(origin=target, message=message) if answer or not is_chat else None
         return Publication(outcome="unchanged", comment=comment, notices=(notice,) * bool(left))
+
+
+async def _missed_merge(work: DoneWork, pull: PullRequest, pushed: Pushed) -> Publication | None:
+    """A push still succeeds just after the merge. Its commit must not pass for merged, or be deleted as such."""
+    if not pushed.is_sent:
+        return None
+    present = await work.forge.pull_request(pull.number)
+    if not present.merged or present.head_sha == pushed.head:
+        return None
+    comment = NewComment(origin=work.origin.at_pull(pull.number), message=wording.too_late(pushed.commit, pull.head))
+    return Publication(outcome="withdrawn", reason="the pull request was merged", comment=comment)
 
 
 def _has_agents_work(work: DoneWork, record: Record) -> bool:

@@ -111,6 +111,11 @@ def unfinished(reason: str, remaining: str) -> Message:
     return Message(text=f"Postroom does not go on, since {reason}. The agent has left this undone:", quote=remaining)
 
 
+def too_late(commit: str, branch: str) -> Message:
+    where = f"That commit stays on the branch {code_span(branch.replace('`', ''))}."
+    return Message(text=f"This was merged just before Postroom pushed {commit}, and lacks that change. {where}")
+
+
 def settled(url: str) -> Message:
     return Message(text=f"A later attempt has succeeded: {url}")
 
