@@ -162,6 +162,11 @@ class Daemon:
         """Return whether nothing happens until the next poll or the end of a backoff."""
         return not self.sql(f"{BUSY} union all {self._polling()}")
 
+    def end_pause(self):
+        """Two failed fetches in a row pause the runner."""
+        if self.sql("select 1 from runner_pauses"):
+            self.call("POST", "runners/fixer/resume")
+
     def end_backoff(self):
         """Return whether a todo was waiting for a retry, or the last poll has failed."""
         delayed = self.sql(f"select id from todos where {UNFINISHED} and blocked is null and available_at > 0")

@@ -211,6 +211,7 @@ class _Trial:
             self._wants_poll.clear()
             self.daemon.poll()
         else:
+            self.daemon.end_pause()
             time.sleep(0.04)
 
     def _settle(self):
