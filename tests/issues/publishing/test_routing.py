@@ -11,6 +11,7 @@ from issues.publishing.project import FIX, configure, settle
 from issues.publishing.test_threads import Linear, Slack
 from postroom.issues.publishing.effects import DAEMON
 from postroom.issues.publishing.proposing import Proposer
+from postroom.issues.publishing.publisher import Publisher
 from postroom.queue.schedules.model import Definition
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.settings import load_settings_file
@@ -122,6 +123,24 @@ async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
     await desk.post.let_pass(11)  # the merged branch is deleted once its run has ended
     assert await desk.look() == []
     assert [len(hosted.read(each.head, "cart").split()) for each in hosted.pulls() if each.state == "open"] == [3]
+
+
+@sqlite
+@on("github")
+async def test_a_merge_does_not_count_for_work_that_is_still_being_published(desk, hosted, monkeypatch):
+    async def overtaken(self, attempt, submission):
+        monkeypatch.undo()
+        hosted.merge(hosted.pulls()[0].ref)
+        await desk.state.polling.poll_now("forge")
+        return await self._attempt(attempt, submission)
+
+    first = await desk.add()
+    await desk.look()
+    monkeypatch.setattr(Publisher, "_attempt", overtaken)
+    second = await desk.add(subject=f"todo:{first}")
+    assert await desk.look() == []
+    assert [each.state for each in hosted.pulls()] == ["merged", "open"]
+    assert [(await desk.state.todos.get(DAEMON, id)).merge_state for id in (first, second)] == ["merged", "open"]
 
 
 @sqlite

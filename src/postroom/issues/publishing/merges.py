@@ -1,14 +1,20 @@
 """Tell the queue what became of a subject's pull request, since dependents wait for its merge."""
 
+from postroom.issues.publishing.effects import Submission
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import MergeState
 
 
 async def record_state(changes: TodoChanges, subject: str, state: MergeState | None) -> None:
-    """Update the subject's done todos whose work is not merged yet. None means that there is nothing to merge."""
+    """Update the subject's done todos whose work is not merged yet. None means that there is nothing to merge.
+
+    Work that is still being published is in no pull request yet, so its own publication settles it.
+    """
+    submissions = await changes.tx.run("pulls.submissions", subject=subject)
+    pending = {Submission.model_validate_json(payload).todo_id for (payload,) in submissions}
     rows = await changes.tx.run("pulls.unmerged_todos", subject=subject, with_closed=state is not None)
-    await changes.set_merge_state([id for (id,) in rows], state)
+    await changes.set_merge_state([id for (id,) in rows if id not in pending], state)
 
 
 async def record_publication(changes: TodoChanges, subject: str, outcome: str) -> None:

@@ -60,6 +60,10 @@ returning rounds;
 update pull_requests set rounds = 0, stopped_at = null
 where source = :source and lower(repository) = lower(:repository) and number = :number;
 
+-- name: submissions
+select payload from todos
+where subject = '_outbox:' || :subject and queue = '_outbox' and kind = 'publish' and state <> 'done' and reason is null;
+
 -- name: unmerged_todos
 select id from todos
 where (subject = :subject or id = substr(:subject, 6) and substr(:subject, 1, 5) = 'todo:')
