@@ -121,6 +121,12 @@ class CodeHost(ABC):
             await self.repository()  # raises if it is the repository that has become invisible
             return ""
 
+    async def at_tip(self, pull: PullRequest) -> PullRequest:
+        """Give an open pull request the head that its branch has. Forges update it some seconds after a push."""
+        host = self.fork if pull.fork else self
+        tip = await host.branch_head(pull.head) if host and pull.open else ""
+        return pull if tip in ("", pull.head_sha) else pull.model_copy(update={"head_sha": tip, "conflict": None})
+
     async def is_protected(self, branch: str) -> bool:
         """Whether a branch has any protection, even one that lets this account push. A missing branch has none."""
         try:

@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import quote, unquote
 
 from postroom.forges.attachments import Attachments, read_link
-from postroom.forges.errors import Denied, Missing, Rejected
+from postroom.forges.errors import Denied, Missing, Rejected, Temporary
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_ci import GitLabCi
 from postroom.forges.gitlab_notes import note_activities, read_note, with_parents
@@ -239,11 +239,16 @@ class GitLab(Forge):
     async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest:
         title = f"Draft: {title}" if draft else title
         content = {"source_branch": head, "target_branch": base, "title": title, "description": body}
-        if not self.fork:
-            return await self._http.write("POST", "merge_requests", _read_pull, content)
-        # The request goes to the fork, but the merge request and its number belong to the target.
-        path, target = f"/projects/{(await self.fork.repository()).id}/merge_requests", await self.repository()
-        return await self._http.write("POST", path, _read_pull, {**content, "target_project_id": target.id})
+        path, target = "merge_requests", {}
+        if self.fork:  # the request goes there, but the merge request and its number belong to the target
+            path = f"/projects/{(await self.fork.repository()).id}/merge_requests"
+            target = {"target_project_id": (await self.repository()).id}
+        try:
+            return await self._http.write("POST", path, _read_pull, {**content, **target})
+        except Rejected as error:
+            if error.status == 400 and re.search(r"source_branch\W+does not exist", str(error)):
+                raise Temporary(str(error), hint="GitLab learns of a push in the background.", status=400) from None
+            raise
 
 
 def _path(ref: Ref) -> str:

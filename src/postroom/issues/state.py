@@ -45,6 +45,8 @@ async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks:
             theirs = await forge.pull_request(issue.ref.number) if issue.ref.pull else None
             if theirs and theirs.fork:  # read after the head, its time shows whether that is newer than a request
                 issue = await forge.issue(issue.ref)
+            elif theirs:
+                theirs = await forge.at_tip(theirs)
         except (Missing, Moved):
             await forge.require_visible()
         else:
@@ -64,10 +66,11 @@ async def is_our_pull(db: Database, forge: Forge, source: str, repository: str, 
 
 async def read_pull(host: CodeHost, own: OwnPull) -> PullRequest | None:
     try:
-        return await host.pull_request(own.number)
+        pull = await host.pull_request(own.number)
     except Missing:
         await host.repository()
         return None
+    return pull if pull.head_sha == own.head else await host.at_tip(pull)
 
 
 async def with_checks(view: View, host: CodeHost, source: Source) -> View:

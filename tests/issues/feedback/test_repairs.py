@@ -155,3 +155,16 @@ async def test_copilot_is_heard_under_either_login_with_its_line_comments(follow
     hosted.review(followed.ref, "Overview", verdict="commented", lines=[("cart", 1, "Off by one")], by=COPILOT)
     [todo] = await followed.look()
     assert ("Off by one" in text(todo), (await followed.stored()).rounds) == (True, 1)
+
+
+@sqlite
+@on("github", "gitlab")
+async def test_a_head_that_the_forge_still_shows_after_our_push_gets_no_repair(followed, hosted):
+    old, hosted.server.lag_s = followed.head(), 3600
+    hosted.server.let_pass(3600)
+    hosted.set_status(old, "failed", name="lint")
+    assert len(await followed.look()) == 1
+    hosted.set_status(old, "failed", name="unit")
+    assert (len(await followed.look()), (await followed.stored()).head) == (1, followed.head())
+    hosted.set_status(followed.head(), "failed", name="unit")
+    assert len(await followed.look()) == 2

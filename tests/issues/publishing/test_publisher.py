@@ -285,3 +285,13 @@ async def test_an_issue_that_keeps_failing_has_the_reason_and_holds_up_no_other(
     assert [run.outcome for run in await project.state.runners.list_runs()] == ["failed"] * 3
     other = await project.work(subject=f"github:{hosted.name}{hosted.open_issue()}", facts={"labels": []})
     assert other.state == "done"
+
+
+@pytest.mark.parametrize("hosted", ["gitlab"], indirect=True)
+async def test_the_merge_request_opens_once_gitlab_knows_the_branch(project, hosted, post):
+    hosted.server.lag_s = 3600
+    await project.add()
+    assert ["in the background" in each for each in await settle(post)] == [True]
+    hosted.server.let_pass(3600)
+    await post.let_pass(60)
+    assert (await settle(post), len(hosted.pulls())) == ([], 1)

@@ -249,7 +249,8 @@ class GitHubServer(StandIn):
     def get_pull(self, call, number):
         if not (item := find(call, number)).ref.pull:
             raise refuse(404, "Not Found")
-        return Reply(200, show_pull(call, item) | {"mergeable": bool(call.repository.merged_tree(item))})
+        mergeable = bool(call.repository.merged_tree(item)) if item.shown_sha == item.sha else None
+        return Reply(200, show_pull(call, item) | {"mergeable": mergeable})
 
     @route("PATCH", "pulls/{pull_number}")
     def update_pull(self, call, number):
@@ -458,7 +459,7 @@ def show_pull(call, item):
         "auto_merge": {"merge_method": "squash"} if item.auto_merge else None,
         "merged_at": timestamp(item.closed_at or item.updated_at) if item.state == "merged" else None,
         "closed_at": item.closed_at and timestamp(item.closed_at),
-        "head": {"ref": item.head, "label": f"{owner}:{item.head}", "sha": item.sha, "repo": {"id": source}},
+        "head": {"ref": item.head, "label": f"{owner}:{item.head}", "sha": item.shown_sha, "repo": {"id": source}},
         "base": {"ref": item.base, "repo": {"id": call.repository.id}},
     }
 

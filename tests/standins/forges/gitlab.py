@@ -246,7 +246,7 @@ class GitLabServer(StandIn):
         target = self.lookup(str(call.body.get("target_project_id", source.id)))
         if target.find(head=head, base=base, state="open", source=source):
             raise refuse(409, ["Another open merge request already exists for this source branch"])
-        if head not in source.branches():
+        if not source.known_head(head, source.branches().get(head)):
             raise refuse(400, {"source_branch": ["does not exist"]})
         title, body = call.body["title"], call.body["description"]
         ref = target.open_pull(head, title, body, by=call.account, base=base, source=source)
@@ -340,7 +340,7 @@ def show_item(call, item):
         shown |= {
             "source_branch": item.head,
             "target_branch": item.base,
-            "sha": item.sha,
+            "sha": item.shown_sha,
             "merge_when_pipeline_succeeds": item.auto_merge,
             "draft": item.title.startswith("Draft:"),
         }

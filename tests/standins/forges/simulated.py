@@ -58,6 +58,10 @@ class Item:
     reactions: list = field(default_factory=list)
     """The id of a comment or review, the account and the reaction's name."""
 
+    @property
+    def shown_sha(self):
+        return (self.source and self.source.known_head(self.head, self.sha)) or self.sha
+
 
 @dataclass(kw_only=True)
 class Status:
@@ -98,6 +102,7 @@ class SimulatedRepository(Hosted):
         self.runs, self.uploads, self.private = [], {}, False
         self.folder = server.folder / f"{self.id}.git"
         self.parent, self.has_issues = parent, True
+        self._tips, self._moves = {}, {}
         work = parent.folder if parent else server.folder / str(self.id)
         if not parent:
             git("/", "init", "--initial-branch=main", work)
@@ -121,12 +126,21 @@ class SimulatedRepository(Hosted):
         return dict(map(str.split, refs.splitlines()))
 
     def pushed(self):
-        branches = self.branches()
+        branches, now = self.branches(), self.server.now()
+        self._moves |= {
+            name: (self._tips.get(name), now) for name, sha in branches.items() if sha != self._tips.get(name)
+        }
+        self._tips = branches
         for target in filter(None, (self, self.parent)):
             for item in target.find(source=self, state="open"):
                 if branches.get(item.head, item.sha) != item.sha:
                     target._copy_head(item)
                     item.sha, item.updated_at = branches[item.head], self.server.now()
+
+    def known_head(self, branch, sha):
+        """Return what the API still takes for a branch's head, or None if it does not know the branch yet."""
+        old, at = self._moves.get(branch, (sha, None))
+        return old if at and 0 <= (self.server.now() - at).total_seconds() < self.server.lag_s else sha
 
     def _copy_head(self, item):
         if item.fork:

@@ -70,6 +70,8 @@ class StandIn:
         self.intercept = lambda request: None
         """Replace this to inject faults: return a Reply, raise Cut, or return None to go on."""
         self.remaining = 5000
+        self.lag_s = 0
+        """How long the API takes to learn of a push."""
         self.refused = set()
         """The kinds of results that tokens may not read: statuses, runs."""
         self._ahead = timedelta()
