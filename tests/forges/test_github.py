@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.forges import errors
+from postroom.forges import errors, git
 from standins.forges import openapi
 from standins.forges.github import COPILOT
 from standins.forges.web import Reply
@@ -80,3 +80,16 @@ async def test_an_allow_list_and_single_sign_on_count_as_a_bad_token(github, mes
         pushed = forge.git_error(f"remote: {output}\nfatal: The requested URL returned error: 403")
     for error in (caught.value, pushed):
         assert (type(error), error.hint.rstrip(".").endswith(hint)) == (errors.Blocked, True)
+
+
+@pytest.mark.parametrize(
+    ("remote", "reason", "kind"),
+    [
+        ("fatal error in commit_refs", "failure", errors.Temporary),
+        ("", "Unable to determine if workflow can be created or updated due to timeout", errors.Temporary),
+        ("GH006: A pull request for this branch has been added to a merge queue.", "declined", errors.Temporary),
+        ("error: GH006: Protected branch update failed", "protected branch hook declined", errors.Rejected),
+    ],
+)
+def test_a_passing_fault_of_a_push_is_told_from_a_rule(remote, reason, kind):
+    assert type(git.classify(f"remote: {remote}\n ! [remote rejected] a -> a ({reason})", "token")) is kind
