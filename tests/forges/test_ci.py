@@ -204,3 +204,21 @@ def test_a_report_never_exceeds_its_size(size):
         report = logs.report(annotations, log, size)
         assert len(report.encode()) <= size
         assert size < 80 or "omitted]" in report
+
+
+@on_github
+async def test_a_failed_job_counts_once_its_workflow_has_failed(hosted, forge):
+    run = hosted.start_run(SHA)
+    hosted.add_job(SHA, "failed", name="nightly")
+    hosted.add_job(SHA, "pending", name="test")
+    assert await states(forge) == [("nightly", "pending"), ("test", "pending")]
+    hosted.add_job(SHA, "passed", name="test")
+    assert await states(forge) == [("nightly", "failed"), ("test", "passed")]
+    run.state = "passed"  # by continue-on-error
+    assert await states(forge) == [("nightly", "neutral"), ("test", "passed")]
+
+
+@on_github
+async def test_a_failure_of_githubs_own_workflow_is_not_the_branchs(hosted, forge):
+    hosted.add_job(SHA, "failed", name="review", run=hosted.start_run(SHA, workflow="copilot", event="dynamic"))
+    assert await states(forge) == [("review", "neutral")]

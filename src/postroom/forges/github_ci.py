@@ -41,6 +41,8 @@ class _Run:
     """False for the run that GitHub makes up when it refuses to start any workflow, as for a locked account."""
     check: Check
     """What stands for the run if it has no jobs."""
+    failure: CheckState
+    """What a failed job counts as. Only the run's end tells whether the job has `continue-on-error`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -75,10 +77,13 @@ class GitHubCi(Ci):
         jobs = await self._jobs(sha, runs)
         latest = {run.series: run for run in sorted(runs, key=lambda run: run.id)}
         failing = {job.suite for job in jobs if job.check.state is CheckState.FAILED}
+        failures = {run.suite: run.failure for run in runs}
         for job in _without_superseded(jobs, runs, latest):
             key = job, bool(runs), self._is_unavailable("check runs")
             check = self._explanations.get(key) or await self._explained(job)
-            checks.append(check)
+            is_failure = check.state is CheckState.FAILED and check.ran
+            state = failures.get(job.suite, check.state) if is_failure else check.state
+            checks.append(check.model_copy(update={"state": state}))
             if job.cancelled or check.state is CheckState.FAILED:
                 self._explanations[key] = check
                 if len(self._explanations) > MAX_EXPLAINED:
@@ -178,7 +183,10 @@ def _read_run(raw: Any) -> _Run:
     )
     series = f"{raw['workflow_id']}:{raw['event']}"
     suite = raw.get("check_suite_id", -raw["id"])
-    return _Run(id=int(raw["id"]), suite=suite, series=series, has_file=has_file, check=check)
+    failure = CheckState.PENDING if raw["status"] == "in_progress" else CheckState.FAILED
+    if state is CheckState.PASSED or raw["event"] == "dynamic":  # GitHub's own workflows, such as Copilot's review
+        failure = CheckState.NEUTRAL
+    return _Run(id=int(raw["id"]), suite=suite, series=series, has_file=has_file, check=check, failure=failure)
 
 
 def _read_job(raw: Any, run: _Run | None = None) -> _Job:

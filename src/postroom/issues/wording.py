@@ -13,9 +13,10 @@ from postroom.runners.markdown import fenced, quoted
 MAX_TEXT = 60_000
 HUNK_LINES = 4
 MAX_HUNK_LINES = 60
+IGNORE_CHECKS = "If no change can mend a check, list it in the source's `ignore_checks`."
 STOPPED = (
     f"Postroom has stopped after {MAX_ROUNDS} automatic follow-ups, and this pull request still needs work. "
-    "Comment or review here to let it continue."
+    f"Comment or review here to let it continue. {IGNORE_CHECKS}"
 )
 _VERBS: dict[Verdict | None, str] = {Verdict.APPROVED: "approved", Verdict.CHANGES_REQUESTED: "requested changes"}
 

@@ -61,7 +61,7 @@ async def test_it_stops_after_three_rounds_until_a_person_comments(followed, hos
     [problem] = await followed.problems()
     assert (await followed.stored()).url in problem.why
     assert await followed.notified() == [f"{hosted.name}#2 stopped after 3 automatic follow-ups"]
-    assert sum("has stopped" in each for each in followed.comments(followed.ref)) == 1
+    assert sum("has stopped" in each and "`ignore_checks`" in each for each in followed.comments(followed.ref)) == 1
 
     hosted.comment(followed.ref, "Go on")
     await followed.look()

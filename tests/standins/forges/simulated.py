@@ -85,7 +85,7 @@ class Run:
     workflow: str = "ci"
     event: str = "pull_request"
     state: str = ""
-    """For a run without jobs: pending, invalid, unapproved, or unstarted for a locked account."""
+    """If it does not follow from the jobs: passed, pending, invalid, unapproved, or unstarted for a locked account."""
     parent: "Run | None" = None
     """GitLab: the pipeline that triggered this one, by a bridge named after the workflow."""
     merges: str = ""

@@ -21,6 +21,7 @@ from postroom.issues.publishing.replies import reply_target
 from postroom.issues.publishing.work import DoneWork
 from postroom.issues.store import IssueStore
 from postroom.issues.theirs import reading
+from postroom.issues.wording import IGNORE_CHECKS
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
@@ -167,7 +168,8 @@ class Publisher:
             message = Message(text=prose(wording.clip(answer, limit)))
         else:
             summary = wording.clip(wording.summary_of(work.todo) or work.run.summary, limit)
-            message = Message(text="The agent finished without changing any files.", quote=summary)
+            advice = f" {IGNORE_CHECKS}" * (work.todo.kind == REPAIR)
+            message = Message(text=f"The agent finished without changing any files.{advice}", quote=summary)
         target = await reply_target(self._pulls, work.origin, work.todo)
         left = "" if record.forge.pull_state == "open" else wording.written(work.todo, "remaining")
         notice = NewComment(origin=target, message=wording.unfinished("there is no change to merge", left))
