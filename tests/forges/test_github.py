@@ -3,6 +3,8 @@
 import pytest
 
 from postroom.forges import errors, git
+from postroom.forges.github import GitHub
+from postroom.forges.model import Location
 from standins.forges import openapi
 from standins.forges.github import COPILOT
 from standins.forges.web import Reply
@@ -93,3 +95,34 @@ async def test_an_allow_list_and_single_sign_on_count_as_a_bad_token(github, mes
 )
 def test_a_passing_fault_of_a_push_is_told_from_a_rule(remote, reason, kind):
     assert type(git.classify(f"remote: {remote}\n ! [remote rejected] a -> a ({reason})", "token")) is kind
+
+
+async def test_a_token_with_an_empty_header_of_scopes_may_still_write(github):
+    github.server.scopes = ""
+    async with github.connect() as forge:
+        access = await forge.access()
+    assert (access.problems, ["only pushing" in each for each in access.warnings]) == ((), [True])
+
+
+async def test_a_collaborator_with_a_fine_grained_token_is_told_to_use_a_classic_one(github):
+    github.tokens["read-only"] = "github_pat_1"
+    async with github.connect("read-only") as forge:
+        assert "needs a classic one" in (await forge.access()).problems[0]
+        github.server.repositories.clear()  # as for a private repository
+        with pytest.raises(errors.Missing) as caught:
+            await forge.access()
+    assert "needs a classic one" in caught.value.hint
+
+
+async def test_a_fork_needs_the_workflow_scope_whatever_the_agent_changes(github):
+    github.server.scopes = "repo"
+    location = Location(kind="github", url=github.url, repository=github.name, fork=github.fork().name)
+    async with GitHub(location, github.tokens["bot"]) as forge:
+        assert "that the fork lacks" in (await forge.access()).warnings[0]
+
+
+@pytest.mark.parametrize("kind", ["github", "gitlab"])
+async def test_a_repository_without_pull_requests_is_a_problem(kind, request):
+    (hosted := request.getfixturevalue(kind)).has_pulls = False
+    async with hosted.connect() as forge:
+        assert ["are turned off" in each for each in (await forge.access()).problems] == [True]

@@ -42,3 +42,10 @@ async def test_notes_are_read_by_kind(gitlab, note, expected):
     gitlab.server.intercept = lambda request: request.path.endswith("/notes") and Reply(200, [common | note])
     async with gitlab.connect() as forge:
         assert [f"{each.action} {each.target}" for each in (await forge.activities(ref))[1:]] == expected
+
+
+async def test_a_fine_grained_token_is_accepted_with_a_warning(gitlab):
+    gitlab.server.scope = "granular"
+    async with gitlab.connect() as forge:
+        access = await forge.access()
+    assert (access.problems, ["Only pushing" in each for each in access.warnings]) == ((), [True])

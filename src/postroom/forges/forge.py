@@ -90,7 +90,11 @@ class Forge(Tracker, CodeHost):
 
     async def access(self) -> Access:
         """Check the token's rights without changing anything."""
-        account, repository = await self.account(), await self.repository()
+        account, limit = await self.account(), self._token_limit()
+        try:
+            repository = await self.repository()
+        except Missing as error:
+            raise Missing(str(error), hint=f"{error.hint} {limit}".strip(), status=error.status) from None
         problems, warnings = [], await self._warnings()
         if repository.name.lower() != self.location.repository.lower():
             warnings.append(f"The repository is now named {repository.name}. Update the settings and the git remote.")
@@ -106,7 +110,10 @@ class Forge(Tracker, CodeHost):
         elif not target.can_push:
             problems.append(f"{account} cannot push to {target.name}. Give the account write access.")
         elif not (await self._token_can_push(target) and await self._token_can_comment()):
-            problems.append(f"The token cannot write. Create one with {self.scopes} at {self.url}{self.token_page}.")
+            advice = f"Create one with {self.scopes} at {self.url}{self.token_page}. {limit}".strip()
+            problems.append(f"The token cannot write. {advice}")
+        if not repository.has_pulls:
+            problems.append(f"The pull requests of {repository.name} are turned off. Turn them on in its settings.")
         return Access(account=account, repository=repository, problems=tuple(problems), warnings=tuple(warnings))
 
     async def ensure_label(self, name: str, *, description: str = "") -> bool:
@@ -234,6 +241,10 @@ class Forge(Tracker, CodeHost):
 
     async def _warnings(self) -> list[str]:
         return []
+
+    def _token_limit(self) -> str:
+        """Return a sentence if this kind of token may be refused whatever its permissions."""
+        return ""
 
     @abstractmethod
     async def _blockers(self, ref: Ref, project: str) -> list[Blocker]:

@@ -30,6 +30,14 @@ query($id: ID!) { node(id: $id) { ... on Issue { lastEditedAt } ... on PullReque
 """
 _ADD_EYES = "mutation($id: ID!) { addReaction(input: {subjectId: $id, content: EYES}) { clientMutationId } }"
 NO_WORKFLOWS = f"A change to .github/workflows cannot be pushed without the token's {WORKFLOW_SCOPE}"
+STALE_FORK = (
+    "Whenever the parent has a version of a workflow that the fork lacks, nothing can be pushed without the token's "
+    + WORKFLOW_SCOPE
+)
+FINE_GRAINED = (
+    "A fine-grained token works only in the repositories of its own account or organisation. "
+    "A collaborator needs a classic one."
+)
 
 
 def api_url(url: str) -> str:
@@ -102,15 +110,23 @@ class GitHub(GitHubStyle):
         return self._api_url().removesuffix("/v3") + "/graphql"
 
     async def _warnings(self) -> list[str]:
-        if (scopes := (await self._http.request("GET", "/user")).headers.get("x-oauth-scopes")) is not None:
-            return [] if "workflow" in map(str.strip, scopes.split(",")) else [NO_WORKFLOWS]
+        if scopes := await self._read_scopes():
+            return [] if "workflow" in scopes else [STALE_FORK if self.fork else NO_WORKFLOWS]
         return [
             f"GitHub does not reveal this token's permissions, so only pushing was verified. It needs {self.scopes}."
         ]
 
     async def _token_can_comment(self) -> bool:
-        scopes = (await self._http.request("GET", "/user")).headers.get("x-oauth-scopes")
-        return scopes is None or not {"repo", "public_repo"}.isdisjoint(map(str.strip, scopes.split(",")))
+        scopes = await self._read_scopes()
+        return not scopes or "repo" in scopes or "public_repo" in scopes
+
+    async def _read_scopes(self) -> list[str]:
+        """Return none if they are unknown: a fine-grained token has no header, and an app's user token an empty one."""
+        header = (await self._http.request("GET", "/user")).headers.get("x-oauth-scopes", "")
+        return header.replace(",", " ").split()
+
+    def _token_limit(self) -> str:
+        return FINE_GRAINED if self._token.startswith("github_pat_") else ""
 
     async def _updated_issues(self, since: datetime) -> list[Issue]:
         """The URL has no `since`, because a constant URL keeps its ETag."""

@@ -1,7 +1,9 @@
 """Log in as a GitHub App: https://docs.github.com/apps/creating-github-apps/authenticating-with-a-github-app"""
 
+import asyncio
 import time
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import datetime
 from typing import Any
 from urllib.parse import quote
@@ -17,6 +19,8 @@ PERMISSIONS = (
 )
 RENEW_AHEAD_S = 1500
 """A token lasts an hour, and a push that has started must not outlast it."""
+NEW_TOKEN_WAITS_S = (1, 2, 3)
+"""A new token can be refused for some seconds, until all of GitHub's servers have it."""
 
 
 class AppToken(str):
@@ -49,7 +53,14 @@ async def log_in(reference: str, location: Location) -> AppToken:
             raise BadToken(f"the app {id} is not installed on {location.repository}", hint=hint) from None
         except BadToken as error:
             raise BadToken(str(error), hint="Check the app's id, its private key and this machine's clock.") from None
-        return await http.write("POST", f"/app/installations/{installation}/access_tokens", read, {})
+        token = await http.write("POST", f"/app/installations/{installation}/access_tokens", read, {})
+    async with GitHub(location, token) as forge:
+        for wait_s in NEW_TOKEN_WAITS_S:
+            with suppress(BadToken):
+                await forge.repository()
+                break
+            await asyncio.sleep(wait_s)
+    return token
 
 
 def _sign(id: str, file: str) -> str:

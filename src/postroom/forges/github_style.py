@@ -84,6 +84,7 @@ class GitHubStyle(Forge):
             can_push=raw.get("permissions", {}).get("push", False),
             id=raw["id"],
             has_issues=raw["has_issues"] and not raw.get("external_tracker"),  # Gitea counts a link to another tracker
+            has_pulls=raw.get("has_pull_requests", True),
             parent=(raw.get("parent") or {}).get("full_name", ""),
         )
 

@@ -59,7 +59,7 @@ class GitLabAttachments(Attachments):
 
 
 class GitLab(Forge):
-    scopes = "the scope api"
+    scopes = "the scope api (a legacy token)"
     token_page = "/-/user_settings/personal_access_tokens"
     _issues_setting = "Settings > General > Visibility, project features, permissions > Issues"
     _ci_type = GitLabCi
@@ -83,6 +83,7 @@ class GitLab(Forge):
                 can_push=max(roles, default=0) >= DEVELOPER,
                 id=raw["id"],
                 has_issues=raw.get("issues_access_level") != "disabled",
+                has_pulls=raw.get("merge_requests_access_level") != "disabled",
                 parent=raw.get("forked_from_project", {}).get("path_with_namespace", ""),
             )
 
@@ -154,11 +155,21 @@ class GitLab(Forge):
         ids = await self._http.pages("/users", lambda raw: int(raw["id"]), {"username": account}) if account else []
         return ids[0] if ids else None
 
+    async def _warnings(self) -> list[str]:
+        unknown = "Only pushing was verified for this kind of token. It also has to write to issues and merge requests."
+        return [] if await self._read_scopes() else [unknown]
+
     async def _token_can_comment(self) -> bool:
+        scopes = await self._read_scopes()
+        return not scopes or "api" in scopes
+
+    async def _read_scopes(self) -> list[str]:
+        """Return none if they are unknown, as for an OAuth token. A fine-grained one has only the scope `granular`."""
         try:
-            return await self._http.get("/personal_access_tokens/self", lambda raw: "api" in raw["scopes"])
-        except (Missing, Rejected):  # an OAuth token
-            return True
+            scopes = await self._http.get("/personal_access_tokens/self", lambda raw: list(map(str, raw["scopes"])))
+        except (Missing, Rejected, Denied):
+            return []
+        return [] if "granular" in scopes else scopes
 
     def _api_url(self) -> str:
         return f"{self.url}/api/v4"

@@ -41,6 +41,7 @@ class Repository(Record):
     """Whether the account's role allows pushing. The token may allow less: see `Forge.access`."""
     id: int = 0
     has_issues: bool = True
+    has_pulls: bool = True
     parent: Text = ""
     """For a fork, the name of the repository that it was forked from."""
 

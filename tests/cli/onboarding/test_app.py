@@ -6,6 +6,8 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
+from postroom.forges.github_app import log_in
+from postroom.forges.model import Location
 from processes import serve, until
 from standins.forges.web import Reply
 from standins.forges.web import serve as serve_web
@@ -40,6 +42,13 @@ async def test_an_app_opens_the_pull_request_and_renews_its_token(github, init, 
             assert "created" in init(shop, f"{github.name}{issue}", name="trace")[1]
     assert (github.items[github.pulls()[0].ref].by, b"Pull request for" in posts[0]) == ("fixer[bot]", True)
     assert ("ready for review" in listed, "Adds cart" in shown) == (True, True), shown
+
+
+async def test_a_new_token_is_used_once_github_takes_it(github, key, tmp_path):
+    refusals = [Reply(401, {"message": "Bad credentials"})]
+    github.server.intercept = lambda request: "ghs_" in request.headers["authorization"] and refusals and refusals.pop()
+    await log_in(f"app:1234:{tmp_path}/app.pem", Location(kind="github", url=github.url, repository=github.name))
+    assert (refusals, github.server.requests[-1]) == ([], ("GET", f"/api/v3/repos/{github.name}", 200))
 
 
 def test_a_persons_token_is_named_with_what_it_lacks(github, init, tmp_path):

@@ -37,6 +37,7 @@ class GitLabServer(StandIn):
     shared_numbers = False
     unauthorised = "401 Unauthorized"
     quota_prefix = "ratelimit-"
+    scope = "api"
     settle_s = REVIEW_GAP.total_seconds() + 1
     """The clock jumps after a note on a merge request, so that tests need not wait for the rest of a review."""
 
@@ -85,7 +86,7 @@ class GitLabServer(StandIn):
 
     @route("GET", "/personal_access_tokens/self")
     def get_token(self, call):
-        return Reply(200, {"scopes": ["read_api" if call.read_only else "api"]})
+        return Reply(200, {"scopes": ["read_api" if call.read_only else self.scope]})
 
     @route("GET", "")
     def get_project(self, call):
@@ -100,6 +101,7 @@ class GitLabServer(StandIn):
             "permissions": {"project_access": ROLES[call.account], "group_access": None},
         }
         project["issues_access_level"] = "enabled" if call.repository.has_issues else "disabled"
+        project["merge_requests_access_level"] = "enabled" if call.repository.has_pulls else "disabled"
         if parent := call.repository.parent:
             project["forked_from_project"] = {"id": parent.id, "path_with_namespace": parent.name}
             project["permissions"]["project_access"] = role_in(call.repository, call.account)

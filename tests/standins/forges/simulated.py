@@ -101,7 +101,7 @@ class SimulatedRepository(Hosted):
         self.items, self.deleted, self.statuses, self.label_names = {}, set(), {}, []
         self.runs, self.uploads, self.private = [], {}, False
         self.folder = server.folder / f"{self.id}.git"
-        self.parent, self.has_issues = parent, True
+        self.parent, self.has_issues, self.has_pulls = parent, True, True
         self._tips, self._moves = {}, {}
         work = parent.folder if parent else server.folder / str(self.id)
         if not parent:
