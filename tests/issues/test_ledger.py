@@ -142,8 +142,8 @@ async def test_the_pull_requests_of_release_0_3_are_listed_and_counted(database_
 async def test_work_is_found_by_its_pull_request(talk, hosted):
     await talk.opened()
     board, mark = talk.state.board, "!" if hosted.kind == "gitlab" else "#"
-    url = (await board.get(DAEMON, talk.subject)).pull.url
-    for name in (url, f"{url}/files#diff-1", f"{hosted.name}{mark}{talk.ref.number}"):
+    issue = await board.get(DAEMON, talk.subject)
+    for name in (issue.url, url := issue.pull.url, f"{url}/files#diff-1", f"{hosted.name}{mark}{talk.ref.number}"):
         assert (await board.get(DAEMON, name)).subject == talk.subject
     with pytest.raises(NotFound):
         await board.get(DAEMON, f"{hosted.name}{'#!'.strip(mark)}2")

@@ -92,6 +92,14 @@ async def test_a_line_comment_comes_with_its_range_and_the_finding_that_it_answe
     assert ("On `cart:10-18`" in task, "SECRET" in task) == (True, False)
 
 
+@on("gitlab")
+async def test_an_issue_is_linked_by_its_address_as_a_work_item(talk, hosted):
+    other = hosted.open_issue("Taxes")
+    hosted.edit(talk.issue, body=f"See {hosted.url}/{hosted.name}/-/work_items/{other.number}")
+    await talk.opened()
+    assert "## Linked: Taxes" in talk.tasks()[0]
+
+
 CLAUDE = """#!/bin/sh
 cat > {data}/prompt-$POSTROOM_RUN; set -- $(grep -o 'td_[^ ]*' {data}/prompt-$POSTROOM_RUN)
 if test -e {data}/asked; then echo $POSTROOM_RUN >> cart

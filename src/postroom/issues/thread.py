@@ -136,7 +136,7 @@ def _quoted(text: str, strangers: Sequence[Activity]) -> list[str]:
 def _references(record: Record, texts: Sequence[str]) -> list[int]:
     """Return the numbers of the other issues of this repository that the texts name."""
     origin = record.origin
-    address = rf"{re.escape(origin.repository)}(?:#|/(?:-/)?issues/)"
+    address = rf"{re.escape(origin.repository)}(?:#|/(?:-/)?(?:issues|work_items)/)"
     found = re.findall(rf"(?:(?<![\w&/])#|(?<![\w-]){address})(\d{{1,9}})\b", "\n".join(texts), re.IGNORECASE)
     own = {origin.item, wording.number_of(record) if record.pull else ""}
     return [int(each) for each in dict.fromkeys(found) if f"#{each}" not in own]

@@ -323,7 +323,7 @@ def show_user(name):
 
 
 def show_item(call, item):
-    repository, kind = call.repository, "merge_requests" if item.ref.pull else "issues"
+    repository, kind = call.repository, "merge_requests" if item.ref.pull else "work_items"
     shown = {
         "iid": item.ref.number,
         "title": item.title,

@@ -17,7 +17,7 @@ from postroom.queue.todos.service import Todos
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"
-_ADDRESS = r"https?://[^/]+/(.+?)(?:/-)?/(issues|pulls?|merge_requests)/(\d+)(?:[/#?].*|\W*)"
+_ADDRESS = r"https?://[^/]+/(.+?)(?:/-)?/(issues|work_items|pulls?|merge_requests)/(\d+)(?:[/#?].*|\W*)"
 _FIRST = "999999999999999-"
 
 
