@@ -126,3 +126,13 @@ async def test_a_repository_without_pull_requests_is_a_problem(kind, request):
     (hosted := request.getfixturevalue(kind)).has_pulls = False
     async with hosted.connect() as forge:
         assert ["are turned off" in each for each in (await forge.access()).problems] == [True]
+
+
+async def test_an_issue_that_was_transferred_under_its_number_is_not_read_there(github):
+    ref, other = github.open_issue(), github.server.create_repository()
+    other.open_issue("Another team's")
+    moved = Reply(301, headers={"location": f"{github.url}/api/v3/repositories/{other.id}/issues/1"})
+    github.server.intercept = lambda request: request.path.endswith(f"{github.name}/issues/1") and moved
+    async with github.connect() as forge:
+        with pytest.raises(errors.Moved):
+            await forge.issue(ref)

@@ -101,6 +101,8 @@ class Http:
         self._api_url = api_url
         self._origin = _origin(httpx2.URL(api_url))
         self._repository_path = repository_path
+        self._places = {self._url("", None).path}
+        """The paths of this repository in the API. A renamed one has several."""
         self._token = token
         self._scopes = scopes
         self._cache: OrderedDict[httpx2.URL, Response] = OrderedDict()
@@ -228,6 +230,8 @@ class Http:
                 raise response.error(token=self._token, scopes=self._scopes)
             target = _join(url, response.headers.get("location", ""), response)
             renamed = _origin(target) == self._origin and target.path.endswith(suffix)
+            if renamed and path.startswith("issues/"):
+                renamed = await self._is_renamed_to(target.path.removesuffix(suffix))
             shown = str(target.copy_with(query=None, fragment=None, userinfo=b"")).replace(self._token, "[token]")
             if tail and target.scheme in ("https", url.scheme):
                 url = target
@@ -238,6 +242,17 @@ class Http:
             else:
                 raise Moved(f"{name} has moved to {shown[:300]}", hint=UPDATE_LOCATION, status=response.status)
         raise BadResponse(f"{name} was redirected {MAX_REDIRECTS} times", hint=CHECK_URL)
+
+    async def _is_renamed_to(self, place: str) -> bool:
+        """A transferred issue redirects too, and may keep its number. Then its old repository does not."""
+        if place not in self._places:
+            url = self._url("", None)
+            response = await self._send("GET", url, name=f"GET {url}", body=None, tail=0, accept="")
+            if response.status in _REDIRECTS:
+                self._places.add(_join(url, response.headers.get("location", ""), response).path.rstrip("/"))
+            elif response.status != 200:
+                raise response.error(token=self._token, scopes=self._scopes)
+        return place in self._places
 
     async def _send(
         self, method: str, url: httpx2.URL, *, name: str, body: Mapping[str, Any] | None, tail: int, accept: str
