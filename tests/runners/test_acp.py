@@ -75,16 +75,18 @@ async def test_a_program_that_speaks_no_acp_is_paused_and_uses_no_attempt(rig, c
     assert (todo["state"], todo["attempt"], "does not speak ACP" in run.note) == ("pending", 0, True), run.note
 
 
-@pytest.mark.parametrize("forgets", [False, True])
-async def test_a_second_round_resumes_or_starts_again_and_ignores_the_replay(rig, forgets):
+@pytest.mark.parametrize(("way", "forgets"), [("load", False), ("resume", False), ("none", True)])
+async def test_a_second_round_resumes_or_starts_again_and_ignores_the_replay(rig, way, forgets):
     script = "run('echo full > cart' if 'check `' in prompt else 'echo half > cart')\nsay(str('# Fix it' in prompt))"
-    await configure(rig, script, check="grep full cart", environment={"FORGETS": "1"} if forgets else {})
+    await configure(rig, script, check="grep full cart", environment={"RESUMES": way})
     todo, run = await rig.finish()
     assert (todo["state"], run.rounds, run.note, len(run.warnings)) == ("done", 2, str(forgets), forgets)
 
 
-async def test_after_a_refusal_the_agent_goes_on_and_the_advice_names_the_command(rig):
-    await configure(rig, "say('I cannot build it.') if 'not allowed here' in prompt else run('echo a && make all')")
+@pytest.mark.parametrize("option", ["reject_once", "reject_always"])
+async def test_after_a_refusal_the_agent_goes_on_and_the_advice_names_the_command(rig, option):
+    script = "say('I cannot build it.') if 'not allowed here' in prompt else run('echo a && make all')"
+    await configure(rig, script, environment={"REJECTS": option})
     todo, run = await rig.finish()
     assert (todo["reason"], run.refusals, run.summary) == ("refused", ["execute(make all)"], "I cannot build it.")
     assert "postroom runner allow fixer --tool=make" in todo["note"]

@@ -24,7 +24,10 @@ def say(*chunks):
 def run(command):
     """Ask for permission, and return whether the command was run."""
     call = {"toolCallId": f"{time.time_ns()}", "kind": "execute", "title": "Work", "rawInput": {"command": command}}
-    options = [{"optionId": kind, "kind": kind} for kind in ("allow_always", "allow_once", "reject_once")]
+    options = [
+        {"optionId": kind, "kind": kind}
+        for kind in ("allow_always", "allow_once", os.environ.get("REJECTS", "reject_once"))
+    ]
     send(id="p", method="session/request_permission", params={"toolCall": call, "options": options})
     if json.loads(input())["result"]["outcome"]["optionId"] != "allow_once":
         return False
@@ -39,9 +42,10 @@ for line in sys.stdin:
     answer = {"result": {"stopReason": "end_turn", "usage": {"inputTokens": 5, "outputTokens": 2, "totalTokens": 9}}}
     match request["method"]:
         case "initialize":
-            answer = {
-                "result": {"protocolVersion": 1, "agentCapabilities": {"loadSession": "FORGETS" not in os.environ}}
-            }
+            ways = {"load": {"loadSession": True}, "resume": {"sessionCapabilities": {"resume": {}}}, "none": {}}
+            answer = {"result": {"protocolVersion": 1, "agentCapabilities": ways[os.environ.get("RESUMES", "load")]}}
+        case "session/resume":
+            answer = {"result": {}}
         case "session/new":
             answer = {"result": {"sessionId": "s1"}}
         case "session/load":

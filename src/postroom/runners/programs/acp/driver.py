@@ -129,9 +129,10 @@ class Driver:
                 return session
             raise Failure("the program started no conversation")
         try:
-            if not capabilities["loadSession"]:
+            if not capabilities["loadSession"] and capabilities["sessionCapabilities"]["resume"].value is None:
                 raise Failure("the program cannot resume a conversation")
-            await self._ask("session/load", sessionId=session, **place)
+            method = "session/load" if capabilities["loadSession"] else "session/resume"
+            await self._ask(method, sessionId=session, **place)
         except Failure:
             emit("session_lost")
             raise

@@ -60,7 +60,7 @@ class Turn:
         if denials:
             self.refused += map(str, denials)
             self._emit("denied", id=id, denials=[vars(each) for each in denials])
-        for wanted in ("reject_once",) if denials else ("allow_once", "allow_always"):
+        for wanted in ("reject_once", "reject_always") if denials else ("allow_once", "allow_always"):
             for option in request["options"].items:
                 if option["kind"].text == wanted:
                     return {"outcome": {"outcome": "selected", "optionId": option["optionId"].text}}
