@@ -50,6 +50,7 @@ def withdrawal(record: Record, work: Work) -> str:
 
 def pull_withdrawal(record: Record, work: Work) -> str:
     """The end of our pull request ends its subject's work, except what was asked for afterwards or elsewhere."""
+    *_, work = work, *record.overtaken_by(work.todo)  # a catch-up stands or falls with its work
     is_from_elsewhere = not record.origin.item and work.todo.source != record.source.name  # such as a schedule
     if record.forge.pull_state in (None, "open") or (is_from_elsewhere and work.todo.kind not in FOLLOW_UPS):
         return ""

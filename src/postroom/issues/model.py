@@ -199,6 +199,12 @@ class Record:
     def live(self) -> list[Work]:
         return [each for each in self.work if each.is_live]
 
+    def overtaken_by(self, todo: Todo) -> list[Work]:
+        """Return the work that a catch-up brings to the forge, newest first."""
+        id = todo.kind == CATCH_UP and self.work_of(todo).facts.get("follow_up_of")
+        found = next((each for each in self.work if each.todo.id == id), None)
+        return [found, *self.overtaken_by(found.todo)] if found else []
+
     def work_of(self, todo: Todo) -> Work:
         """Return a todo's entry. One without a subject has none stored."""
         return next((each for each in self.work if each.todo.id == todo.id), Work(todo=todo))

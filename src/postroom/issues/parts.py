@@ -4,10 +4,9 @@ import re
 from collections.abc import Sequence
 
 from postroom.issues import decide
-from postroom.issues.model import CATCH_UP, Decline, FollowUp, Record
+from postroom.issues.model import Decline, FollowUp, Record
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.model import OwnPull
-from postroom.issues.publishing.origin import facts_of
 from postroom.queue.todos.model import Todo
 
 MAX_PARTS = 10
@@ -19,19 +18,11 @@ def remainder(record: Record, todo: Todo) -> str:
     """Return what is left after the pull request that gets a todo's work. The agent's last word on that holds."""
     pull, is_open = record.pull, record.forge.pull_state == "open"
     since = pull.closed_at or record.now if pull else 0
-    unpublished = (
-        _overtaken(record, todo) if is_open else [each.todo for each in record.work if each.todo.created_at >= since]
-    )
+    later = [each for each in record.work if each.todo.created_at >= since]
+    unpublished = [each.todo for each in (record.overtaken_by(todo) if is_open else later)]
     said = (wording.said(each, "remaining") for each in (todo, *unpublished))
     earlier = pull.remaining if pull and record.forge.pull_state != "merged" else ""
     return next((each for each in said if each is not None), earlier)
-
-
-def _overtaken(record: Record, todo: Todo) -> list[Todo]:
-    """Return the todos whose work a catch-up brings, newest first."""
-    id = todo.kind == CATCH_UP and facts_of(todo).get("follow_up_of")
-    found = next((each.todo for each in record.work if each.todo.id == id), None)
-    return [found, *_overtaken(record, found)] if found else []
 
 
 def next_part(record: Record, pulls: Sequence[OwnPull]) -> Decline | FollowUp | None:

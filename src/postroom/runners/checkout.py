@@ -126,6 +126,7 @@ class Checkout:
         manner: Manner,
         counterpart: str = "",
         may_send: bool = True,
+        is_merged: bool = False,
     ) -> Pushed:
         """Fast-forward the run's branch on the forge, without restoring any of its former heads, `published`."""
         push = Push(run, forge, url, base_url=base_url, manner=manner)
@@ -136,6 +137,7 @@ class Checkout:
             published=published,
             counterpart=counterpart,
             may_send=may_send,
+            is_merged=is_merged,
         )
 
     def remove_merged(self, branch: str, commit: str, *, url: str) -> list[str]:

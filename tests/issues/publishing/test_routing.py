@@ -16,6 +16,7 @@ from postroom.queue.schedules.model import Definition
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.settings import load_settings_file
 from processes import until
+from standins.forges.driver import git
 
 
 class Desk:
@@ -118,11 +119,32 @@ async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
     await until((desk.data / "begun").exists, 60)
     hosted.merge(hosted.pulls()[0].ref)
     await desk.state.polling.poll_now("forge")
+    (desk.data / "agent").write_text("true")
     (desk.data / "go").touch()
     await desk.look()
     await desk.post.let_pass(11)  # the merged branch is deleted once its run has ended
     assert await desk.look() == []
     assert [len(hosted.read(each.head, "cart").split()) for each in hosted.pulls() if each.state == "open"] == [3]
+
+
+@sqlite
+@on("github")
+async def test_what_a_person_removes_before_the_merge_is_not_proposed_again(desk, hosted):
+    first = await desk.add()
+    await desk.look()
+    [pull], wanted = hosted.pulls(), hosted.branches()[hosted.pulls()[0].head]
+    hosted.commit(pull.head, {"unwanted": ""})
+    gate = f"touch {desk.data}/begun; until test -e {desk.data}/go; do sleep 0.1; done"
+    await desk.add(f"{gate}; touch new", subject=f"todo:{first}")
+    await until((desk.data / "begun").exists, 60)
+    git(hosted.folder, "update-ref", f"refs/heads/{pull.head}", wanted)
+    hosted.pushed()
+    hosted.merge(pull.ref)
+    git(hosted.folder, "branch", "-D", pull.head)  # as a forge does that deletes merged branches
+    (desk.data / "go").touch()
+    assert await settle(desk.post) + await desk.look() == []
+    [later] = [each for each in hosted.pulls() if each.state == "open"]
+    assert git(hosted.folder, "diff", "--name-only", f"main...{later.head}").split() == ["new"]
 
 
 @sqlite

@@ -6,10 +6,14 @@ from pathlib import Path
 
 from postroom.forges.errors import Denied, Missing
 from postroom.forges.forge import Forge
+from postroom.issues import decide, state
 from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import CATCH_UP, View
+from postroom.issues.publishing import merges
 from postroom.issues.publishing.model import OwnPull
-from postroom.issues.publishing.origin import Origin, open_forge
+from postroom.issues.publishing.origin import Origin, open_forge, parse_origin
 from postroom.issues.publishing.pulls import OwnPulls
+from postroom.issues.store import IssueStore
 from postroom.queue.outbox.model import Attempt, RetryAfter
 from postroom.queue.outbox.service import Outbox
 from postroom.runners.checkout import FETCH_TIMEOUT_S, Checkout
@@ -43,11 +47,12 @@ class Cleanup:
         on_branch = [run for run in runs if not goes_on or run.started_at < (pull.closed_at or 0)]
         if any(not run.ended_at for run in on_branch):  # a cancelled run still saves its work to the branch
             raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
-        kept = [] if goes_on else await self.runners.remove_workspaces(pull.branch)
+        is_needed = await self._is_needed(pull)
+        kept = [] if goes_on or is_needed else await self.runners.remove_workspaces(pull.branch)
         forge, repository = await open_forge(self.connections, origin)
         folders = self.runners.repositories() & {Path(run.repository) for run in runs if run.repository}
         folders |= {Path(pull.folder)} if pull.daemon == self.outbox.daemon else set()
-        for checkout in (Checkout(folder, forge.git_environment()) for folder in sorted(folders)):
+        for checkout in (Checkout(folder, forge.git_environment()) for folder in sorted(folders) if not is_needed):
             kept += await asyncio.to_thread(checkout.remove_merged, pull.branch, pull.head, url=repository.clone_url)
         holder = forge.fork or forge
         tip = await holder.branch_head(pull.branch)
@@ -56,6 +61,17 @@ class Cleanup:
         elif tip:
             kept.append(f"{pull.branch} on the forge")
         return {"kept": kept}
+
+    async def _is_needed(self, pull: OwnPull) -> bool:
+        """Return whether the local branch has work that outlives the merge, such as a schedule's."""
+        db, source = self.outbox.db, self.connections.source(pull.source)
+        if not (origin := parse_origin(source, pull.subject, pull.repository)):
+            return False
+        await IssueStore(db, source.name).track(origin)
+        ids = await merges.find_unpublished(db, pull.subject)
+        record = await state.load(db, source, origin, View(own=pull))
+        waiting = [each for each in record.work if each.todo.id in ids or (each.is_live and each.todo.kind == CATCH_UP)]
+        return not all(decide.pull_withdrawal(record, each) for each in waiting)
 
 
 async def _release(forge: Forge, pull: OwnPull) -> bool:

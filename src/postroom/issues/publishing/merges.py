@@ -1,9 +1,16 @@
 """Tell the queue what became of a subject's pull request, since dependents wait for its merge."""
 
+from postroom.core.db import Database, Transaction
 from postroom.issues.publishing.effects import Submission
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import MergeState
+
+
+async def find_unpublished(db: Database | Transaction, subject: str) -> set[str]:
+    """Return the ids of a subject's done todos whose publication has not ended."""
+    rows = await db.run("pulls.submissions", subject=subject)
+    return {Submission.model_validate_json(payload).todo_id for (payload,) in rows}
 
 
 async def record_state(changes: TodoChanges, subject: str, state: MergeState | None) -> None:
@@ -11,8 +18,7 @@ async def record_state(changes: TodoChanges, subject: str, state: MergeState | N
 
     Work that is still being published is in no pull request yet, so its own publication settles it.
     """
-    submissions = await changes.tx.run("pulls.submissions", subject=subject)
-    pending = {Submission.model_validate_json(payload).todo_id for (payload,) in submissions}
+    pending = await find_unpublished(changes.tx, subject)
     rows = await changes.tx.run("pulls.unmerged_todos", subject=subject, with_closed=state is not None)
     await changes.set_merge_state([id for (id,) in rows if id not in pending], state)
 

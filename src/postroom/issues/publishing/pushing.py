@@ -26,8 +26,8 @@ from postroom.sources.connections import Connections
 MAX_LEAKS = 5
 MERGES_UNREAD = "auto-merge is on, and would merge the push unread. Turn it off first"
 CATCH_UP_TASK = """\
-Your last work is not pushed yet, since somebody has changed the branch meanwhile, to {head}. Postroom has combined \
-the two in your workspace, and says below if that has left a conflict. Check that they fit together.
+Your last work is not pushed yet, since somebody has changed or merged the branch meanwhile. Postroom has combined \
+{head} and your work in your workspace, and says below if that has left a conflict. Check that they fit together.
 
 Your work is pushed then, also if you change nothing more. Nobody has seen your last result, so call `complete` with \
 all of it again: what you did and why, and the `title` and any `description` that you gave. It was:
@@ -66,6 +66,7 @@ class Pusher:
                 raise await self._hold(work, CONFIDENTIAL, reason)
         title = wording.written(work.todo, "title") or ("" if pull else default_title(work, record))
         message = wording.written(work.todo, "commit_message") or " ".join(title.split())
+        merged_at = (record.pull.closed_at or record.now) if record.pull and record.forge.pull_state == "merged" else 0
         unread = AUTO_MERGE + work.todo.id
         try:
             pushed = await asyncio.to_thread(
@@ -80,6 +81,7 @@ class Pusher:
                 published=await state.published_commits(self._todos.db, origin.source, origin.subject),
                 manner=await self._runners.manner_of(work.runs, message=message, searches=hold not in released),
                 counterpart=record.pushes_to,
+                is_merged=work.run.started_at <= merged_at,
                 may_send=not pull or unread in released or not await work.forge.merges_by_itself(pull.number),
             )
         except Leaked as leak:

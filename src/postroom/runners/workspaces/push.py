@@ -76,10 +76,12 @@ class Push:
         published: Sequence[str],
         counterpart: str = "",
         may_send: bool = True,
+        is_merged: bool = False,
     ) -> Pushed:
         """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point.
 
-        `counterpart` is a person's branch that gets the commits instead. It is never created.
+        `counterpart` is a person's branch that gets the commits instead. It is never created. `is_merged` says that the
+        branch was merged during the run. If it is gone, the base then stands for it.
         """
         git, run, branch = self._git, self._run, counterpart or remote_branch(self._run)
         assert run.commit
@@ -97,7 +99,7 @@ class Push:
             return Pushed(state="empty", commit=run.commit, head=tip, base=base)
         kept, published = list(tips.values()), [*published, *self._heads.known()]
         # A commit that a person has removed keeps its id, or it could not be recognized below.
-        lost = rewrites.discarded(git, run.commit, published=published, kept=kept) if tip else ""
+        lost = rewrites.discarded(git, run.commit, published=published, kept=kept) if tip or is_merged else ""
         commit, notes = self._rewrite(run.commit, issue=issue, published=[*kept, lost] if lost else kept)
         if commit != run.commit:
             with suppress(GitError):  # a later run has moved the branch; publishing that run rewrites it
@@ -105,8 +107,10 @@ class Push:
         if tip and git.contains(tip, commit):
             is_sent = self._heads.pusher(commit) == run.id or commit in in_doubt
             return Pushed(state="pushed", commit=commit, head=tip, base=base, notes=notes, is_sent=is_sent)
-        if tip and (not git.contains(commit, tip) or rewrites.discarded(git, commit, published=published, kept=kept)):
-            return Pushed(state="diverged", commit=commit, head=tip, base=base)
+        # Ask again: an earlier attempt may have pushed the rewritten commit itself.
+        is_restoring = (tip or is_merged) and rewrites.discarded(git, commit, published=published, kept=kept)
+        if is_restoring or (tip and not git.contains(commit, tip)):
+            return Pushed(state="diverged", commit=commit, head=tip or tips[base], base=base)
         if not may_send:
             return Pushed(state="withheld", commit=commit, head=tip, base=base)
         self._upload(lfs.find_new(git, commit, published=kept))
