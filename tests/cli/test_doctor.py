@@ -104,7 +104,7 @@ def test_a_daemon_that_hangs_or_is_away_stops_no_other_check(home: Path) -> None
         daemon.send_signal(signal.SIGSTOP)
         hanging = examine(home)
     away = examine(home)
-    for (code, found), what in ((hanging, "no answer in 3 s"), (away, "the daemon does not answer")):
+    for (code, found), what in ((hanging, "no answer in 10 s"), (away, "the daemon does not answer")):
         assert (code, found[0]["check"], what in found[0]["what"]) == (3, "daemon", True)
         assert [finding["ok"] for finding in found[1:]] == [True] * 4
 

@@ -27,7 +27,7 @@ from postroom.core.request import call
 if TYPE_CHECKING:
     from postroom.core.settings import Runner
 
-DEADLINE_S = 3.0
+DEADLINE_S = 10.0
 """How long a check may take."""
 LEAST_FREE_GIB = 1
 MOST_APART_S = 60
