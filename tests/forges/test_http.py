@@ -1,6 +1,7 @@
 """Bad responses become typed errors, and the token stays with the forge."""
 
 import asyncio
+from contextlib import nullcontext
 import gzip
 import threading
 import traceback
@@ -180,4 +181,25 @@ async def test_the_last_requests_of_a_short_limit_are_not_used(monkeypatch, rema
     monkeypatch.setattr(http, "time", SimpleNamespace(monotonic=lambda: 0))
     async with answering(lambda request: Reply(200, [], dict(quota))) as forge:
         assert [await forge.open_pulls() for _ in range(2)] == [[], []]
+    assert slept == waits
+
+
+@pytest.mark.parametrize(("limit", "retry_after", "waits"), [(100, 40, [41, 41]), (100, 900, []), (20, 40, [])])
+async def test_a_burst_goes_on_after_a_short_limit_that_no_header_has_announced(monkeypatch, limit, retry_after, waits):
+    slept, window = [], []
+
+    async def sleep(seconds):
+        slept.append(seconds)
+        window.clear()
+
+    def answer(request):
+        window.append(request)
+        return Reply(429, headers={"retry-after": retry_after}) if len(window) > limit else Reply(200, [])
+
+    monkeypatch.setattr(http, "asyncio", SimpleNamespace(sleep=sleep, timeout=asyncio.timeout))
+    monkeypatch.setattr(http, "time", SimpleNamespace(monotonic=lambda: sum(slept)))
+    async with answering(answer) as forge:
+        with nullcontext() if waits else pytest.raises(errors.RateLimited):
+            for _ in range(250):
+                await forge.open_pulls()
     assert slept == waits

@@ -30,7 +30,7 @@ async def test_a_spent_quota_names_the_wait(hosted, forge):
 
 
 async def test_gitlab_allows_100_requests_a_minute_with_those_of_git(gitlab, tmp_path, monkeypatch):
-    monkeypatch.setattr("postroom.forges.http.RESERVE", 0)  # or the client would wait in time
+    monkeypatch.setattr("postroom.forges.http.MAX_PAUSE_S", 0)  # or the client would wait
     gitlab.server.speed, now = 1, gitlab.server.now()
     gitlab.server.now = lambda: now
     async with gitlab.connect() as forge:

@@ -1,13 +1,13 @@
 """The HTTP layer of all forges: deadlines, bounded bodies, conditional requests, paging and redirects.
 
-Nothing is retried here, because callers keep their backoff in the database.
+Only a refusal in a burst is retried here, because callers keep their backoff in the database.
 """
 
 import asyncio
 import re
 import time
 import zlib
-from collections import OrderedDict
+from collections import OrderedDict, deque
 from collections.abc import Awaitable, Callable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
@@ -30,6 +30,9 @@ KEEP_ALIVE_S = 15
 RESERVE, MAX_PAUSE_S = 10, 61
 """With so few requests left of a limit that ends so soon, the next one waits. A refusal would waste those before it,
 and git needs some of gitlab.com's 100 a minute too."""
+BURST = 50
+"""After so many requests in a minute, a short refusal is waited out too, since not every limit shows in the headers.
+Otherwise a step that needs more than the limit would start again for ever."""
 MAX_BODY_BYTES = 16 * 2**20
 MAX_CACHE_BYTES = 4 * 2**20
 MAX_CACHE_ENTRIES = 500
@@ -128,6 +131,7 @@ class Http:
         self._authorization = authorization or f"Bearer {token}"
         self._scopes = scopes
         self._resume_at = 0.0
+        self._sent_at: deque[float] = deque(maxlen=BURST)
         self._cache: OrderedDict[httpx2.URL, Response] = OrderedDict()
         """Responses with compressed bodies: a list of workflow runs repeats the whole repository for each run."""
         self.client = create_client()
@@ -286,15 +290,12 @@ class Http:
         cacheable = method == "GET" and not tail and not accept
         if cached := self._cache.get(url) if cacheable else None:
             headers["if-none-match"] = cached.headers["etag"]
-        if (wait_s := self._resume_at - time.monotonic()) > 0:
-            await asyncio.sleep(wait_s)
         request = self.client.build_request(method, url, headers=headers, json=body)
-        response = await exchange(self.client, request, name=name, tail=tail)
-        self.usage.requests += 1
-        if quota := response.quota:
-            self.usage.quota, wait_s = quota, (quota.resets_at - response.date).total_seconds()
-            if 0 < quota.remaining <= RESERVE and wait_s <= MAX_PAUSE_S:
-                self._resume_at = time.monotonic() + wait_s + 1
+        response = await self._within_limit(request, name=name, tail=tail)
+        is_burst = len(self._sent_at) == BURST and self._sent_at[0] > time.monotonic() - MAX_PAUSE_S
+        if response.status == 429 and is_burst and 0 < response.wait_s <= MAX_PAUSE_S:
+            self._resume_at = time.monotonic() + response.wait_s + 1
+            response = await self._within_limit(request, name=name, tail=tail)
         if cached and response.status == 304:
             self.usage.not_modified += 1
             merged = cached.headers.copy()
@@ -304,6 +305,19 @@ class Http:
             response = replace(cached, headers=merged, body=zlib.decompress(cached.body))
         elif cacheable and response.status == 200 and _can_revalidate(url, response):
             self._remember(url, replace(response, body=zlib.compress(response.body, 1)))
+        return response
+
+    async def _within_limit(self, request: httpx2.Request, *, name: str, tail: int) -> Response:
+        """Send a request once the pause is over, and begin one if a short limit is nearly used up."""
+        if (wait_s := self._resume_at - time.monotonic()) > 0:
+            await asyncio.sleep(wait_s)
+        response = await exchange(self.client, request, name=name, tail=tail)
+        self.usage.requests += 1
+        self._sent_at.append(time.monotonic())
+        if quota := response.quota:
+            self.usage.quota, wait_s = quota, (quota.resets_at - response.date).total_seconds()
+            if 0 < quota.remaining <= RESERVE and wait_s <= MAX_PAUSE_S:
+                self._resume_at = time.monotonic() + wait_s + 1
         return response
 
     def _remember(self, url: httpx2.URL, response: Response) -> None:

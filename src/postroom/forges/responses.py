@@ -55,7 +55,7 @@ class Response:
 
     def error(self, *, token: str, scopes: str) -> errors.ForgeError:
         """Classify a response that is not a success."""
-        status, wait = self.status, self._wait_s()
+        status, wait = self.status, self.wait_s
         reason = " ".join(plain(self._reason()).replace(token, "[token]").split())[:300]
         message = f"{self.request} returned {status}" + (f": {reason}" if reason else "")
         if status == 429 or (status in (403, 422) and (wait or re.search("rate limit|too quickly", reason, re.I))):
@@ -88,7 +88,9 @@ class Response:
                 return "; ".join(str(body[name]) for name in fields if body.get(name))
         return ""
 
-    def _wait_s(self) -> float:
+    @property
+    def wait_s(self) -> float:
+        """How long the forge asks us to wait, or 0."""
         header = self.headers.get("retry-after", "")
         if header.isdecimal():
             seconds = float(header)

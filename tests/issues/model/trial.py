@@ -24,7 +24,8 @@ DEADLINE_S = 180
 LONG_S = 400
 """Longer than the daemon waits before a sweep, or for a poll to bring an activity."""
 MAX_ROUNDS = 25
-THROTTLED_S = 60
+THROTTLED_S = 120
+"""Longer than the client would wait within a request."""
 TOKEN = re.compile(r"word\d+x")
 
 
