@@ -12,6 +12,7 @@ from postroom.issues.publishing.effects import DAEMON
 from postroom.sources.providers import PROVIDERS
 from postroom.sources.signatures import Signed, WebhookRequest
 from processes import until
+from standins.forges.driver import PNG
 
 only = pytest.mark.parametrize
 
@@ -174,11 +175,20 @@ async def test_a_failure_is_told_without_html_or_the_token_and_a_comment_tries_a
     await split.state.database.transaction(lambda tx: tx.execute("update todos set max_attempts = 1"))
     await split.change(runner={})
     await split.rest()
-    assert [each in split.said() for each in ("Saw [] and", "comment here", "<details", token)] == [1, 1, 0, 0]
+    assert [each in split.said() for each in ("Saw [] and", "comment here", "label", "<details", token)] == [1, 1, 0, 0, 0]
     split.script(FIX)
     standalone.comment(split.issue, "Try again")
     await split.rest()
     assert len(split.hosted.pulls()) == 1
+
+
+@sqlite
+@on("github")
+async def test_an_image_of_the_issue_is_saved_for_the_agent(split, standalone):
+    standalone.edit(split.issue, body=f"It looks like ![this]({standalone.upload(split.issue)})")
+    await split.begin(FIX)
+    await split.rest()
+    assert [each.read_bytes() for each in split.data.glob("runs/*.images/*")] == [PNG]
 
 
 @sqlite

@@ -99,4 +99,5 @@ def awaits_approval(record: Record, todo_id: str) -> str:
     if decide.is_capped(record.source, record.work):
         limit = record.source.todos_per_issue
         return f"This waits for approval, since the issue has had its {limit} todos for a day. To go on, {command}."
-    return f"This waits until the issue's present text is approved. Set the label again, or {command}."
+    way = f"Set the label again, or {command}" if record.source.is_forge else f"To approve it, {command}"
+    return f"This waits until the issue's present text is approved. {way}."

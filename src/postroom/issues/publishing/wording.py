@@ -91,16 +91,10 @@ def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:
     if len(reason) > MAX_REASON or not on_forge:
         reason, rest = "", todo.note or ""
     text = f"Postroom could not finish: {prose(reason.rstrip('.'))}." if reason else "Postroom could not finish."
-    retry = f"run `postroom todo retry {todo.id}`"
-    ways = (
-        "comment here, or set the label again"
-        if responds
-        else f"set the label again, or {retry}"
-        if on_forge
-        else retry
-    )
+    ways = ["comment here"] * responds + ["set the label again"] * on_forge  # Linear may not record a label's return
+    ways += [f"run `postroom todo retry {todo.id}`"] * (len(ways) < 2)
     excerpt = "\n".join(rest.splitlines()[-EXCERPT_LINES:])[-MAX_EXCERPT:]
-    return Message(text=f"{text}\n\nTo try again, {ways}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}")
+    return Message(text=f"{text}\n\nTo try again, {', or '.join(ways)}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}")
 
 
 def unrevised(description: str) -> Message:
