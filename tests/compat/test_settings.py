@@ -15,7 +15,8 @@ from postroom.cli.serve import load_settings
 from postroom.compat.settings.daemon import more_listeners
 from postroom.compat.settings.file import enable
 from postroom.queue.todos.service import Todos
-from postroom.sources.settings import Source, load_sources
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import load_sources
 from sources.receiver import build_receiver
 
 SECRET = "two words # and more"

@@ -6,7 +6,7 @@ import pytest
 
 from postroom.agents.delivery.programs import load_programs
 from postroom.core.settings import load, set_database
-from postroom.sources.settings import edit_sources, load_sources
+from postroom.sources.settings_file import edit_sources, load_sources
 
 SOURCE = """[[source]]
 name = "forge"

@@ -1,11 +1,10 @@
 """Bad responses become typed errors, and the token stays with the forge."""
 
 import asyncio
-from contextlib import nullcontext
 import gzip
 import threading
 import traceback
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 from types import SimpleNamespace
 
 import pytest

@@ -175,7 +175,13 @@ async def test_a_failure_is_told_without_html_or_the_token_and_a_comment_tries_a
     await split.state.database.transaction(lambda tx: tx.execute("update todos set max_attempts = 1"))
     await split.change(runner={})
     await split.rest()
-    assert [each in split.said() for each in ("Saw [] and", "comment here", "label", "<details", token)] == [1, 1, 0, 0, 0]
+    assert [each in split.said() for each in ("Saw [] and", "comment here", "label", "<details", token)] == [
+        1,
+        1,
+        0,
+        0,
+        0,
+    ]
     split.script(FIX)
     standalone.comment(split.issue, "Try again")
     await split.rest()

@@ -14,7 +14,7 @@ from postroom.compat.settings.rules import Condition, OldRule
 from postroom.compat.settings.samples import samples
 from postroom.compat.settings.sources import OldSource
 from postroom.core import settings
-from postroom.sources.settings import load_sources
+from postroom.sources.settings_file import load_sources
 from postroom.sources.signatures import Refused, WebhookRequest
 
 RECORD, *EXAMPLES = map(json.loads, (Path(__file__).parent / "0.1.0/settings.jsonl").read_text().splitlines())

@@ -13,9 +13,11 @@ from hypothesis import strategies as st
 from slack_sdk.signature import Clock, SignatureVerifier
 from standardwebhooks import Webhook
 
+from postroom.sources.mentions import find_mentions
 from postroom.sources.providers import PROVIDERS
 from postroom.sources.service import SAMPLES
-from postroom.sources.settings import Genuine, Source, find_mentions, fingerprint, load_sources
+from postroom.sources.settings import Genuine, Source, fingerprint
+from postroom.sources.settings_file import load_sources
 from postroom.sources.signatures import Refused, Signed, WebhookRequest
 
 NOW = 1_700_000_000

@@ -11,7 +11,7 @@ from tomlkit.items import AoT, Table
 from postroom.core import settings
 from postroom.core.files import read_text
 from postroom.errors import Invalid
-from postroom.sources.settings import drop_hosts
+from postroom.sources.settings_file import drop_hosts
 
 Tables = Mapping[str, Mapping[str, Any]]
 """Settings by the kind of their table, each with its `name`. A value of None removes a setting.

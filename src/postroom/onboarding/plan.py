@@ -19,7 +19,7 @@ from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.remotes import find_upstream
 from postroom.sources import saved_tokens
-from postroom.sources.settings import SettingsFile, load_settings_file
+from postroom.sources.settings_file import SettingsFile, load_settings_file
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
 LABEL = "postroom"

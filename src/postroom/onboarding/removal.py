@@ -19,7 +19,8 @@ from postroom.runners.workspaces import branches, disk, places
 from postroom.runners.workspaces.files import Busy, locked
 from postroom.runners.workspaces.remotes import Remote, list_remotes
 from postroom.sources import saved_tokens
-from postroom.sources.settings import SettingsFile, Source
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import SettingsFile
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,7 +8,7 @@ from postroom.core import settings
 from postroom.queue.notifications.service import Notifications
 from postroom.runners.service import Runners
 from postroom.sources.registry import Sources
-from postroom.sources.settings import load_settings_file
+from postroom.sources.settings_file import load_settings_file
 
 logger = logging.getLogger(__name__)
 

@@ -4,7 +4,8 @@ from pathlib import Path
 
 from postroom.errors import NotFound
 from postroom.sources.connections import Connections
-from postroom.sources.settings import Source, load_sources
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import load_sources
 
 
 class Sources:

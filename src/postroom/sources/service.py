@@ -45,7 +45,8 @@ from postroom.sources.providers import PROVIDERS
 from postroom.sources.providers.provider import Body, values
 from postroom.sources.registry import Sources
 from postroom.sources.rules import Decision, Rule
-from postroom.sources.settings import Source, check_provider, edit_sources, fingerprint, redact
+from postroom.sources.settings import Source, check_provider, fingerprint, redact
+from postroom.sources.settings_file import edit_sources
 from postroom.sources.signatures import Refused, Signed, WebhookRequest
 from postroom.sources.store import WebhookStore
 

@@ -3,26 +3,19 @@
 import hashlib
 import re
 import time
-from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import cached_property
-from html.parser import HTMLParser
-from pathlib import Path
 from typing import Annotated, Any, NamedTuple, Self
 
-import tomlkit
-from markdown_it import MarkdownIt
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, TypeAdapter, ValidationInfo, model_validator
-from tomlkit.items import AoT
 
 from postroom.core import settings
 from postroom.core.fields import QueueName
-from postroom.core.files import read_text
-from postroom.errors import Invalid
 from postroom.sources.access import DEFAULT_URLS, FORGE_KINDS, TRACKER_KINDS, ApiSettings
 from postroom.sources.bodies import parse
 from postroom.sources.hidden import remove_comments
 from postroom.sources.issues import PULL_RULE, IssuePolicy, is_own
+from postroom.sources.mentions import MAX_CHARACTERS, find_mentions
 from postroom.sources.model import Facts, SourceName
 from postroom.sources.providers import OTHER_NAMES, POLLED_ONLY, PROVIDERS
 from postroom.sources.providers.generic import Signature
@@ -36,16 +29,7 @@ CREDENTIAL = re.compile("signature|token|secret|auth|cookie|api-?key")
 UNRESOLVED_SECRET = "whsec_" + "A" * 32
 """Stands in for a reference when a file is only validated. Every provider accepts its format."""
 
-MAX_CHARACTERS = 16_384
-"""Markdown can be written so that its reading takes long. Beyond this, nobody is looked for."""
-SILENT = {"code", "pre", "tt", "blockquote", "a", "script", "style"}
-"""Nobody is called from within these."""
-
-NAME = re.compile(r"(?<![A-Za-z0-9_/@.+-])@([A-Za-z0-9_][A-Za-z0-9_.-]*(?:/[A-Za-z0-9_][A-Za-z0-9_.-]*)*)")
-
 _polled_facts = TypeAdapter(Facts)
-_markdown = MarkdownIt("commonmark", {"html": True}).disable("text_join")
-_markdown.add_render_rule("text_special", lambda self, tokens, at, options, env: " ")  # \@name is no mention
 
 
 class Genuine(NamedTuple):
@@ -309,100 +293,3 @@ def redact(request: WebhookRequest, secrets: list[str]) -> dict[str, str]:
         return bool(CREDENTIAL.search(name)) or any(contains(value, secret) for secret in secrets)
 
     return {name: "[redacted]" if is_secret(name, value) else value[:1000] for name, value in request.headers.items()}
-
-
-class SettingsFile(settings.Settings):
-    """Everything in the settings file, with the sources validated too."""
-
-    source: Annotated[list[Source], settings.UNIQUE_NAMES] = []  # type: ignore[assignment]  # noqa: RUF012
-    """Sources of incoming webhooks."""
-
-    @model_validator(mode="after")
-    def _check_hosts(self) -> Self:
-        hosts = [each.name for each in self.source if each.is_forge]
-        for each in self.runner:
-            if each.publish_to and each.publish_to not in hosts:
-                raise ValueError(f"publish_to of the runner {each.name} must name the source of a forge")
-        return self
-
-    @property
-    def sources(self) -> dict[str, Source]:
-        """The sources by name."""
-        return {source.name: source for source in self.source}
-
-
-def load_settings_file(file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
-    """Validate the whole file, for startup, reload and `doctor`. Raise ValueError with each error's line and key.
-
-    Pass `resolve_secrets=False` to validate outside the daemon's environment; such sources must not receive requests.
-    """
-    return _check(settings.read(file), file, resolve_secrets=resolve_secrets)
-
-
-def load_sources(file: Path) -> dict[str, Source]:
-    """Return the sources by name. Raise ValueError if any part of the file is invalid."""
-    return load_settings_file(file).sources
-
-
-def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: bool = True) -> dict[str, Source]:
-    """Let `change` edit the tables, and return the sources. From then on only the owner can read the file.
-
-    Raise Invalid if the file has a mistake, or would have one.
-    """
-    try:
-        settings.read(file)  # whose error names the file
-        document = tomlkit.parse(read_text(file) if file.exists() else "")
-        if not document.get("source"):
-            document.pop("source", None)
-            document["source"] = tomlkit.aot()
-        before = [each.get("name") for each in document["source"]]
-        change(document["source"])
-        after = [each.get("name") for each in document["source"]]
-        drop_hosts(document, [name for name in before if name and name not in after])
-        text = tomlkit.dumps(document)
-        sources = _check(tomlkit.parse(text).unwrap(), file, resolve_secrets=resolve_secrets).sources
-        settings.write(file, text)
-    except (OSError, ValueError) as error:
-        raise Invalid(str(error)) from None
-    return sources
-
-
-def drop_hosts(document: Mapping[str, Any], removed: Collection[str]) -> None:
-    """Remove each runner's `publish_to` that names one of these sources."""
-    for runner in document.get("runner", []):
-        if runner.get("publish_to") in removed:
-            del runner["publish_to"]
-
-
-def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
-    context = {"resolve_secrets": resolve_secrets, "folder": file.parent}
-    return settings.check(SettingsFile, values | {"config": file}, file, context=context)
-
-
-class MentionReader(HTMLParser):
-    """Collects names from the text that a reader of the page sees."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.silent: list[str] = []
-        self.names: dict[str, None] = {}
-
-    def handle_starttag(self, tag: str, attrs: object) -> None:
-        if tag in SILENT:
-            self.silent.append(tag)
-
-    def handle_endtag(self, tag: str) -> None:
-        if tag in self.silent:
-            del self.silent[self.silent.index(tag) :]
-
-    def handle_data(self, data: str) -> None:
-        if not self.silent:
-            self.names.update((name.rstrip(".-").lower(), None) for name in NAME.findall(data))
-
-
-def find_mentions(text: str) -> list[str]:
-    """Return the accounts and teams that a text calls, in lower case."""
-    reader = MentionReader()
-    page = _markdown.render(text[:MAX_CHARACTERS]) + "\n"
-    reader.feed(re.sub("<!(?!--)", "<?", page))  # declarations are hidden too, and HTMLParser fails on some
-    return list(reader.names)

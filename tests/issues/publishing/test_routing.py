@@ -14,7 +14,7 @@ from postroom.issues.publishing.proposing import Proposer
 from postroom.issues.publishing.publisher import Publisher
 from postroom.queue.schedules.model import Definition
 from postroom.queue.todos.requests import NewTodo
-from postroom.sources.settings import load_settings_file
+from postroom.sources.settings_file import load_settings_file
 from processes import until
 from standins.forges.driver import git
 

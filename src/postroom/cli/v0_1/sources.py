@@ -19,7 +19,8 @@ from postroom.core import settings
 from postroom.core.address import data_folder
 from postroom.core.files import expand_path, read_stdin, read_text
 from postroom.errors import Conflict, Misconfigured, NotFound, PostroomError
-from postroom.sources.settings import Source, edit_sources, load_settings_file
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import edit_sources, load_settings_file
 
 ISSUE_THEIR_SECRET = ("slack", "stripe", "linear", "sentry", "pagerduty", "standard")
 

@@ -122,6 +122,10 @@ MOVED_NAMES = {
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
     "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
     # 0.3 and 0.4
+    "sources.settings": {
+        "sources.mentions": "MentionReader NAME SILENT",
+        "sources.settings_file": "SettingsFile edit_sources load_settings_file load_sources",
+    },
     "runners.supervision.steps": {
         "runners.supervision.conversation": "EXIT_TIMEOUT_S SILENCE_LIMIT_S",
         "runners.supervision.shell": "Interrupted MAX_COMMAND_OUTPUT MAX_TAIL",

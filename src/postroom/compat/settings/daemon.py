@@ -24,7 +24,7 @@ from postroom.core.settings import Settings
 from postroom.errors import Forbidden, Unavailable
 from postroom.queue.queues.service import Queues
 from postroom.runners import sandbox
-from postroom.sources.settings import load_settings_file
+from postroom.sources.settings_file import load_settings_file
 
 logger = logging.getLogger(__name__)
 

@@ -19,7 +19,8 @@ from postroom.core import settings
 from postroom.core.settings import UNIQUE_NAMES, OpencodeServer, QueueName, Settings, Table, UserPath, WebhookReceiver
 from postroom.queue.queues.model import QueueChanges
 from postroom.sources.rules import Patterns
-from postroom.sources.settings import SettingsFile, Source
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import SettingsFile
 
 VARIABLES = {"database": "POSTROOM_DATABASE_URL", "host": "POSTROOM_HOST", "socket": "POSTROOM_SOCKET"}
 

@@ -18,12 +18,13 @@ from postroom.compat.settings.facts import correct
 from postroom.compat.settings.rules import OLD_WORDS, OldRule, fits, preset_rules, presets
 from postroom.core import settings
 from postroom.errors import Invalid, TooLarge
+from postroom.sources.mentions import find_mentions
 from postroom.sources.model import Facts, IssueState
 from postroom.sources.providers import PROVIDERS
 from postroom.sources.providers.generic import Signature
 from postroom.sources.providers.provider import Body, Headers, Provider, first_line
 from postroom.sources.rules import Decision, Patterns, Rule
-from postroom.sources.settings import Genuine, Source, check_provider, find_mentions
+from postroom.sources.settings import Genuine, Source, check_provider
 from postroom.sources.signatures import Refused, Signed, WebhookRequest, verify
 
 SCHEME_KEYS = {

@@ -20,7 +20,8 @@ from postroom.sources.model import Event, Facts, Received, SourceShown
 from postroom.sources.registry import Sources
 from postroom.sources.rules import Decision
 from postroom.sources.service import Webhooks
-from postroom.sources.settings import Source, load_sources
+from postroom.sources.settings import Source
+from postroom.sources.settings_file import load_sources
 from postroom.sources.signatures import WebhookRequest
 
 MAX_RULES = 200

@@ -22,7 +22,8 @@ from postroom.issues.model import (
 )
 from postroom.issues.publishing.model import REPAIR
 from postroom.issues.theirs import rules as theirs
-from postroom.sources.settings import NAME, Source
+from postroom.sources.mentions import NAME
+from postroom.sources.settings import Source
 from postroom.sources.trust import has_name
 
 _IMAGE = re.compile(r"!\[|<img\s", re.IGNORECASE)

@@ -94,7 +94,9 @@ def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:
     ways = ["comment here"] * responds + ["set the label again"] * on_forge  # Linear may not record a label's return
     ways += [f"run `postroom todo retry {todo.id}`"] * (len(ways) < 2)
     excerpt = "\n".join(rest.splitlines()[-EXCERPT_LINES:])[-MAX_EXCERPT:]
-    return Message(text=f"{text}\n\nTo try again, {', or '.join(ways)}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}")
+    return Message(
+        text=f"{text}\n\nTo try again, {', or '.join(ways)}.", log=excerpt if excerpt == rest else f"[…]\n{excerpt}"
+    )
 
 
 def unrevised(description: str) -> Message:

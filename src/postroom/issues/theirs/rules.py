@@ -20,8 +20,9 @@ from postroom.issues.model import (
     milliseconds,
 )
 from postroom.runners.model import TAKE
+from postroom.sources.mentions import find_mentions
 from postroom.sources.rehearsals import REHEARSAL
-from postroom.sources.settings import Source, find_mentions
+from postroom.sources.settings import Source
 from postroom.sources.trust import has_name
 
 ASKS_FOR_PUSH = (ISSUE, MENTION, TAKE, "follow-up", *FOLLOW_UPS)
