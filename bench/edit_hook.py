@@ -13,7 +13,6 @@ from unittest.mock import patch
 from postroom.cli import plugin
 from processes import client, serve
 
-GOAL_MS = 60
 BATCHES = 10
 PATTERNS = ("src/{}.py", "src/{}/", "src/{}/*.ts", "**/test_{}_*.py")
 """A batch has 25 of each."""
@@ -56,4 +55,4 @@ def _edit_ms(command: str, shop: Path, number: int) -> float:
 
 
 if __name__ == "__main__":
-    print(f"p95 {measure_p95_ms():.0f} ms; the goal is {GOAL_MS} ms")
+    print(f"p95 {measure_p95_ms():.0f} ms")

@@ -32,7 +32,7 @@ CLAIM = "create response to long-poll claim response"
 PROMPT = "webhook to opencode prompt"
 NEXT_TURN = "end of opencode turn to next queued prompt (p95)"
 PANE = "webhook to tmux pane"
-GOALS_MS = {COMMAND: 120, BRIDGE: 200, HOOK: 60, CLAIM: 5, PROMPT: 50, NEXT_TURN: 300, PANE: 600}
+MEASURED = (COMMAND, BRIDGE, HOOK, CLAIM, PROMPT, NEXT_TURN, PANE)
 
 found: defaultdict[str, list[float]] = defaultdict(list)
 

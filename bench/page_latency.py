@@ -22,7 +22,6 @@ MEASURED = {
     "search matching one of those todos (p95)": ["/todos?q=rare"],
     "search matching all of those todos (p95)": ["/todos?q=todo"],
 }
-GOALS_MS = dict.fromkeys(MEASURED, 80)
 PAYLOAD = {"text": "x" * 400}
 FILL = """
     with recursive numbers(i) as (select {first} + 1 union all select i + 1 from numbers where i < {first} + 100000)

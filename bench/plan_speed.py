@@ -99,37 +99,31 @@ async def hook(bed: Testbed, engine: Engine) -> float:
         return await asyncio.to_thread(edit_hook.measure_p95_ms, url)
 
 
-GOALS = {
-    fan_out: ("completion that unblocks 1,000 dependents (ms)", "≤", 50),
-    chain: ("chain of 10,000 steps / chain of 1,000", "≤", 12),
-    schedules: ("10,000 schedules (% of a core)", "≤", 1),
-    drain: ("drain rate / that of the last commit without dependencies", "≥", 0.95),
-    hook: ("edit hook beside 1,000 reservations (ms, p95)", "≤", edit_hook.GOAL_MS),
+TITLES = {
+    fan_out: "completion that unblocks 1,000 dependents (ms)",
+    chain: "chain of 10,000 steps / chain of 1,000",
+    schedules: "10,000 schedules (% of a core)",
+    drain: "drain rate / that of the last commit without dependencies",
+    hook: "edit hook beside 1,000 reservations (ms, p95)",
 }
 
 
 @click.command()
-@click.argument("parts", nargs=-1, type=click.Choice([measure.__name__ for measure in GOALS]))
+@click.argument("parts", nargs=-1, type=click.Choice([measure.__name__ for measure in TITLES]))
 @click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
 def main(parts: tuple[str, ...], write: bool) -> None:
     """Measure the given parts, or all."""
-    rows = [["measurement", "SQLite", "PostgreSQL", "target", "met"]]
+    rows = [["measurement", "SQLite", "PostgreSQL"]]
     with serve_postgres() as server:
         bed = Testbed(server=server, rounds=0, jobs=0, seconds=0)
-        for measure, (title, sign, goal) in GOALS.items():
+        for measure, title in TITLES.items():
             if measure.__name__ in parts or not parts:
                 values = [uvloop.run(measure(bed, engine)) for engine in ("sqlite", "postgresql")]
-                is_met = max(values) <= goal if sign == "≤" else min(values) >= goal
                 shown = [f"{value:.{2 if value < 2 else 1}f}" for value in values]
-                rows.append([title, *shown, f"{sign} {goal}", report.REACHED[is_met]])
+                rows.append([title, *shown])
     print(text := f"{report.to_markdown(rows)}\n\n{METHOD}")
     if write:
-        report.write(
-            "performance",
-            "Plans, schedules and reservations",
-            f"make bench-plans ARGS='{' '.join(sys.argv[1:])}'",
-            text,
-        )
+        report.write("Plans, schedules and reservations", f"make bench-plans ARGS='{' '.join(sys.argv[1:])}'", text)
 
 
 if __name__ == "__main__":

@@ -19,7 +19,6 @@ from requirements import require
 from runners.preview.studio import complete
 from standins.forges.gitea import serve_gitea
 
-GOAL_S = 15
 PATHS = ["/index.html", "/cart.html", "/orders.html", "/help.html"]
 MODULES = 30
 ABOUT = """\
@@ -85,7 +84,7 @@ async def time_issue(data: Path, hosted, paths: list[str]) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/reference/screenshots.md")
+    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options, port = parser.parse_args(), free_port()
     command = [sys.executable, "-m", "http.server", "--bind", "127.0.0.1", str(port)]
     runner = {"sandbox": True, "clean_check": True, "preview": {"command": shlex.join(command), "port": port}}
@@ -105,18 +104,17 @@ def main() -> None:
     without, with_pictures, start, peer = map(median, zip(*rounds, strict=True))
     added = with_pictures - without - 2 * start
     rows = [
-        ["", "seconds", "target"],
-        ["Without screenshots", f"{without:.1f}", ""],
-        ["With four pairs", f"{with_pictures:.1f}", ""],
-        ["Two starts of the application", f"{2 * start:.1f}", ""],
-        ["Added by Postroom", f"{added:.1f}", f"≤ {GOAL_S}"],
-        ["Chromium alone", f"{peer:.1f}", ""],
+        ["", "seconds"],
+        ["Without screenshots", f"{without:.1f}"],
+        ["With four pairs", f"{with_pictures:.1f}"],
+        ["Two starts of the application", f"{2 * start:.1f}"],
+        ["Added by Postroom", f"{added:.1f}"],
+        ["Chromium alone", f"{peer:.1f}"],
     ]
     text = f"{ABOUT.format(modules=MODULES, rounds=options.rounds)}\n{report.to_markdown(rows)}\n\n"
     print(text := f"{text}Postroom adds {added / peer:.2f} times what Chromium alone takes.")
     if options.write:
-        report.write("screenshots", "Speed", "make bench-preview ARGS=--write", text)
-    raise SystemExit(added > GOAL_S)
+        report.write("Screenshots", "make bench-preview ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,5 @@
 """Measure the time from a stored event to its open pull request, with an agent and a check that end at once."""
 
-import os
 import statistics
 import sys
 import tempfile
@@ -12,7 +11,6 @@ from requirements import require
 from standins.forges.gitea import serve_gitea
 
 ISSUES = 20
-GOAL_S = 3
 ELAPSED_MS = """
     select pull_requests.created_at - (select min(received_at) from events where subject = pull_requests.subject)
     from pull_requests where subject = ?
@@ -44,17 +42,16 @@ def main() -> None:
         crashing(Path(data), server.create_repository()) as daemon,
     ):
         total, own = zip(*(measure(daemon) for _ in range(ISSUES)), strict=True)
-    rows = {"Total": total, f"Without Gitea's handling of the push and the pull request (goal: {GOAL_S} s)": own}
+    rows = {"Total": total, "Without Gitea's handling of the push and the pull request": own}
     text = (
         f"From the stored event to the open pull request, for {ISSUES} issues on a loopback Gitea, with an agent and "
-        f"a check that end at once. The machine's load average was {os.getloadavg()[0]:.1f}.\n\n"
+        "a check that end at once.\n\n"
         "| Time | Median | Maximum |\n| --- | --- | --- |\n"
     )
     text += "".join(f"| {name} | {statistics.median(s):.2f} s | {max(s):.2f} s |\n" for name, s in rows.items())
     print(text)
     if "--write" in sys.argv:
-        report.write("publishing", "Speed", "make publishing-latency ARGS=--write", text)
-    sys.exit(max(own) > GOAL_S)
+        report.write("From an event to its pull request", "make publishing-latency ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -66,10 +66,10 @@ async def measure_quiet(folder: Path, server: GitHubServer, *, repositories: int
                 await api.claim_next(wait_s=50)
                 waits.append(time.monotonic() - started)
     return (
-        f"| Label to todo, the longest of {LABELS} | 10 s | {max(waits):.1f} s |\n"
+        f"| Label to todo, the longest of {LABELS} | {max(waits):.1f} s |\n"
         f"| Share of a core for {repositories} quiet repositories and a sweep, beyond the idle daemon's "
-        f"{share['idle']:.2%} | 1% | {share['polling'] - share['idle']:.2%} |\n"
-        f"| Requests that use quota meanwhile | 0 | {len(statuses) - statuses.count(304)} of {len(statuses)} |\n"
+        f"{share['idle']:.2%} | {share['polling'] - share['idle']:.2%} |\n"
+        f"| Requests that use quota meanwhile | {len(statuses) - statuses.count(304)} of {len(statuses)} |\n"
     )
 
 
@@ -100,19 +100,19 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, writ
         (few, few_s), (many, many_s) = [await measure_look(folder, server, closed=count) for count in (0, CLOSED)]
         quiet = await measure_quiet(folder, server, repositories=repositories)
     text = (
-        f"| With the settings of `init` | Goal | Measured |\n| --- | ---: | ---: |\n{quiet}"
-        f"| A comment's poll and look beside {CLOSED:,} closed issues, and beside none | the same | "
+        f"| With the settings of `init` | Measured |\n| --- | ---: |\n{quiet}"
+        f"| A comment's poll and look beside {CLOSED:,} closed issues, and beside none | "
         f"{many:.0f} and {few:.0f} requests; {1000 * many_s:.0f} and {1000 * few_s:.0f} ms of CPU |\n\n"
         "The database is SQLite, and the forge a stand-in for GitHub on loopback, without TLS."
     )
     print(text)
     if write:
-        report.write("polling", "Cost", "make bench-polling ARGS=--write", text)
+        report.write("Polling", "make bench-polling ARGS=--write", text)
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--repositories", type=int, default=10)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/reference/polling.md")
+    parser.add_argument("--write", action="store_true", help="write the result into docs/internals/performance.md")
     with tempfile.TemporaryDirectory() as name, GitHubServer.serve() as github:
         asyncio.run(measure(Path(name), github, **vars(parser.parse_args())))

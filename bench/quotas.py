@@ -84,11 +84,11 @@ def main(*, minutes: float, write: bool) -> None:
     )
     print(text)
     if write:
-        report.write("polling", "Use of quotas", "make bench-quotas ARGS=--write", text)
+        report.write("Use of quotas", "make bench-quotas ARGS=--write", text)
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=float, default=60)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/reference/polling.md")
+    parser.add_argument("--write", action="store_true", help="write the result into docs/internals/performance.md")
     main(**vars(parser.parse_args()))

@@ -12,7 +12,7 @@ import apsw
 import postgres
 
 DOCS = Path(__file__).parent.parent / "docs"
-REACHED = {True: "yes", False: "**no**"}
+PAGE = DOCS / "internals/performance.md"
 
 
 def to_markdown(rows: Sequence[Sequence[str]]) -> str:
@@ -32,10 +32,10 @@ def describe_machine() -> str:
     )
 
 
-def write(page: str, section: str, command: str, text: str) -> None:
-    """Replace the section of this name in the manual's `PAGE.md`, or add it at the end."""
-    [file] = DOCS.glob(f"*/{page}.md")
-    before, _, after = file.read_text().partition(f"\n## {section}\n")
+def write(section: str, command: str, text: str) -> None:
+    """Replace the section of this name on the page of figures, or add it at the end."""
+    page = re.sub("(?m)^Machine: .*", f"Machine: {describe_machine()}.", PAGE.read_text())
+    before, _, after = page.partition(f"\n## {section}\n")
     _, next_heading, rest = after.partition("\n## ")
-    made = f"Measured with `{command}` on {date.today()}, on {describe_machine()}."
-    file.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")
+    made = f"`{command}`, {date.today()}"
+    PAGE.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")

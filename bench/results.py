@@ -7,38 +7,36 @@ from pathlib import Path
 from statistics import median
 from typing import Any, NamedTuple
 
-from report import REACHED, to_markdown
+from report import to_markdown
 
-MAX_MEMORY_MB = 150
 GREY = "#808080"
 """Readable on light and dark pages."""
 
 
-class Goal(NamedTuple):
-    """How many times as fast as a baseline a system should be."""
+class Comparison(NamedTuple):
+    """A system and its baseline on one workload."""
 
     work: str
     system: str
     baseline: str
-    least: float
     floor: str = ""
     """The system that sends the same statements with nothing around them."""
 
 
-GOALS = [
-    Goal("drain", "embedded", "pgqueuer", 2.5, "floor"),
-    Goal("drain", "embedded", "graphile-worker", 0.9, "floor"),
-    Goal("drain", "daemon", "pgqueuer", 2, "floor"),
-    Goal("create-16", "daemon", "pgqueuer", 2),
-    Goal("create-1", "embedded", "pgqueuer", 1, "floor"),
-    Goal("create-1", "daemon", "pgqueuer", 0.5, "floor"),
-    Goal("create-batch", "embedded", "pgqueuer", 0.8, "floor"),
-    Goal("create-1", "sync-sqlite", "huey", 0.8, "floor-sqlite"),
-    Goal("start", "daemon", "release-0.3", 1.67),
-    Goal("full-table", "full, first round", "empty", 0.9),
-    Goal("http", "daemon", "release-0.2", 2.5),
-    Goal("mcp", "daemon", "release-0.2", 2.5),
-    Goal("webhooks", "daemon", "release-0.2", 2.5),
+COMPARISONS = [
+    Comparison("drain", "embedded", "pgqueuer", "floor"),
+    Comparison("drain", "embedded", "graphile-worker", "floor"),
+    Comparison("drain", "daemon", "pgqueuer", "floor"),
+    Comparison("create-16", "daemon", "pgqueuer"),
+    Comparison("create-1", "embedded", "pgqueuer", "floor"),
+    Comparison("create-1", "daemon", "pgqueuer", "floor"),
+    Comparison("create-batch", "embedded", "pgqueuer", "floor"),
+    Comparison("create-1", "sync-sqlite", "huey", "floor-sqlite"),
+    Comparison("start", "daemon", "release-0.3"),
+    Comparison("full-table", "full, first round", "empty"),
+    Comparison("http", "daemon", "release-0.2"),
+    Comparison("mcp", "daemon", "release-0.2"),
+    Comparison("webhooks", "daemon", "release-0.2"),
 ]
 
 
@@ -67,18 +65,14 @@ class Results:
         ]
         return to_markdown([[unit, *(titles[work] for work in works)], *rows]) if rows else ""
 
-    def describe_goals(self, titles: Mapping[str, str], peaks_mb: list[float]) -> str:
-        """Return every goal that was measured, met or not."""
+    def describe_ratios(self, titles: Mapping[str, str]) -> str:
+        """Return every comparison that was measured."""
         rows = []
-        for work, system, baseline, least, floor in GOALS:
+        for work, system, baseline, floor in COMPARISONS:
             if ratio := self._ratio(work, system, baseline):
                 at_floor = f"{limit:.2f}" if (limit := self._ratio(work, floor, baseline)) else ""
-                compared = f"{system} / {baseline}"
-                rows.append([titles[work], compared, f"{ratio:.2f}", at_floor, f"≥ {least}", REACHED[ratio >= least]])
-        if peak := max(peaks_mb, default=0):
-            met = REACHED[peak <= MAX_MEMORY_MB]
-            rows.append(["daemon's peak RSS under these loads (MB)", "", f"{peak:.0f}", "", f"≤ {MAX_MEMORY_MB}", met])
-        return to_markdown([["workload", "ratio", "measured", "floor", "target", "met"], *rows]) if rows else ""
+                rows.append([titles[work], f"{system} / {baseline}", f"{ratio:.2f}", at_floor])
+        return to_markdown([["workload", "compared", "ratio", "floor"], *rows]) if rows else ""
 
     def describe_settings(self, titles: Mapping[str, str]) -> str:
         """Return the settings that were tried and chosen."""

@@ -71,20 +71,20 @@ async def time_page(data: Path, count: int) -> float:
 
 
 def main() -> None:
-    """Write the results into docs/reference/commits.md and docs/reference/issues.md."""
+    """Write the results into docs/internals/performance.md."""
     with TemporaryDirectory(prefix="postroom-") as name:
         (shop := Path(name, "shop")).mkdir()
         git_s, search_s = time_search(shop)
         few, many = (1000 * asyncio.run(time_page(Path(name, str(count)), count)) for count in (25, ISSUES))
     texts = {
-        "commits": f"Searching a commit with 10 MB in 1,000 new files takes {search_s:.2f} s (goal: 1 s), which is "
+        "The search for secrets": f"Searching a commit with 10 MB in 1,000 new files takes {search_s:.2f} s, which is "
         f"{search_s / git_s:.1f} times `git show` of that commit. These are medians of 5 rounds.",
-        "issues": f"Beside {ISSUES:,} merged issues on SQLite, the Issues page takes {many:.0f} ms (goal: 80 ms), and "
+        "The Issues page": f"Beside {ISSUES:,} merged issues on SQLite, the Issues page takes {many:.0f} ms, and "
         f"beside 25 it takes {few:.0f} ms. These are the p95 of {ROUNDS} requests.",
     }
-    for page, text in texts.items():
+    for section, text in texts.items():
         print(text)
-        report.write(page, "Speed", "make bench-review", text)
+        report.write(section, "make bench-review", text)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from testbed import memory_mb
 LOG_BYTES = 64 * 2**20
 ABOUT = """\
 One client reads a 64 MiB log through `/transcript`, downloads it, and opens the run's page ten times. Each row uses a
-new daemon on SQLite. The target for the growth of its peak RSS is 20 MB.
+new daemon on SQLite.
 """
 
 
@@ -47,7 +47,7 @@ async def measure(line: str) -> str:
 
 
 async def main() -> None:
-    """Write the results into docs/reference/runs.md."""
+    """Write the results into docs/internals/performance.md."""
     code = '    if total < limit: return "ok"\n'
     cases = {
         "1 MB events with an emoji": tool_result(code * 27_000 + "🎉"),  # Python then uses 4 bytes per character
@@ -60,7 +60,7 @@ async def main() -> None:
     for name, line in cases.items():
         rows.append(f"| {name} | {await measure(line)} |")
         print(rows[-1], flush=True)
-    report.write("runs", "Memory use", "make bench-logs", "\n".join([ABOUT, *rows]))
+    report.write("Large run logs", "make bench-logs", "\n".join([ABOUT, *rows]))
 
 
 if __name__ == "__main__":

@@ -2,7 +2,6 @@
 
 import argparse
 import asyncio
-import os
 import shutil
 import subprocess
 from pathlib import Path
@@ -64,20 +63,20 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/reference/sandbox.md."""
+    """Write the results into docs/internals/performance.md."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=5)
-    rounds, load = parser.parse_args().rounds, os.getloadavg()[0]
+    rounds = parser.parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         step, boxed_step, npm, boxed_npm = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     rows = [
-        ["", "without", "with the sandbox", "added", "target"],
-        ["A step", f"{step:.2f} s", f"{boxed_step:.2f} s", f"{boxed_step - step:.2f} s", "≤ 0.2 s"],
-        ["`npm ci`", f"{npm:.2f} s", f"{boxed_npm:.2f} s", f"{boxed_npm / npm - 1:.0%}", "≤ 10%"],
+        ["", "without", "with the sandbox", "added"],
+        ["A step", f"{step:.2f} s", f"{boxed_step:.2f} s", f"{boxed_step - step:.2f} s"],
+        ["`npm ci`", f"{npm:.2f} s", f"{boxed_npm:.2f} s", f"{boxed_npm / npm - 1:.0%}"],
     ]
     print(table := report.to_markdown(rows))
-    text = f"{ABOUT.format(rounds=rounds)}\n{table}\n\nThe machine's load average was {load:.1f} at the start."
-    report.write("sandbox", "Speed", "make bench-sandbox", text)
+    text = f"{ABOUT.format(rounds=rounds)}\n{table}"
+    report.write("The sandbox", "make bench-sandbox", text)
 
 
 if __name__ == "__main__":

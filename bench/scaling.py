@@ -25,6 +25,10 @@ from report import to_markdown
 CALLERS = 18
 """How many requests are under way at a time, with all daemons together."""
 SECONDS = 4
+ABOUT = (
+    f"{CALLERS} HTTP clients send one todo per request, for {SECONDS} seconds per figure. Clients, daemons and "
+    "PostgreSQL share the machine."
+)
 DAY_MS = 86_400_000
 FILL = """
     insert into todos (id, queue, title, kind, payload, priority, state, attempt, max_attempts, owner, lease_id,
@@ -107,8 +111,8 @@ def main(most: int) -> None:
                     work.append([f"{count:,}", str(number), *uvloop.run(measure_work(data[:number]))])
             table.append([f"{count:,}", size, f"{median(started_s):.1f} s", asyncio.run(measure_clean_up(url))])
             print("\t".join(table[-1]), *("\t".join(row) for row in work[-3:]), sep="\n", flush=True)
-    tables = f"{to_markdown(work)}\n\n{to_markdown(table)}"
-    report.write("scaling", "Measurements", "make scaling", tables)
+    tables = f"{ABOUT}\n\n{to_markdown(work)}\n\n{to_markdown(table)}"
+    report.write("Retention and several daemons", "make scaling", tables)
 
 
 if __name__ == "__main__":

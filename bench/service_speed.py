@@ -68,19 +68,18 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/reference/services.md."""
+    """Write the results into docs/internals/performance.md."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=5)
-    rounds, load = parser.parse_args().rounds, os.getloadavg()[0]
+    rounds = parser.parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         none, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
-    rows = [["", "Postroom", "by hand", "ratio", "target"]]
+    rows = [["", "Postroom", "by hand", "ratio"]]
     for name, own, peer in zip(QUERIES, times[: len(QUERIES)], times[len(QUERIES) :], strict=True):
-        target = "≤ 1 s" * (name == "postgresql")
-        rows.append([TITLES[name], f"{own - none:.2f} s", f"{peer:.2f} s", f"{(own - none) / peer:.2f}", target])
+        rows.append([TITLES[name], f"{own - none:.2f} s", f"{peer:.2f} s", f"{(own - none) / peer:.2f}"])
     print(table := report.to_markdown(rows))
-    text = f"{ABOUT.format(rounds=rounds)}\n{table}\n\nThe machine's load average was {load:.1f} at the start."
-    report.write("services", "Speed", "make bench-services", text)
+    text = f"{ABOUT.format(rounds=rounds)}\n{table}"
+    report.write("Services", "make bench-services", text)
 
 
 if __name__ == "__main__":

@@ -93,7 +93,7 @@ async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
 @click.command()
 @click.option("--engine", type=click.Choice(list(ENGINES)), default="sqlite", show_default=True)
 @click.option("--seconds", default=1200, show_default=True)
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
 def main(engine: str, seconds: int, write: bool) -> None:
     """Run the storm's workload without faults and with one-minute retention, and check that resource use is flat."""
     with TemporaryDirectory(prefix="soak-") as folder:
@@ -108,7 +108,7 @@ def main(engine: str, seconds: int, write: bool) -> None:
     )
     print(text)
     if write:
-        report.write("reliability", f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)
+        report.write(f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)
     sys.exit(bool(grown))
 
 

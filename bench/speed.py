@@ -16,7 +16,7 @@ import single_requests
 import start
 import throughput
 from postgres import serve_postgres
-from report import REACHED, to_markdown
+from report import to_markdown
 from results import Results
 from systems import SYSTEMS
 from testbed import Testbed
@@ -32,11 +32,11 @@ def measure_latency(bed: Testbed) -> str:
         for measure in (latency.measure, page_latency.measure):
             with TemporaryDirectory(prefix="bench-") as folder, bed.database(engine.lower()) as url:
                 times |= asyncio.run(measure(Path(folder), url))
-    rows = [["median in ms, unless stated", *found, "target (max)", "met"]]
-    for name, most in (latency.GOALS_MS | page_latency.GOALS_MS).items():
+    rows = [["median in ms, unless stated", *found]]
+    for name in (*latency.MEASURED, *page_latency.MEASURED):
         values = [times[name] for times in found.values()]
         shown = [f"{value:,.{int(value < 20)}f}" for value in values]
-        rows.append([name, *shown, str(most), REACHED[max(values) <= most]])
+        rows.append([name, *shown])
     return to_markdown(rows)
 
 
@@ -62,8 +62,8 @@ def describe(bed: Testbed, results: Results, *, with_chart: bool) -> str:
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),
         results.describe_rates("starts/min", start.WORKS),
-        results.describe_goals(TITLES, bed.peaks_mb),
-        results.describe_settings(TITLES),
+        results.describe_ratios(TITLES),
+        f"The daemon's peak RSS under these loads is {max(bed.peaks_mb):.0f} MB." if bed.peaks_mb else "",
     ]
     return "\n\n".join(filter(None, parts))
 
@@ -87,7 +87,7 @@ def main(
 ) -> None:
     """Measure the given sections, or all. `throughput` stands for every section but `latency`.
 
-    For one goal: drain -s embedded -s pgqueuer
+    For one comparison: drain -s embedded -s pgqueuer
     """
     works = {*sections, *(["throughput"] if queues else [])} or {"latency", "throughput"}
     if write and (systems or works & TITLES.keys()):
@@ -98,13 +98,14 @@ def main(
     def show(section: str, text: str) -> None:
         print(f"\n{section}\n\n{text}", flush=True)
         if write:
-            report.write("performance", section, f"make bench ARGS='{' '.join(sys.argv[1:])}'", text)
+            report.write(section, f"make bench ARGS='{' '.join(sys.argv[1:])}'", text)
 
     logging.disable(logging.WARNING)
     with serve_postgres() as server:
         bed = Testbed(server=server, rounds=rounds, jobs=jobs, seconds=seconds)
         if works & TITLES.keys():
             results = uvloop.run(measure_throughput(bed, works, set(systems or NAMES)))
+            print(f"\n{results.describe_settings(TITLES)}")
             show("Throughput", describe(bed, results, with_chart=write))
             if write:
                 results.draw(TITLES, report.DOCS / "images/performance.svg")

@@ -230,12 +230,12 @@ async def run(plan: Plan) -> list[dict[str, float]]:
 @click.option("--drops", default=10_000, show_default=True, help="How many MCP connections are opened and dropped.")
 @click.option("--slow", default=1000, show_default=True, help="How many clients send or read byte by byte.")
 @click.option("--only-large", is_flag=True, help="Measure only the large requests.")
-@click.option("--write", is_flag=True, help="Write the tables into docs/internals/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the tables into docs/internals/performance.md.")
 def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> None:
     """Print an ordinary client's latency and the daemon's resource use, and fail if resources leak."""
     table = asyncio.run(large_requests.measure())
     if write:
-        report.write("reliability", "Large requests", "make strangers", f"{large_requests.ABOUT}\n{table}")
+        report.write("Large requests", "make strangers", f"{large_requests.ABOUT}\n{table}")
     if only_large:
         return
     with TemporaryDirectory(prefix="postroom-") as folder:
@@ -245,7 +245,7 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> 
     table = "\n".join(["| | before | during | after |", "| --- | --: | --: | --: |", *rows])
     print(table, log[-5000:], sep="\n")
     if write:
-        report.write("reliability", "Strangers", "make strangers", f"{ABOUT.format(drops, slow)}\n{table}")
+        report.write("Strangers", "make strangers", f"{ABOUT.format(drops, slow)}\n{table}")
     if left := has_more(figures[0], figures[2]):
         sys.exit(f"too much is left: {', '.join(left)}")
 

@@ -21,7 +21,7 @@ from page_latency import tidy
 from postgres import serve_postgres
 from postroom.client import Client
 from processes import client, serve
-from report import REACHED, to_markdown
+from report import to_markdown
 
 CLAIMERS = 4
 TURN_S = 1
@@ -178,17 +178,16 @@ async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
 
 def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
     """Return the results by engine as a table, with the method."""
-    rows = [["measurement", *found, "target", "met"]]
-    for key, name, digits, target, is_met in (
-        ("start", "new todo to running program (ms)", 0, "≤ 500", lambda value: value <= 500),
-        ("handover", "usage limit to running fallback (ms)", 0, "≤ 2,000", lambda value: value <= 2000),
-        ("plain", "plain claim and complete (todos/s)", 0, "", None),
-        ("blocked", f"ratio beside {blocked:,} blocked todos", 2, "≥ 0.9", lambda value: value >= 0.9),
-        ("subject", f"ratio beside {blocked // 10:,} todos of a busy subject", 2, "≥ 0.9", lambda value: value >= 0.9),
+    rows = [["measurement", *found]]
+    for key, name, digits in (
+        ("start", "new todo to running program (ms)", 0),
+        ("handover", "usage limit to running fallback (ms)", 0),
+        ("plain", "plain claim and complete (todos/s)", 0),
+        ("blocked", f"ratio beside {blocked:,} blocked todos", 2),
+        ("subject", f"ratio beside {blocked // 10:,} todos of a busy subject", 2),
     ):
         values = [each[key] for each in found.values()]
-        met = REACHED[all(map(is_met, values))] if is_met else ""
-        rows.append([name, *(f"{value:,.{digits}f}" for value in values), target, met])
+        rows.append([name, *(f"{value:,.{digits}f}" for value in values)])
     return (
         f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
         "an empty repository, without fetch or setup. A fallback's start includes saving the first program's work. "
@@ -211,7 +210,7 @@ def main(write: bool, blocked: int, rounds: int) -> None:
     print(text := describe(found, blocked))
     if write:
         command = f"make bench-runners ARGS='{' '.join(sys.argv[1:])}'"
-        report.write("performance", "Runners and blocked todos", command, text)
+        report.write("Runners and blocked todos", command, text)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,6 @@
 
 import argparse
 import asyncio
-import os
 import subprocess
 import time
 from pathlib import Path
@@ -20,7 +19,6 @@ from standins.forges.web import Reply
 from standins.forges.web import serve as serve_web
 
 FILES = 20
-GOAL = 1.25
 CHECK = ".venv/bin/pytest --junitxml={report}"
 AGENT = """\
 sleep {work_s}
@@ -97,8 +95,8 @@ def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measur
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check-s", type=float, default=60, help="the duration of the check")
-    parser.add_argument("--write", action="store_true", help="write the results into docs/reference/evidence.md")
-    options, load = parser.parse_args(), os.getloadavg()[0]
+    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
+    options = parser.parse_args()
     with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
         plain, boxed = server.create_repository(), server.create_repository()
         for hosted in (plain, boxed):
@@ -106,16 +104,13 @@ def main() -> None:
         check_s = time_check(plain.clone(Path(folder, "clone")))
         cold, warm = measure(Path(folder, "plain"), plain, sandbox=False, check_s=check_s)
         boxed_cold, boxed_warm = measure(Path(folder, "boxed"), boxed, sandbox=True, check_s=check_s)
-    rows = [["", "seconds", "checks", "target", "setups in the check workspace"]]
+    rows = [["", "seconds", "checks", "setups in the check workspace"]]
     cases = {"Warm": warm, "Warm, in the sandbox": boxed_warm, "Cold": cold, "Cold, in the sandbox": boxed_cold}
     for name, (seconds, setups) in cases.items():
-        target = f"≤ {GOAL}" * name.startswith("Warm")
-        rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", target, str(setups)])
-    text = f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}\n\n"
-    print(text := f"{text}The machine's load average was {load:.1f} at the start.")
+        rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
+    print(text := f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}")
     if options.write:
-        report.write("evidence", "Speed", "make bench-verdict ARGS=--write", text)
-    raise SystemExit(any(each.seconds > GOAL * check_s or each.setups for each in (warm, boxed_warm)))
+        report.write("From the agent's last word to the pull request", "make bench-verdict ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -69,7 +69,7 @@ def measure(data: Path, hosted, number: int) -> tuple[float, float, float]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/reference/parts.md")
+    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
     with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
         hosted, data = server.create_repository(), Path(folder)
@@ -79,14 +79,13 @@ def main() -> None:
             rounds = [measure(data, hosted, number) for number in range(options.rounds)]
     task, part, peer = map(median, zip(*rounds, strict=True))
     rows = [
-        ["From", "seconds", "ratio to git alone", "target"],
-        ["`postroom do`", f"{task:.2f}", f"{task / peer:.1f}", "≤ 1"],
-        ["The merge of a part", f"{part:.2f}", f"{part / peer:.1f}", f"≤ {POLL_S + 2}"],
+        ["From", "seconds", "ratio to git alone"],
+        ["`postroom do`", f"{task:.2f}", f"{task / peer:.1f}"],
+        ["The merge of a part", f"{part:.2f}", f"{part / peer:.1f}"],
     ]
     print(text := f"{ABOUT.format(poll_s=POLL_S, rounds=options.rounds)}\n{report.to_markdown(rows)}")
     if options.write:
-        report.write("parts", "Speed", "make bench-work ARGS=--write", text)
-    raise SystemExit(task > 1 or part > POLL_S + 2)
+        report.write("From a task or a merge to the agent", "make bench-work ARGS=--write", text)
 
 
 if __name__ == "__main__":

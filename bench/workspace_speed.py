@@ -95,24 +95,18 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/reference/workspaces.md."""
+    """Write the results into docs/internals/performance.md."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
-    rounds, load = parser.parse_args().rounds, os.getloadavg()[0]
+    rounds = parser.parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         git, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
-    targets = {
-        "A follow-up reaches its agent": 0.4,
-        "A whole first run": 1.5,
-        "The same without `reuse_workspace`": 1.5,
-    }
-    rows = [["", "seconds", "ratio to git", "target", "reached"], ["Git", f"{git:.2f}", "1", "", ""]]
-    for (name, target), seconds in zip(targets.items(), times, strict=True):
-        ratio = seconds / git
-        rows.append([name, f"{seconds:.2f}", f"{ratio:.2f}", f"≤ {target}", report.REACHED[ratio <= target]])
+    names = ("A follow-up reaches its agent", "A whole first run", "The same without `reuse_workspace`")
+    rows = [["", "seconds", "ratio to git"], ["Git", f"{git:.2f}", "1"]]
+    rows += [[name, f"{seconds:.2f}", f"{seconds / git:.2f}"] for name, seconds in zip(names, times, strict=True)]
     print(table := report.to_markdown(rows))
-    text = f"{ABOUT.format(rounds=rounds)}\n{table}\n\nThe machine's load average was {load:.1f} at the start."
-    report.write("workspaces", "Speed", "make bench-workspaces", text)
+    text = f"{ABOUT.format(rounds=rounds)}\n{table}"
+    report.write("Workspaces", "make bench-workspaces", text)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,6 @@
 
 import asyncio
 import math
-import re
 import shutil
 import sqlite3
 import sys
@@ -83,16 +82,12 @@ def blow_all(engine: str, seeds: range, seconds: int) -> str:
 
 
 def plant_all(seconds: int) -> str:
-    """Plant each fault on each engine, and return a table that says which seed made it known."""
-    rows = ["| planted fault | database | seed | reported violation |", "| --- | --- | --- | --- |"]
+    """Plant each fault on each engine, and return a summary. Print how each was found."""
     for plant, engine in product(PLANTS, ENGINES):
         found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in (1, 2, 3))
         seed, story = next((each for each in found if each[1]), None) or sys.exit(f"Not found: {plant}, on {engine}")
-        said = re.sub(r"(?<=lease) ls_\S+", "", story[0].rstrip(":"))
-        said = re.sub(r"ls_\S+", "a lease", said)
-        rows.append(f"| {plant} | {ENGINES[engine]} | {seed} | {said} |")
-        print(rows[-1], flush=True)
-    return "\n".join(rows)
+        print(f"{plant}, on {ENGINES[engine]} with seed {seed}: {story[0]}", flush=True)
+    return f"The checker finds each of these {len(PLANTS)} faults on both engines: {', '.join(PLANTS)}."
 
 
 @click.command()
@@ -101,7 +96,7 @@ def plant_all(seconds: int) -> str:
 @click.option("--seeds", default=1, show_default=True, help="Number of consecutive seeds to run.")
 @click.option("--seconds", default=120, show_default=True)
 @click.option("--plant", is_flag=True, help="Plant known bugs in the daemon to verify that the checker finds them.")
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/reliability.md.")
+@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
 def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool, write: bool) -> None:
     """Inject random faults under load, and check the recorded history against the guarantees."""
     if plant:
@@ -110,7 +105,7 @@ def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool, write: b
         section, text = f"Storms on {ENGINES[engine]}", blow_all(engine, range(seed, seed + seeds), seconds)
     print(text)
     if write:
-        report.write("reliability", section, f"make storm ARGS='{' '.join(sys.argv[1:])}'", text)
+        report.write(section, f"make storm ARGS='{' '.join(sys.argv[1:])}'", text)
 
 
 if __name__ == "__main__":
