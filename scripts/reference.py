@@ -16,7 +16,7 @@ PAGES = {
     "reference/http.md": reference_http.render,
     "reference/python-reference.md": reference_python.render,
     "reference/settings.md": reference_settings.render,
-    "guides/upgrading.md": reference_upgrading.render,
+    "reference/old-releases.md": reference_upgrading.render,
 }
 
 

@@ -1,4 +1,4 @@
-"""The tables of docs/guides/upgrading.md, from the records that error messages use too."""
+"""The tables of docs/reference/old-releases.md, from the records that error messages use too."""
 
 from importlib import import_module
 

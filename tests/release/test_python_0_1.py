@@ -15,7 +15,7 @@ INTERNAL = """CarrierTraffic ClaimRequest Deferral NewEndpoint NewMessage Parcel
 Role Target TodoChange TodoFilter Token Trace TraceStep Traffic Written"""
 """No public call took or returned these."""
 CHANGED = (".source", ".owner", "update.created_by", "get.claim_key", "get.claimed_at")
-"""Attributes whose values differ, as docs/guides/upgrading.md says."""
+"""Attributes whose values differ, as docs/reference/old-releases.md says."""
 
 
 def flatten(value, path):

@@ -19,4 +19,4 @@ class Difference:
 
     def error(self, field: str | None = None) -> Invalid:
         """Return the error for a program that relies on the old behaviour."""
-        return Invalid(str(self), field=field, hint="see docs/guides/upgrading.md")
+        return Invalid(str(self), field=field, hint="see docs/reference/old-releases.md")

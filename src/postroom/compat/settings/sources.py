@@ -97,7 +97,7 @@ class OldSource(Source):
         """Read the secrets and derive today's settings. 0.1 allowed rules that can never match."""
         if mixed := self.model_fields_set & CURRENT_KEYS:
             raise ValueError(
-                f"{min(mixed)} needs a table without the keys of Postroom 0.1; see docs/guides/upgrading.md"
+                f"{min(mixed)} needs a table without the keys of Postroom 0.1; see docs/reference/old-releases.md"
             )
         if self.preset and not (check_provider(self.preset) == self.provider and self.provider in presets()):
             raise ValueError(f"there is no preset {self.preset} for the provider {self.provider}")
