@@ -23,7 +23,7 @@ class Forked:
 
     def __init__(self, connection):
         self.connection, self.returncode = connection, None
-        self.pid = self._receive(60)
+        self.pid = self._receive(None)  # the fork server answers after its imports, or hangs up
 
     def _receive(self, timeout):
         waiting = select.poll()
