@@ -1,10 +1,8 @@
-import io
 import json
 import os
 import re
 import subprocess
 import sys
-import tarfile
 import tempfile
 from contextlib import ExitStack
 from pathlib import Path
@@ -18,9 +16,9 @@ from postroom.forges.model import Ref
 from postroom.forges.person import GiteaPerson
 from postroom.rehearsal.names import Name
 from processes import free_port, serve, until
+from releases import released_python
 from standins.forges.driver import git
 
-RELEASE = "05aa847"
 STEPS = ["token", "issue", "label", "pull request", "comment", "follow-up", "failed status", "clean-up"]
 slow = pytest.mark.timeout(400)
 
@@ -61,16 +59,6 @@ def user(tmp_path):
     (tmp_path / "home").mkdir()
     with tempfile.TemporaryDirectory(dir="/tmp") as temporary:
         yield User(tmp_path / "home", temporary)
-
-
-@pytest.fixture
-def released_source(tmp_path):
-    archive = subprocess.run(["git", "archive", RELEASE, "src"], cwd=Path(__file__).parents[2], capture_output=True)
-    if archive.returncode:
-        pytest.skip("this checkout lacks the history: git fetch --unshallow")
-    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-        files.extractall(tmp_path / "release", filter="data")
-    return str(tmp_path / "release/src")
 
 
 def passed(said):
@@ -131,7 +119,7 @@ def test_it_passes_after_init_and_reports_nothing_private(forge, request, user, 
 
 
 @slow
-async def test_no_other_daemon_gets_a_todo(gitea, user, released_source, tmp_path):
+async def test_no_other_daemon_gets_a_todo(gitea, user, tmp_path):
     """Each source has a queue of its name. Only the old daemon's `eager` gets no statuses: a rehearsal skips those."""
     common = {"provider": "gitea", "url": gitea.url, "token": "env:FORGE", "repositories": [gitea.name]}
     talking = {"publish": True, "replies": True, "respond_to": "comments", "trusted_authors": ["*"]}
@@ -145,7 +133,7 @@ async def test_no_other_daemon_gets_a_todo(gitea, user, released_source, tmp_pat
     }
     rule = {"when": {"kind": ["issues", "issue_comment", "pull_request", "status"]}}
     new = old | {"repairs": polling | talking | {"repair_authors": ["owner"]}, "ruled": hooked | {"rule": [rule]}}
-    daemons = {tmp_path / "old": (old, {"PYTHONPATH": released_source}), tmp_path / "new": (new, {})}
+    daemons = {tmp_path / "old": (old, {"python": released_python("0.4.0")}), tmp_path / "new": (new, {})}
     with ExitStack() as stack:
         for data, (sources, variables) in daemons.items():
             data.mkdir()
