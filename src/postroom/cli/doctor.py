@@ -27,8 +27,10 @@ from postroom.core.request import call
 if TYPE_CHECKING:
     from postroom.core.settings import Runner
 
-DEADLINE_S = 10.0
-"""How long a check may take."""
+DEADLINE_S = 60.0
+"""How long a check may take. Some start programs, which is slow on a busy machine."""
+HANGS_AFTER_S = 10.0
+"""How long the daemon may take to say that it runs."""
 LEAST_FREE_GIB = 1
 MOST_APART_S = 60
 SET_CLOCK = "timedatectl set-ntp true"
@@ -259,7 +261,7 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
 Check = Callable[[], Iterator[Finding]]
 
 
-def examine(*checks: Check) -> list[Finding]:
+def examine(*checks: Check, limit_s: float = DEADLINE_S, fix_if_late: str = "postroom doctor") -> list[Finding]:
     """Run checks side by side. One that hangs or breaks says so, and stops no other."""
     found: dict[Check, list[Finding]] = {}
 
@@ -273,10 +275,10 @@ def examine(*checks: Check) -> list[Finding]:
     threads = [Thread(target=run, args=(check,), daemon=True) for check in checks]
     for thread in threads:
         thread.start()
-    end = time.monotonic() + DEADLINE_S
+    end = time.monotonic() + limit_s
     for thread in threads:
         thread.join(max(0, end - time.monotonic()))
-    late = (False, f"no answer in {DEADLINE_S:.0f} s", "postroom serve # after you have ended the daemon that hangs")
+    late = (False, f"no answer in {limit_s:.0f} s", fix_if_late)
     return [finding for check in checks for finding in found.get(check, [Finding(check.__name__, *late)])]
 
 
@@ -302,7 +304,8 @@ def doctor() -> int:
 
 def diagnose() -> tuple[list[Finding], int]:
     """Run all checks, and return their findings and the exit code."""
-    findings = examine(daemon)
+    restart = "postroom serve # after you have ended the daemon that hangs"
+    findings = examine(daemon, limit_s=HANGS_AFTER_S, fix_if_late=restart)
     is_up = findings[0].ok
     chosen = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
     chosen += [disk, privacy] * data_folder().exists()
