@@ -18,13 +18,18 @@ help: ## List the targets
 demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
-test: .venv/ready ## Run the tests on SQLite and PostgreSQL, installing system packages where permitted
-	@$(BIN)/python scripts/system_packages.py --optional
-	@$(MAKE) --silent tests/payloads/node_modules
-	$(BIN)/pytest $(PARALLEL) $(ARGS)
+test: test-setup ## Test every behavior once, and the stores and contracts on every engine and forge
+	$(BIN)/pytest $(PARALLEL) --part main $(ARGS)
+
+test-matrix: test-setup ## Run what `make test` leaves out: the other engines, forges, versions of git and seeds
+	$(BIN)/pytest $(PARALLEL) --part matrix $(ARGS)
 
 test-quick: .venv/ready ## Run a cross-section of the tests on SQLite (under 2 minutes)
-	$(BIN)/pytest $(PARALLEL) --quick $(ARGS)
+	$(BIN)/pytest $(PARALLEL) --part quick $(ARGS)
+
+test-setup: .venv/ready
+	@$(BIN)/python scripts/system_packages.py --optional
+	@$(MAKE) --silent tests/payloads/node_modules
 
 test-agents: .venv/ready tmux npm ## Install the real agent programs (2 GB) and test against them offline
 	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests $(ARGS)
@@ -163,5 +168,5 @@ tests/payloads/node_modules: tests/payloads/package-lock.json
 chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
-.PHONY: help demo test test-quick test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
+.PHONY: help demo test test-matrix test-quick test-setup test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
 	bench-services bench-verdict bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
