@@ -5,6 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from patience import PATIENCE_S
+
 
 def postroom(data: Path, *words: object, **environment: str) -> str:
     """Run a command for this data folder, and return what it prints."""
@@ -23,4 +25,4 @@ def refuse(data: Path, *words: object, **environment: str) -> str:
 def run(data: Path, *words: object, **environment: str) -> subprocess.CompletedProcess[str]:
     command = [sys.executable, "-m", "postroom", *map(str, words)]
     variables = {**os.environ, "POSTROOM_DATA": str(data), **environment}
-    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=60)
+    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)

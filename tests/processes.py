@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from forkserver import Forked, ForkServer
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 
@@ -32,7 +33,7 @@ def serve(
         time.sleep(0.02)  # a child that a killed daemon had just forked holds its socket until it calls exec
     daemon = _start(python, ["serve", *map(str, flags)], {**os.environ, **settings})
     try:
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + PATIENCE_S
         while not (data / ADMIN_TOKEN).exists() or not _answers(data / SOCKET):
             assert daemon.poll() is None, "the daemon has ended"
             assert time.monotonic() < deadline, "the daemon does not answer"
@@ -44,7 +45,7 @@ def serve(
     finally:
         if daemon.poll() is None:
             daemon.send_signal(signal.SIGKILL)
-        daemon.wait(20)
+        daemon.wait(PATIENCE_S)
 
 
 def _start(python: str, arguments: list[str], variables: dict[str, str]) -> subprocess.Popen[bytes] | Forked:
@@ -80,7 +81,7 @@ def client(data: Path, agent: str) -> Client:
     return Client(Daemon(f"unix:{data / SOCKET}", (data / ADMIN_TOKEN).read_text(), agent))
 
 
-async def until(condition: Callable[[], object], seconds: float = 20) -> None:
+async def until(condition: Callable[[], object], seconds: float = PATIENCE_S) -> None:
     """Wait until a condition holds, and fail if it does not in time."""
     deadline = time.monotonic() + seconds
     while not condition():

@@ -13,6 +13,7 @@ import pytest
 
 from commands import postroom, refuse, run
 from conftest import Post, create_database
+from patience import PATIENCE_S
 from postroom.client import Client
 from processes import serve, until
 
@@ -55,7 +56,7 @@ def test_everything_moves_to_postgresql_and_back(postgres: str, tmp_path: Path) 
         ]:
             postroom(tmp_path, *words.split())
         daemon.terminate()
-        daemon.wait(20)
+        daemon.wait(PATIENCE_S)
     postroom(tmp_path, "move", url)
     assert f'database = "{url}"' in (tmp_path / "postroom.toml").read_text()
     postroom(tmp_path, "move", tmp_path / "back.db")
@@ -105,7 +106,7 @@ async def test_ctrl_c_leaves_nothing_half_done(postgres: str, tmp_path: Path) ->
         waiting = "select 1 from pg_locks where not granted"
         await until(lambda: connection.execute(waiting).fetchall())
         copying.send_signal(signal.SIGINT)
-        assert copying.wait(20) == 130
+        assert copying.wait(PATIENCE_S) == 130
     assert not (tmp_path / "backup").exists()
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 import click
 import pytest
 
+from patience import PATIENCE_S
 from postroom.cli.command import QUEUE
 from processes import serve
 
@@ -25,7 +26,7 @@ def data(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 def run(data: Path, *words: str | bytes, program: str = "postroom") -> subprocess.CompletedProcess[str]:
     command = [Path(sys.executable).with_name(program), *words]
     variables = {**os.environ, "POSTROOM_DATA": str(data), "POSTROOM_AGENT": "ann", "COLUMNS": "80"}
-    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=10)
+    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
 
 
 def test_todos_are_claimed_in_their_order(data: Path) -> None:

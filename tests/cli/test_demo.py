@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from patience import PATIENCE_S
 from requirements import require
 
 
@@ -40,7 +41,7 @@ def short_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
     demo = start(short_path, path)
-    said, _ = demo.communicate(timeout=100)
+    said, _ = demo.communicate(timeout=PATIENCE_S)
     assert demo.returncode == 0
     trace = re.findall(r"^[\d:]{8}  (\w+) +(\S+)", said.partition("$ postroom trace")[2], re.MULTILINE)
     assert [what for what, _ in trace] == ["received", "created", "claimed", "ran", "failed", "claimed", "ran", "done"]
@@ -60,5 +61,5 @@ def test_nothing_stays_of_a_demo_that_is_interrupted(short_path: Path, path: str
     while "claims" not in demo.stdout.readline():
         assert demo.poll() is None
     demo.send_signal(number)
-    assert demo.wait(20) in (1, 130)
+    assert demo.wait(PATIENCE_S) in (1, 130)
     assert (processes(short_path), list(short_path.iterdir())) == ([], [])

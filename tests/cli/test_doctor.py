@@ -7,11 +7,13 @@ import re
 import signal
 import subprocess
 import sys
+import threading
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.cli import doctor
 from processes import client, serve
 from requirements import require
@@ -54,7 +56,7 @@ def examine(home: Path, *command: str, path: str = os.environ["PATH"]) -> tuple[
     """Return the exit code of the doctor, and what it finds."""
     environment = {**os.environ, "HOME": str(home), "POSTROOM_DATA": str(home), "PATH": path}
     words = [*(command or [str(POSTROOM)]), "doctor", "--json"]
-    done = subprocess.run(words, env=environment, stdout=subprocess.PIPE, timeout=30)
+    done = subprocess.run(words, env=environment, stdout=subprocess.PIPE, timeout=PATIENCE_S)
     return done.returncode, json.loads(done.stdout)
 
 
@@ -129,7 +131,17 @@ def test_no_check_fails_without_a_reason(monkeypatch):
         raise ExceptionGroup("tasks", [TimeoutError(), OSError("no room")])
 
     monkeypatch.setattr(doctor, "server", lambda: ["true"])
-    monkeypatch.setattr(doctor, "DEADLINE_S", 60)
     silent, raised = doctor.examine(doctor.mcp, broken)
     assert (silent.ok, "exit code 0 and no answer" in silent.what) == (False, True)
     assert raised.what == "TimeoutError; no room"
+
+
+def test_a_slow_check_is_not_blamed_on_the_daemon():
+    def sandbox():
+        released.wait()
+        return []
+
+    released = threading.Event()
+    [late] = doctor.examine(sandbox, limit_s=0)
+    released.set()
+    assert late == doctor.Finding("sandbox", False, "no answer in 0 s", "postroom doctor")

@@ -7,6 +7,7 @@ import sys
 
 import pytest
 
+from patience import PATIENCE_S
 from processes import client, serve, until
 from standins.night_shift import configure, start_run, stop_runs
 from standins.scripted_claude import MARKUP
@@ -32,7 +33,7 @@ def options(data):
 
 
 def runner(data, *words, succeeds=True):
-    done = subprocess.run([*COMMAND, *words], stdout=subprocess.PIPE, text=True, timeout=60, **options(data))
+    done = subprocess.run([*COMMAND, *words], stdout=subprocess.PIPE, text=True, timeout=PATIENCE_S, **options(data))
     assert (done.returncode == 0) == succeeds, done.stdout
     return done.stdout
 
@@ -67,7 +68,7 @@ async def test_a_resumed_runner_runs_again_and_runs_are_paged(data, admin):
     await until(lambda: "login missing" in runner(data, "list"))
     assert "there is no runner nobody" in runner(data, "resume", "nobody", succeeds=False)
     runner(data, "resume", "reviewer")
-    await until(lambda: runner(data, "runs").count("released") == 2, seconds=60)
+    await until(lambda: runner(data, "runs").count("released") == 2)
     cursor = runner(data, "runs", "-n", "1").partition("--cursor ")[2].strip()
     older = runner(data, "runs", "-n", "1", "--cursor", cursor)
     assert first["id"][-6:] in older
@@ -83,13 +84,13 @@ async def test_follow_survives_a_restart_and_ends_with_the_run(data, tmp_path, r
             id = (await start_run(admin, "Speed up search", until="id"))["id"]
         follower = subprocess.Popen([*COMMAND, "log", id, "--follow"], stdout=stdout, **options(data))
         request.addfinalizer(follower.kill)
-        await until(lambda: "add an index" in printed.read_text(), seconds=60)
+        await until(lambda: "add an index" in printed.read_text())
         assert "add an index" in runner(data, "log", id)
     await until(lambda: "retrying" in printed.read_text())
     relay.write_text("Still here\n")
     with serve(data):
         await until(lambda: "Still here" in printed.read_text())
         runner(data, "stop", id)
-        assert follower.wait(60) == 0
+        assert follower.wait(PATIENCE_S) == 0
         assert json.loads(runner(data, "show", id, "--json"))["outcome"] == "stopped"
     assert printed.read_text().count("add an index") == 1

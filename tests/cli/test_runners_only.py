@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 
+from patience import PATIENCE_S
 from postroom.runners.trial.model import Commands, Failure, Outcome
 from processes import serve
 from standins.forges.driver import git
@@ -29,7 +30,7 @@ def test_nobody_is_asked_to_connect_an_agent_or_install_tmux(tmp_path):
 def run(home, *words):
     environment = {"PATH": f"{home}:{os.environ['PATH']}", "HOME": str(home), "POSTROOM_DATA": str(home)}
     command = [sys.executable, "-m", "postroom", *words]
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=PATIENCE_S)
     return done.stdout + done.stderr
 
 

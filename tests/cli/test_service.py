@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from commands import postroom, refuse
+from patience import PATIENCE_S
 from processes import serve
 
 SYSTEMD = """
@@ -55,7 +56,7 @@ def test_systemd_keeps_the_daemon_running(tmp_path: Path) -> None:
         "XDG_RUNTIME_DIR": "/run",
     }
     apart = ["unshare", "--mount", "--pid", "--cgroup", "--fork", "--kill-child", "--mount-proc"]
-    ran = subprocess.run([*apart, "bash", "-ec", SYSTEMD], env=environment, timeout=100)
+    ran = subprocess.run([*apart, "bash", "-ec", SYSTEMD], env=environment, timeout=PATIENCE_S)
     if ran.returncode == 77:
         pytest.skip("no systemd can run here")
     assert ran.returncode == 0
@@ -74,7 +75,7 @@ def test_launchd_gets_a_file_that_it_can_read(tmp_path: Path) -> None:
     }
     for command in ("install", "uninstall"):
         words = [sys.executable, "-c", MACOS, "service", command]
-        subprocess.run(words, env=environment, cwd=tmp_path, check=True, timeout=60)
+        subprocess.run(words, env=environment, cwd=tmp_path, check=True, timeout=PATIENCE_S)
         assert (tmp_path / "Library/LaunchAgents/postroom.plist").exists() == (command == "install")
 
 

@@ -11,6 +11,8 @@ from typing import Any
 
 import pytest
 
+from patience import PATIENCE_S
+
 POSTROOM = Path(sys.executable).with_name("postroom")
 OURS = {"type": "stdio", "command": str(POSTROOM), "args": ["mcp"]}
 Setup = Callable[..., subprocess.CompletedProcess[str]]
@@ -24,7 +26,9 @@ def setup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Setup:
     environment = {**os.environ, "HOME": str(tmp_path), "PATH": f"{tmp_path / 'bin'}:/usr/bin:/bin"}
 
     def run(*words: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run([POSTROOM, "setup", *words], env=environment, capture_output=True, text=True, timeout=30)
+        return subprocess.run(
+            [POSTROOM, "setup", *words], env=environment, capture_output=True, text=True, timeout=PATIENCE_S
+        )
 
     return run
 

@@ -7,6 +7,7 @@ from contextlib import closing
 import apsw
 import pytest
 
+from patience import PATIENCE_S
 from postroom import Conflict, Invalid, Misconfigured, NewTodo, SyncClient, Unavailable, connect
 from postroom.core.db.copy import open_side
 from postroom.queue.todos import service
@@ -87,7 +88,7 @@ async def test_a_commit_on_sqlite_wakes_another_client(tmp_path, only_signals):
         todo = await client.create("q", "x")
         result = asyncio.create_task(client.result(todo))
         await other.complete(await other.claim(todo), result=7)
-        assert await asyncio.wait_for(result, 30) == 7
+        assert await asyncio.wait_for(result, PATIENCE_S) == 7
 
 
 async def test_a_blocked_loop_does_not_lock_sqlite(tmp_path):

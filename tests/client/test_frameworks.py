@@ -11,6 +11,7 @@ import sqlalchemy
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 from sqlalchemy.orm import Session
 
+from patience import PATIENCE_S
 from postroom import Invalid, Misconfigured, SyncClient, connect
 from postroom.server.embedded.sqlite import SharedSQLite
 
@@ -73,7 +74,7 @@ def test_a_django_worker_outlives_its_database_connection(shared_postgresql, tmp
     command = ["worker", f"tasks:{handler}", "-q", name, "--until-empty", "--database", shared_postgresql]
     variables = os.environ | {"DJANGO_SETTINGS_MODULE": "settings", "URL": shared_postgresql}
     said = subprocess.check_output(
-        [sys.executable, "-m", "postroom", *command], cwd=tmp_path, env=variables, timeout=60
+        [sys.executable, "-m", "postroom", *command], cwd=tmp_path, env=variables, timeout=PATIENCE_S
     )
     assert said.startswith(b"3 done, 1 failed")
 
@@ -109,13 +110,13 @@ def test_workers_in_a_lifespan_pass_sigterm_on_to_the_server(tmp_path):
         try:
             assert server.stdout.readline() == "working\n"
             server.send_signal(signal.SIGTERM)
-            assert server.communicate(timeout=30)[0] == "stopped\n"
+            assert server.communicate(timeout=PATIENCE_S)[0] == "stopped\n"
         finally:
             server.kill()
 
 
 def test_embedded_sqlite_works_under_gevent(tmp_path):
-    assert subprocess.check_output([sys.executable, "-c", GEVENT], cwd=tmp_path, timeout=60) == b"6\n"
+    assert subprocess.check_output([sys.executable, "-c", GEVENT], cwd=tmp_path, timeout=PATIENCE_S) == b"6\n"
 
 
 def test_a_lone_call_stays_on_its_thread_and_still_wakes_a_claim(tmp_path, monkeypatch, only_signals):

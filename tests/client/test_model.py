@@ -13,6 +13,7 @@ import pytest
 from pydantic import TypeAdapter
 
 import postroom
+from patience import PATIENCE_S
 from postroom import Client, NewTodo, Queue, SyncClient, Todo
 from postroom.queue.queues.model import QueueChanges
 from postroom.queue.todos import model, requests
@@ -56,5 +57,7 @@ def test_public_names_are_imported_on_demand(tmp_path):
         postroom.SyncClient(postroom.connect("sqlite:///new/jobs.db")).create("q", "never closed")
         assert not {"fastapi", "starlette", "aiohttp", "httpx2", "psycopg"} & set(sys.modules)
     """
-    run = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, timeout=60)
+    run = subprocess.run(
+        [sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, timeout=PATIENCE_S
+    )
     assert (run.returncode, run.stderr) == (0, "")

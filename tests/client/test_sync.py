@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom import SyncClient, Unavailable
 from processes import until
 
@@ -56,7 +57,7 @@ threading.Thread(target=work).start()
 def run_program(form, name, daemon, request, monkeypatch):
     def run(program):
         command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", program, name, url]
-        done = subprocess.run(command, capture_output=True, text=True, timeout=60)
+        done = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_S)
         assert (done.returncode, done.stderr) == (0, "")
         return done.stdout
 

@@ -7,6 +7,7 @@ import psycopg
 import pytest
 from psycopg.rows import dict_row, scalar_row
 
+from patience import PATIENCE_S
 from postroom import Conflict, Invalid, NewTodo
 from processes import until
 
@@ -41,7 +42,7 @@ async def test_rollback_leaves_nothing_and_commit_wakes_a_worker(
     todo = await client.create(name, "100% kept", payload={"é": [1]}, connection=connection)
     assert (await client.list_todos(queue=name)).todos == []
     await finish(connection.commit())
-    [held] = await asyncio.wait_for(claim, 30)
+    [held] = await asyncio.wait_for(claim, PATIENCE_S)
     assert (held.id, held.payload) == (todo.id, todo.payload) == (todo.id, {"é": [1]})
 
 

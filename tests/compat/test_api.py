@@ -8,6 +8,7 @@ import httpx2
 import pytest
 import uvicorn
 
+from patience import PATIENCE_S
 from postroom.core.auth.model import Caller, RunScope
 from postroom.errors import Invalid
 from postroom.server.serve import HeadLimitProtocol
@@ -22,7 +23,7 @@ async def curl(post):
         base_url="http://localhost",
         transport=httpx2.AsyncHTTPTransport(uds=str(post.settings.socket), verify=False),
         headers={"authorization": f"Bearer {post.settings.token_file.read_text()}"},
-        timeout=30,
+        timeout=PATIENCE_S,
     ) as client:
         yield client
 

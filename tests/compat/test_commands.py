@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.cli.v0_1.differences import DEMOS
 from processes import serve
 from release_commands_0_1 import session_environment
@@ -105,7 +106,7 @@ def test_attach_stay_detaches_when_terminated(shell):
     with shell.start("postroom attach --inbox --name guest --stay") as process:
         assert b"attached" in process.stdout.readline()
         process.terminate()
-        assert process.wait(30) == 0
+        assert process.wait(PATIENCE_S) == 0
     assert shell.json("endpoints --name guest") == {"endpoints": []}
 
 

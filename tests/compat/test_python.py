@@ -11,6 +11,7 @@ import httpx2
 import pytest
 
 import postroom
+from patience import PATIENCE_S
 from postroom.compat.python.imports import MOVED_NAMES, REMOVED_MODULES
 from postroom.worker import Release, Retry
 from processes import client, serve, until
@@ -71,7 +72,7 @@ async def test_the_documented_workers_run(data, program, queue, result):
 
 async def test_the_documented_coordination_engines_run(data):
     await until((data / "terminal.sock").exists)
-    engine = postroom.CoordinationEngineAdapter(data / "postroom.sock", timeout=20)
+    engine = postroom.CoordinationEngineAdapter(data / "postroom.sock", timeout=PATIENCE_S)
     engine.call("register", name="bo", repositories=["alpha"])
     receipt = engine.wake(postroom.WakeRequest("alpha", lease_id="lease-7", trigger_id="trigger-3", body="Red."))
     assert engine.receipt(receipt.message_id).state == "pending"

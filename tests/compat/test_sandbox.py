@@ -6,12 +6,13 @@ import socket
 import httpx2
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.sandbox import share_socket
 from processes import serve
 
 
 def get(path, url, **headers):
-    with httpx2.Client(transport=httpx2.HTTPTransport(uds=str(path), verify=False), timeout=30) as client:
+    with httpx2.Client(transport=httpx2.HTTPTransport(uds=str(path), verify=False), timeout=PATIENCE_S) as client:
         return client.get(f"http://localhost{url}", headers=headers).status_code
 
 

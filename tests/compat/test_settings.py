@@ -10,6 +10,7 @@ import sys
 import httpx2
 import pytest
 
+from patience import PATIENCE_S
 from postroom.cli.main import main
 from postroom.cli.serve import load_settings
 from postroom.compat.settings.daemon import more_listeners
@@ -206,7 +207,7 @@ async def test_hosts_queues_and_message_limits(http, post):
 
 
 async def test_receivers_get_the_old_bodies(received, http):
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(PATIENCE_S):
         await http.post("/v1/messages", json={"recipient": "ops", "body": "hello"})
         data = (await received.get())["data"]
         assert (data["to"], data["payload"], data["payload_bytes"], data["priority"]) == ("ops", "hel", 5, "normal")

@@ -6,6 +6,7 @@ from contextlib import suppress
 import pytest
 
 from forges.proposing import create_pull_request
+from patience import PATIENCE_S
 from postroom.forges import errors, markup
 from postroom.forges.accounts import handle
 from postroom.forges.connect import connect, locate
@@ -26,7 +27,7 @@ async def publish(hosted, forge, *, head="postroom/1", body=""):
 
 
 async def settled(forge, number):
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(PATIENCE_S):
         while (pull := await forge.pull_request(number)).conflict is None:
             await asyncio.sleep(0.1)
     return pull
@@ -111,7 +112,7 @@ async def test_a_forks_branch_of_the_same_name_is_not_ours(hosted, forge):
 async def test_a_new_conflict_is_seen(hosted, forge):
     pull = await publish(hosted, forge)
     hosted.commit("main", {"cart.py": "other\n"})
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(PATIENCE_S):
         while not (current := await forge.pull_request(pull.number)).conflict:
             await asyncio.sleep(0.1)
     assert (current.open, current.head_sha) == (True, pull.head_sha)

@@ -6,6 +6,7 @@ from collections import Counter
 import pytest
 from jira import JIRA, JIRAError
 
+from patience import PATIENCE_S
 from postroom.forges import errors, markup
 from postroom.forges.accounts import handle, jira_account
 from postroom.forges.jira.client import Jira
@@ -270,7 +271,7 @@ async def test_quiet_polling_uses_less_than_a_quarter_of_the_limits(jira, tracke
 def test_pypis_client_can_use_the_stand_in(jira):
     refs = [jira.open_issue(f"Issue {number}") for number in range(25)]
     login = tuple(jira.tokens["owner"].split(":"))
-    client = JIRA(jira.url, basic_auth=login, options={"rest_api_version": "3"}, max_retries=0, timeout=30)
+    client = JIRA(jira.url, basic_auth=login, options={"rest_api_version": "3"}, max_retries=0, timeout=PATIENCE_S)
     assert client.myself()["displayName"] == "owner"
     found = client.enhanced_search_issues("project = SHOP ORDER BY key", maxResults=False)
     assert [each.fields.summary for each in found] == [f"Issue {number}" for number in range(25)]

@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.forges import errors
 from postroom.forges.model import Blocker
 from postroom.sources.issues import is_own
@@ -237,7 +238,7 @@ async def test_linears_own_sdk_can_use_the_stand_in(linear, tracker):
     """
     command = ["node", "--input-type=module", "-e", script, f"{linear.url}/graphql", linear.tokens["owner"]]
     done = await asyncio.to_thread(
-        subprocess.run, command, cwd=SDK.parents[2], capture_output=True, text=True, timeout=60
+        subprocess.run, command, cwd=SDK.parents[2], capture_output=True, text=True, timeout=PATIENCE_S
     )
     assert done.returncode == 0, done.stderr
     assert json.loads(done.stdout) == ["owner", "ENG-1", "Größe", "InvalidInput"]

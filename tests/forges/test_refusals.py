@@ -4,6 +4,7 @@ import subprocess
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.forges import errors
 from standins.forges.driver import git
 
@@ -13,7 +14,7 @@ stand_ins = pytest.mark.parametrize("hosted", ["github", "gitlab"], indirect=Tru
 def push(forge, folder, branch="work"):
     """Return the error of a push that Postroom makes, or None."""
     command = ["git", "-C", folder, "push", forge.git_url, f"HEAD:refs/heads/{branch}"]
-    done = subprocess.run(command, env=forge.git_environment(), capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, env=forge.git_environment(), capture_output=True, text=True, timeout=PATIENCE_S)
     return forge.git_error(done.stderr) if done.returncode else None
 
 

@@ -40,7 +40,7 @@ class Talk(Followed):
     async def during_run(self):
         """Hold the run of a `gated` script."""
         await self.poll()
-        await until((self.data / "started").exists, 60)
+        await until((self.data / "started").exists)
         yield
         (self.data / "go").touch()
 

@@ -9,6 +9,7 @@ import tomlkit
 import postroom
 from issues.feedback.followed import on
 from issues.publishing.project import STATUS_MARKER, configure
+from patience import PATIENCE_S
 from processes import client, serve, until
 from standins.forges.driver import git
 
@@ -40,16 +41,16 @@ async def test_a_second_machine_handles_the_review_after_the_first_is_killed(hos
     first, second = (machine(tmp_path / name, hosted, respond_to="comments") for name in ("first", "second"))
     hosted.label(issue := hosted.open_issue())
     with serve(first, POSTROOM_DATABASE=database_url):
-        await until(shows(hosted, issue, "ready for review"), 60)
+        await until(shows(hosted, issue, "ready for review"))
     [pull] = hosted.pulls()
     hosted.review(pull.ref, "One more line")
     with serve(second, POSTROOM_DATABASE=database_url):
         with psycopg.connect(database_url) as connection:  # spares the minute that a poll's lease may still last
             connection.execute("update poll_leases set expires_at = 0")
-        await until(lambda: any("Pushed an update" in each.body for each in hosted.comments(pull.ref)), 60)
+        await until(lambda: any("Pushed an update" in each.body for each in hosted.comments(pull.ref)))
         assert (hosted.read(pull.head, "cart").split(), len(hosted.pulls())) == (["first", "second"], 1)
         hosted.merge(pull.ref)
-        await until(lambda: list(hosted.branches()) == ["main"], 60)
+        await until(lambda: list(hosted.branches()) == ["main"])
     assert "postroom" not in git(second / "shop", "branch")
 
 
@@ -64,15 +65,15 @@ async def test_a_runner_on_a_daemon_without_the_source_is_reported_and_a_retry_p
     without(worker, "source")
     hosted.label(issue := hosted.open_issue())
     with serve(desk, POSTROOM_DATABASE=database_url), serve(worker, POSTROOM_DATABASE=database_url):
-        await until(shows(hosted, issue, "done, but not published"), 60)
-        async with client(worker, None) as admin, asyncio.timeout(60):
+        await until(shows(hosted, issue, "done, but not published"))
+        async with client(worker, None) as admin, asyncio.timeout(PATIENCE_S):
             [problem] = (await admin.request("GET", "/v1/status"))["problems"]
             assert "lacks the source forge" in problem["why"]
             (worker / "postroom.toml").write_text(complete)
             while not await admin.request("GET", "/v1/sources"):
                 await asyncio.sleep(0.1)
             await admin.retry(problem["todo_id"])
-        await until(shows(hosted, issue, "ready for review"), 60)
+        await until(shows(hosted, issue, "ready for review"))
 
 
 @on("github")

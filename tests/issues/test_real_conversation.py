@@ -15,7 +15,7 @@ from runners.test_real_programs import LEASE
 from standins.agents import Home
 from standins.model import Model, usage_limit
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 
 
 async def converse(hosted, tmp_path, *flags):
@@ -50,7 +50,7 @@ async def converse(hosted, tmp_path, *flags):
     model.next_step = next_step
     with serve(data, **home.environment):
         hosted.label(issue)
-        await until(hosted.pulls, 200)
+        await until(hosted.pulls)
         [pull] = hosted.pulls()
         assert "Put them in NOTES.md" in "\n".join(turn.text for turn in model.asked[0])
         assert all(part in "\n".join(turn.text for turn in model.asked[1]) for part in ("<image", "And mention the"))
@@ -58,9 +58,9 @@ async def converse(hosted, tmp_path, *flags):
         async with client(data, None) as admin, asyncio.timeout(200):
             while [each["state"] for each in (await admin.request("GET", "/v1/todos"))["todos"]] != ["done", "done"]:
                 await asyncio.sleep(0.2)
-        await until(lambda: any("ready for review" in each.body for each in hosted.comments(issue)), 60)
+        await until(lambda: any("ready for review" in each.body for each in hosted.comments(issue)))
         hosted.merge(pull.ref)
-        await until(lambda: list(hosted.branches()) == ["main"], 60)
+        await until(lambda: list(hosted.branches()) == ["main"])
         assert [each.body for each in hosted.comments(pull.ref)] == ["LGTM, thanks!"]
         assert [STATUS_MARKER in each.body for each in hosted.comments(issue) if each.author == "bot"] == [True]
         assert hosted.read("main", "NOTES.md") == "See the licence.\n"
@@ -97,16 +97,16 @@ async def test_codex_finishes_what_claude_code_began_and_claude_code_returns_aft
     model.next_step = next_step
     with serve(data, **home.environment):
         hosted.label(hosted.open_issue())
-        await until(hosted.pulls, 200)
+        await until(hosted.pulls)
         [pull] = hosted.pulls()
         print(pull.body, *(turn.text for turn in model.asked[1][-1:]), home.run("postroom runner list"), sep="\n")
         assert hosted.read(pull.head, "cart") == "plums\npears\n"
         assert "Written by `claude`, `codex`" in pull.body
         assert "interrupted in the middle of this task" in model.asked[1][-1].text
-        await until(lambda: time.time() > resets_at[0] + 1, 60)
+        await until(lambda: time.time() > resets_at[0] + 1)
         model.refusals.clear()
         hosted.label(hosted.open_issue("The basket is empty"))
-        await until(lambda: len(hosted.pulls()) == 2, 200)
+        await until(lambda: len(hosted.pulls()) == 2)
         async with client(data, None) as admin:
             runs = await admin.request("GET", "/v1/runs")
             assert (await admin.get(runs[-1]["todo_id"]))["attempt"] == 1

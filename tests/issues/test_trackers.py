@@ -232,7 +232,7 @@ async def test_a_webhook_beside_the_poll_makes_no_second_todo(split, standalone,
         return (await split.state.webhooks.receive(name, request)).todos
 
     await split.begin(split.gated())
-    await until((split.data / "started").exists, 60)
+    await until((split.data / "started").exists)
     assert not await send(split.key, ["postroom"])
     assert bool(await send(f"{standalone.name}-99", [])) == (name == "hooks")
     (split.data / "go").touch()

@@ -20,7 +20,7 @@ from releases import released_python
 from standins.forges.driver import git
 
 STEPS = ["token", "issue", "label", "pull request", "comment", "follow-up", "failed status", "clean-up"]
-slow = pytest.mark.timeout(400)
+slow = pytest.mark.slow
 
 
 class User:
@@ -158,7 +158,7 @@ async def test_no_other_daemon_gets_a_todo(gitea, user, tmp_path):
                 found = json.loads(postroom(data, "todo", "list", "--limit=200", "--json"))
                 return [each for each in found if each["queue"] in new]
 
-            await until(lambda sources=sources: {each["queue"] for each in todos()} == {*sources}, 90)
+            await until(lambda sources=sources: {each["queue"] for each in todos()} == {*sources})
             assert [each["title"] for each in todos() if "Real work" not in each["title"]] == []
 
         user.data = tmp_path / "old"
@@ -175,7 +175,7 @@ async def test_the_next_one_cleans_up_after_a_kill(github, user):
     github.server.failing_push = None
     github.label(github.open_issue(), elsewhere := f"postroom-rehearsal-{Name.new().id[:8]}{'0' * 8}")
     with user.start(github, "rehearse", "--yes") as first:
-        await until(lambda: github.pulls() or first.poll() is not None, 200)
+        await until(lambda: github.pulls() or first.poll() is not None)
         daemons = psutil.Process(first.pid).children()
         first.kill()
     await until(lambda: not any(each.is_running() and each.status() != "zombie" for each in daemons))

@@ -6,6 +6,7 @@ import re
 import httpx2
 import pytest
 
+from patience import PATIENCE_S
 from postroom.compat.http.route import fields_of, find_route
 from postroom.compat.mcp.tools import TOOLS
 from release_api_0_1 import FOLDER, SETTINGS, field_names, play
@@ -56,7 +57,7 @@ async def test_responses_are_as_recorded(post):
         base_url="http://localhost/v0.1",
         transport=httpx2.AsyncHTTPTransport(uds=str(post.settings.socket)),
         headers={"authorization": f"Bearer {post.settings.token_file.read_text()}"},
-        timeout=20,
+        timeout=PATIENCE_S,
     ) as client:
         steps = await play(client)
     recorded = map(json.loads, (FOLDER / "api-responses.jsonl").read_text().splitlines())

@@ -15,6 +15,7 @@ import psycopg
 import pytest
 
 import postroom.server.app
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.settings import load
 from postroom.errors import PostroomError
@@ -55,7 +56,7 @@ def settings(release, origin, release_day, database_url, tmp_path, monkeypatch):
     environment = {"POSTROOM_DATA": str(tmp_path), "POSTROOM_DATABASE": "" if origin == "folder" else database_url}
     if origin == "backup":
         restore = [sys.executable, "-m", "postroom", "restore", release / "backup.db"]
-        subprocess.run(restore, env=os.environ | environment, check=True, timeout=60)
+        subprocess.run(restore, env=os.environ | environment, check=True, timeout=PATIENCE_S)
     else:
         with tarfile.open(release / "data.tar.gz") as archive:
             for member in archive:  # run logs expire by modification time

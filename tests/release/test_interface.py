@@ -12,6 +12,7 @@ from httpx2 import ASGITransport, AsyncClient
 
 import postroom
 from interface import breaking_changes, list_interface
+from patience import PATIENCE_S
 from postroom.cli.todo import todo
 from postroom.client import Client
 
@@ -76,7 +77,7 @@ def test_an_old_path_gives_the_same_module():
 @pytest.mark.parametrize("first", ["library.model", "compat.python.model", "compat.python.client", "desk"])
 def test_the_client_has_its_old_spellings_whatever_is_imported_first(first):
     program = f"import postroom.{first}, postroom.client; postroom.client.Client.put_queue"
-    subprocess.run([sys.executable, "-c", program], check=True, timeout=60)
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=PATIENCE_S)
 
 
 async def test_tools_can_still_be_mounted_in_any_app():

@@ -5,6 +5,7 @@ import subprocess
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.workspaces.workspace import Workspace
 
 BRANCH = "postroom/td_1"
@@ -19,7 +20,7 @@ def sh(folder, script, check=True):
     environment = os.environ | identity | {"GIT_EDITOR": "true", "GIT_ALLOW_PROTOCOL": "file"}
     environment["GIT_CONFIG_GLOBAL"] = os.devnull
     command = ["sh", "-ec", COMMIT + script]
-    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=PATIENCE_S)
     assert not (check and done.returncode), done.stdout + done.stderr
     return done.stdout.strip()
 

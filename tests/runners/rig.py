@@ -8,6 +8,7 @@ import psutil
 import pytest
 import tomlkit
 
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.address import Daemon
 from processes import until
@@ -86,7 +87,7 @@ class Rig:
     async def finish(self, id=None, number=1):
         """Return a todo, by default a new one, and its run of this number when that has ended."""
         id = id or await self.create()
-        async with asyncio.timeout(90):
+        async with asyncio.timeout(PATIENCE_S):
             while len(runs := [run for run in await self.runners.list_runs(id) if run.ended_at]) < number:
                 await asyncio.sleep(0.05)
         await until(lambda: not (self.folder / "runs" / f"{runs[-number].id}.json").exists())
@@ -94,7 +95,7 @@ class Rig:
 
     async def held(self):
         """Wait until the script calls `hold`, and return a client with the run's token."""
-        await until((self.folder / "token").exists, 90)
+        await until((self.folder / "token").exists)
         return Client(Daemon(f"unix:{self.post.settings.socket}", (self.folder / "token").read_text().strip(), "anna"))
 
     def let_go(self):

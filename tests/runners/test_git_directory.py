@@ -7,6 +7,7 @@ import time
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.workspaces import limits
 from requirements import require
 from runners.repositories import BRANCH, attempt, files, make_repository, on_one_git, sh, workspace
@@ -144,7 +145,9 @@ from postroom.runners.workspaces.git import Repository
 from postroom.runners.workspaces.leaks import Search
 print(len(Search(secrets=["s3cret-value"]).find(Repository("."), "main", published=["main~"])))
 print(next(line.split()[1] for line in open("/proc/self/status") if line.startswith("VmHWM")))"""
-    found, peak_kib = map(int, subprocess.check_output([sys.executable, "-c", code], cwd=shop, timeout=60).split())
+    found, peak_kib = map(
+        int, subprocess.check_output([sys.executable, "-c", code], cwd=shop, timeout=PATIENCE_S).split()
+    )
     assert (found, peak_kib < 60 * 1024) == (1, True)
 
 

@@ -117,9 +117,9 @@ async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(t
     (data / "postroom.toml").write_text("\n".join(["[[runner]]", *lines, recipe]))
     with serve(data, HOME=str(tmp_path)):
         id = await create(data)
-        await until((data / "homes/fixer/ready").exists, 60)
+        await until((data / "homes/fixer/ready").exists)
     with serve(data, HOME=str(tmp_path)):
-        await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2, 60)
+        await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2)
         (data / "homes/fixer/go").touch()
         _, [run] = await wait_for_end(data, id)
     assert (run["outcome"], run["check_exit_code"], find_processes(data)) == ("done", 0, []), run["note"]

@@ -34,7 +34,7 @@ async def test_agent_and_check_have_ordinary_paths_that_count_towards_the_disk_l
     )
     with serve(data):
         _, [run] = await wait_for_end(data, await create(data))
-        await until(lambda: not list(data.glob("runs/*.json")), 60)
+        await until(lambda: not list(data.glob("runs/*.json")))
     assert run["outcome"] == "done", run["note"]
     assert Path(run["workspace"]).is_relative_to(tmp_path / "postroom-workspaces")
     assert (tmp_path / "postroom-workspaces").stat().st_mode & 0o077 == 0

@@ -9,6 +9,7 @@ from contextlib import ExitStack, contextmanager
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.core.hosts import Host
 from postroom.runners.sandbox.network import Network, Refused, read_head
 from postroom.runners.sandbox.proxy import Contacts, Proxy, Relay
@@ -63,7 +64,7 @@ def asking(request, *allowed, relays=None, spare="", **variables):
             with socket.create_connection(listener.getsockname(), 30) as client:
                 client.sendall(request.encode() + b"\r\n\r\n")
                 yield client
-        server.join(30)
+        server.join(PATIENCE_S)
 
 
 def status(request, *allowed, **variables):
@@ -147,7 +148,7 @@ def test_the_users_own_proxy_is_used_for_listed_hosts_only(stack):
 
 def test_a_model_gets_the_real_key_over_tls_and_large_bodies_pass_whole(stack, tmp_path, monkeypatch):
     make = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=here.example"
-    subprocess.run(make.split(), cwd=tmp_path, check=True, capture_output=True, timeout=60)
+    subprocess.run(make.split(), cwd=tmp_path, check=True, capture_output=True, timeout=PATIENCE_S)
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "cert"))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(tmp_path / "cert", tmp_path / "key")

@@ -7,6 +7,7 @@ from datetime import datetime
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.programs import program_for
 from postroom.runners.programs.qwen import NO_SIDE_REQUESTS
 from processes import until
@@ -16,7 +17,7 @@ from runners.test_real_programs import ACP_SHELL_TOOLS, COMPLETE, LEASE, SHELL_T
 from runners.test_real_sandbox import KEY, NO_KEY, Boxed
 from standins.model import BAD_LOGIN, BAD_REQUEST, usage_limit
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 WAITS_AT_A_LIMIT = ("gemini", "qwen")
 
 
@@ -107,7 +108,7 @@ async def test_stop_ends_every_process_and_saves_the_work(site):
     site.model.script = [site.shell("echo half > cart; python3 -c 'import time; time.sleep(300)'")]
     async with site.serving():
         await site.boss.create("inbox", "Fill the cart")
-        await until(lambda: list(site.data.glob("worktrees/*/*/cart")), 200)
+        await until(lambda: list(site.data.glob("worktrees/*/*/cart")))
         [run] = await site.boss.request("GET", "/v1/runs")
         await site.boss.request("POST", f"/v1/runs/{run['id']}/stop")
         todo, run = await site.ended(1)
@@ -145,7 +146,7 @@ def test_an_image_reaches_the_model(site, tmp_path):
             cwd=site.home.shop,
             input=f"Look at {image}".encode(),
             stdout=log,
-            timeout=120,
+            timeout=PATIENCE_S,
         )
     assert "<image " in shown(site, 0)
 

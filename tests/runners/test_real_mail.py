@@ -8,10 +8,11 @@ from functools import partial
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.programs import codex, program_for
 from runners.test_real_programs import COMPLETE, SHELL_TOOLS, Site, only, play, send, shown
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 
 LONGEST = "".join(f"{number:05}é\n" for number in range(8192)).strip()
 PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
@@ -98,7 +99,7 @@ def test_an_attached_image_reaches_the_model(site, tmp_path, is_attached):
     site.model.script = [(tool, {argument: str(image)}), "I see."]
     program = program_for(site.program, attachments=str(image.parent) if is_attached else "")
     start = program.invocation(environment=site.home.environment | {"PWD": str(site.home.shop)})
-    subprocess.run(start.command, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=120)
+    subprocess.run(start.command, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=PATIENCE_S)
     assert ("<image " in shown(site, -1)) == (is_attached or site.program == "codex"), shown(site, -1)[-1000:]
 
 
@@ -108,6 +109,6 @@ async def test_the_first_turn_waits_for_slow_tools(site, monkeypatch):
     site.model.script = [("get_todo", {"id": "td_000000"}), "Hello."]
     async with site.serving():
         start = program_for("codex").invocation(environment=site.home.environment | {"PWD": str(site.home.shop)})
-        run = partial(subprocess.run, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=120)
+        run = partial(subprocess.run, env=start.environment, cwd=site.home.shop, input=b"Look", timeout=PATIENCE_S)
         ended = await asyncio.to_thread(run, start.command, stdout=subprocess.PIPE)
     assert b'"mcp_tool_call"' in ended.stdout

@@ -22,7 +22,7 @@ from standins.agents import CACHE, Home
 from standins.index import serve_index
 from standins.model import Model, Refusal
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 
 COMMIT = "git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m Start"
 PROJECT = '[project]\nname = "shop"\nversion = "1"\nrequires-python = ">=3.11"\n'

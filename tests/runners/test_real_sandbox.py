@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.job import RunnerConfig, folders_of
 from postroom.runners.programs import program_for
 from postroom.runners.sandbox import SHARED_SOCKET
@@ -23,7 +24,7 @@ from runners.test_real_programs import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, S
 from standins.index import serve_index
 from standins.model import BAD_LOGIN
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 
 KEY = "real-key-0123456789"
 HOSTS = ("api.anthropic.com", "api.openai.com", "openrouter.ai", "chatgpt.com")
@@ -220,6 +221,6 @@ def test_an_attached_image_reaches_the_model(site, tmp_path):
     with box.enter(Area(shop, [shop], [image.parent]), shop, program) as (prefix, inside, descriptors):
         start = program.invocation(environment=inside)
         subprocess.run(
-            [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=120
+            [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=PATIENCE_S
         )
     assert ("<image " in shown(site, -1), box.contacts.refused) == (True, set())

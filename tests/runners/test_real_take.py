@@ -15,7 +15,7 @@ from standins.agents import Home
 from standins.model import Model
 from standins.terminal import Seat
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.agents
 
 SAID = "The cart has plums now."
 CHECK = "test -f README.md && ! grep -s rotten cart"
@@ -37,7 +37,7 @@ async def test_the_conversation_is_there_and_an_edit_by_hand_reaches_the_pull_re
     model.script = [(tool, {argument: "echo plums > cart"}), ("complete", {**LEASE, "result": "Fills it."}), SAID]
     with serve(data, **home.environment):
         github.label(issue := github.open_issue())
-        await until(github.pulls, 200)
+        await until(github.pulls)
         seat = Seat(terminal, data)
         await seat.take(f"{github.name}{issue}", then=SAID)
         model.script = ["They are ripe."] * 20

@@ -36,9 +36,9 @@ async def test_a_verdict_survives_the_death_of_daemon_and_supervisor(tmp_path):
     configure(data, shop, "echo x > x", f"check = '{check}'")
     with serve(data):
         id = await create(data)
-        await until((data / "checking").exists, 60)
+        await until((data / "checking").exists)
     (data / "checking").unlink()
-    await until(lambda: list(data.glob("runs/*.report")), 60)
+    await until(lambda: list(data.glob("runs/*.report")))
     kill_supervisor(data)
     with serve(data):
         todo, [run] = await wait_for_end(data, id)

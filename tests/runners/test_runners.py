@@ -15,6 +15,7 @@ import httpx2
 import psutil
 import pytest
 
+from patience import PATIENCE_S
 from processes import client, serve, until
 
 RUNNER = """
@@ -68,7 +69,7 @@ def find_processes(data: Path) -> list[str]:
 
 def run_command(data: Path, *words: str) -> str:
     command, environment = [sys.executable, "-m", "postroom", *words], {**os.environ, "POSTROOM_DATA": str(data)}
-    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60).stdout
+    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=PATIENCE_S).stdout
 
 
 def kill_supervisor(data: Path) -> None:
@@ -150,7 +151,7 @@ async def test_pages_and_doctor_show_runners(data: Path, shop: Path) -> None:
             link = (await boss.request("POST", "/v1/links"))["url"]
         transport = httpx2.AsyncHTTPTransport(uds=str(data / "postroom.sock"))
         async with httpx2.AsyncClient(
-            transport=transport, base_url=link.partition("/sign-in")[0], timeout=60
+            transport=transport, base_url=link.partition("/sign-in")[0], timeout=PATIENCE_S
         ) as browser:
             await browser.get(link)
             todo, agents, overview = [(await browser.get(path)).text for path in (f"/todos/{id}", "/agents", "/")]

@@ -151,9 +151,9 @@ async def test_a_run_keeps_its_network_through_a_restart_of_the_daemon(tmp_path,
     (data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
     with serve(data):
         id = await create(data)
-        await until((data / "sandboxes/fixer/home/ready").exists, 60)
+        await until((data / "sandboxes/fixer/home/ready").exists)
     with serve(data):
-        await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2, 60)
+        await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2)
         (data / "sandboxes/fixer/home/go").touch()
         _, [run] = await wait_for_end(data, id)
     assert (run["outcome"], [each.path for each in served]) == ("done", ["/after"]), run["note"]

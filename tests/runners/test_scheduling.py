@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.errors import Conflict
 from postroom.runners.model import StartDecision
 from processes import until
@@ -146,7 +147,7 @@ async def test_a_pause_stops_a_start_that_is_under_way(rig):
     rig.runners.before_start = pause
     await rig.configure("touch x")
     id = await rig.create()
-    async with asyncio.timeout(90):
+    async with asyncio.timeout(PATIENCE_S):
         while (todo := await rig.boss.get(id))["note"] is None and todo["state"] != "done":
             await asyncio.sleep(0.05)
     assert (todo["state"], todo["attempt"], todo["note"]) == ("pending", 0, "its runner is paused")

@@ -194,7 +194,7 @@ async def test_files_of_prepare_are_saved_only_if_the_agent_edits_them(rig, clea
 
 
 @on_sqlite
-@pytest.mark.timeout(240)
+@pytest.mark.slow
 async def test_two_runs_with_clashing_migrations_and_all_their_trees_see_only_their_own_data(rig):
     require("bwrap"), require("initdb")
     sh(rig.shop, "mkdir tests; echo 'create table seen (who text);' > 1.sql; echo true > tests/test_cart.sh")

@@ -15,7 +15,7 @@ from runners.rig import PRELUDE, emit, on_sqlite, processes_of, say
 from runners.test_runners import git
 from standins.terminal import Seat
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = pytest.mark.slow
 
 READY, QUESTION = "resumed s1>", "What now?"
 AT_A_TERMINAL = """#!/bin/sh

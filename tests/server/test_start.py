@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+from patience import PATIENCE_S
+
 SCRIPT = """
 import asyncio, pathlib, sys
 import postroom.server.serve
@@ -18,5 +20,5 @@ asyncio.run(start(postroom.server.serve.create_app(settings)))
 
 
 def test_neither_the_tools_nor_the_routes_are_loaded(tmp_path):
-    said = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=tmp_path, text=True, timeout=60)
+    said = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=tmp_path, text=True, timeout=PATIENCE_S)
     assert said.split() == ["False", "/openapi.json", "/health"]

@@ -18,6 +18,7 @@ import pytest
 
 from conftest import Post
 from core.http.test_edges import mcp_over_http
+from patience import PATIENCE_S
 from postroom.agents.identity.service import Agents
 from postroom.cli.output import short
 from postroom.client import Client
@@ -317,7 +318,7 @@ async def test_the_first_day_at_the_command_line(tmp_path: Path) -> None:
             run("source", "remove", "github")
             run("source", "add", "github")
         url = json.loads(run("source", "list", "--json"))[0]["url"]
-        async with httpx2.AsyncClient(headers={"host": "abc.trycloudflare.com"}, timeout=60) as outside:
+        async with httpx2.AsyncClient(headers={"host": "abc.trycloudflare.com"}, timeout=PATIENCE_S) as outside:
             paths = {"/hooks/github": 405, "/health": 200, "/v1/todos": 403, "/mcp": 403, "/openapi.json": 403}
             for path, status in paths.items():
                 assert (await outside.get(url.replace("/hooks/github", path))).status_code == status

@@ -14,6 +14,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from patience import PATIENCE_S
+
 CACHE = Path(__file__).parents[2] / ".cache" / "agents"
 CPU = {"x86_64": "x64", "aarch64": "arm64"}[platform.machine()]
 OPENCODE = f"opencode-linux-{CPU}{'-baseline' * (CPU == 'x64')}/bin/opencode"
@@ -114,7 +116,9 @@ class Home:
 
     def run(self, command: str) -> str:
         """Run a command of the shell in the shop, and return what it prints."""
-        return subprocess.check_output(command, shell=True, cwd=self.shop, env=self.environment, text=True, timeout=60)
+        return subprocess.check_output(
+            command, shell=True, cwd=self.shop, env=self.environment, text=True, timeout=PATIENCE_S
+        )
 
 
 def install() -> None:

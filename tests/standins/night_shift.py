@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from playwright.async_api import BrowserContext
 
+from patience import PATIENCE_S
 from postroom.client import Client
 from standins import scripted_claude
 from standins.company import open_pages
@@ -61,7 +62,7 @@ def configure(folder):
 
 async def wait_for_run(admin, todo_id, field="ended_at"):
     """Return a todo's newest run as soon as this field is set."""
-    async with asyncio.timeout(90):
+    async with asyncio.timeout(PATIENCE_S):
         while not ((runs := await admin.request("GET", f"/v1/runs?todo_id={todo_id}")) and runs[0][field]):
             await asyncio.sleep(0.1)
     return runs[0]

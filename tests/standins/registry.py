@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from patience import PATIENCE_S
+
 
 class Gita:
     """gita with a registry of its own."""
@@ -24,7 +26,7 @@ class Gita:
             env={**os.environ, **self.env},
             capture_output=True,
             text=True,
-            timeout=60,
+            timeout=PATIENCE_S,
             check=False,
         )
         assert done.returncode == 0, (words, done.stdout, done.stderr)
@@ -34,7 +36,7 @@ class Gita:
         """A new git repository under the registry's folder, registered."""
         folder = self.home / "work" / path
         folder.mkdir(parents=True)
-        subprocess.run(["git", "init", "--quiet", str(folder)], check=True, timeout=60)
+        subprocess.run(["git", "init", "--quiet", str(folder)], check=True, timeout=PATIENCE_S)
         self.run("add", str(folder))
         return folder
 

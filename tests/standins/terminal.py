@@ -10,6 +10,7 @@ from typing import Any
 
 import psutil
 
+from patience import PATIENCE_S
 from postroom.agents.delivery.tmux import locate
 from postroom.agents.identity.model import Agent
 from processes import until
@@ -31,7 +32,9 @@ class Terminal:
     def tmux(self, *arguments: str) -> str:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("TMUX")}
         command = ["tmux", "-u", "-f", "/dev/null", "-S", self.socket, *arguments]
-        return subprocess.check_output(command, env=environment | {"LC_ALL": "C.UTF-8"}, text=True, timeout=20).rstrip()
+        return subprocess.check_output(
+            command, env=environment | {"LC_ALL": "C.UTF-8"}, text=True, timeout=PATIENCE_S
+        ).rstrip()
 
     def open(self, command: str) -> str:
         return self.tmux("new-session", "-d", "-x", "100", "-y", "40", "-P", "-F", "#{pane_id}", f"exec {command}")
@@ -86,7 +89,7 @@ class Seat:
 
     async def sees(self, text: str, *, more_than: int = 0) -> None:
         try:
-            await until(lambda: self.screen.count(text) > more_than, 120)
+            await until(lambda: self.screen.count(text) > more_than)
         except BaseException:
             print(self.screen)
             raise

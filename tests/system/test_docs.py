@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from patience import PATIENCE_S
 from postgres import find_programs
 from requirements import require
 
@@ -36,7 +37,7 @@ class Desk:
 
     def tmux(self, *words: str) -> str:
         command = ["tmux", "-u", "-f", "/dev/null", "-S", str(self.home / "tmux"), *words]
-        return subprocess.check_output(command, env=self.environment, text=True, timeout=20).strip()
+        return subprocess.check_output(command, env=self.environment, text=True, timeout=PATIENCE_S).strip()
 
     def read(self) -> str:
         """Return what this terminal has shown, without colours."""

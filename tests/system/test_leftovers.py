@@ -87,7 +87,7 @@ def check(tmp_path, pytestconfig):
         run = subprocess.Popen(command, cwd=tmp_path, env=variables, start_new_session=True)
         bystander = subprocess.Popen([sys.executable, "-c", "input()"], stdin=subprocess.PIPE)
         try:
-            await until(lambda: (tmp_path / "started").exists() or run.poll() is not None, 100)
+            await until(lambda: (tmp_path / "started").exists() or run.poll() is not None)
             pids, folders = json.loads((tmp_path / "started").read_text())
             processes = []
             for pid in pids:

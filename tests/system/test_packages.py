@@ -6,6 +6,7 @@ import shutil
 import pytest
 
 import system_packages
+from patience import PATIENCE_S
 
 TESTS = """
 import subprocess, pytest
@@ -36,7 +37,7 @@ def programs(tmp_path, monkeypatch):
 def run_tests(programs, pytester, pytestconfig, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", os.pathsep.join(map(str, pytestconfig.getini("pythonpath"))))
     pytester.makepyfile(TESTS)
-    return lambda: pytester.runpytest_subprocess("--disable-plugin-autoload", "-p", "requirements", timeout=60)
+    return lambda: pytester.runpytest_subprocess("--disable-plugin-autoload", "-p", "requirements", timeout=PATIENCE_S)
 
 
 def test_skipped_tests_are_reported_with_the_install_command(run_tests):

@@ -12,12 +12,13 @@ from typing import Any
 import httpx2
 import pytest
 
+from patience import PATIENCE_S
 from postroom.client import Client
 from processes import client, serve, until
 from standins.agents import Home
 from standins.model import Model
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.agents
 
 COMPLETE = ("complete", {"id": "$td", "lease_id": "$ls", "result": "built"})
 LEASE_S = 8
@@ -49,7 +50,9 @@ class House:
     def run(self, command: str, **environment: str) -> str:
         """Run a command to its end, and return what it prints."""
         options: Any = {"cwd": self.home.shop, "env": self.home.environment | environment, "text": True}
-        output: str = subprocess.check_output(command.split(), stdin=DEVNULL, stderr=STDOUT, timeout=100, **options)
+        output: str = subprocess.check_output(
+            command.split(), stdin=DEVNULL, stderr=STDOUT, timeout=PATIENCE_S, **options
+        )
         return output
 
     async def send(self, body: str) -> str:
@@ -59,7 +62,7 @@ class House:
 
     async def ask(self, path: str, is_enough: Callable[[Any], bool]) -> Any:
         """Ask the daemon until its answer is enough, and return that."""
-        async with asyncio.timeout(100):
+        async with asyncio.timeout(PATIENCE_S):
             while not is_enough(answer := await self.boss.request("GET", path)):
                 await asyncio.sleep(0.2)
         return answer
@@ -88,7 +91,7 @@ async def test_an_agent_program_finds_and_uses_the_tools(house: House, command: 
     program = await asyncio.create_subprocess_exec(
         *command.split(), stdin=PIPE, stdout=PIPE, stderr=STDOUT, cwd=house.home.shop, env=house.home.environment
     )
-    output, _ = await asyncio.wait_for(program.communicate(b"Do what waits."), 120)
+    output, _ = await asyncio.wait_for(program.communicate(b"Do what waits."), PATIENCE_S)
     assert "It is built." in output.decode()
     done = await house.boss.get(todo["id"])
     assert (done["state"], done["owner"], done["result"]) == ("done", "shop", "built")
@@ -175,7 +178,7 @@ async def test_other_programs_have_hooks_too(house: House, program: str, shell: 
     todo = await house.boss.create("builds", "Build the release")
     url = {"COPILOT_PROVIDER_BASE_URL": f"{house.model.url}/v1", "COPILOT_MODEL": "here", "COPILOT_OFFLINE": "true"}
     running = asyncio.create_task(asyncio.to_thread(house.run, program, **url))
-    await until(lambda: len(house.model.asked) > 1 or running.done(), 100)
+    await until(lambda: len(house.model.asked) > 1 or running.done())
     path = await house.send("The tests need port 5432.")
     print(await running)
     assert is_read(await house.boss.request("GET", path))
@@ -191,12 +194,12 @@ async def test_hooks_bring_messages_into_a_turn_and_prove_that_they_were_read(ho
     work = ("Bash", {"command": "python3 -c 'import time; time.sleep(2)'", "description": "Build it"})
     house.model.script = [work, work, work, "It is built.", "I have read it."]
     with house.pane(f"{start} claude 'Build it.' --permission-mode default --allowedTools Bash") as tmux:
-        await until(lambda: house.model.asked, 100)
+        await until(lambda: house.model.asked)
         path = await house.send("The tests need port 5432.")
         read = await house.ask(path, is_read)
         assert len(house.model.asked) < 5, "it came after the turn"
         assert "port 5432" in str(house.model.asked[-1])
-        await until(lambda: "It is built." in tmux("capture-pane", "-p"), 100)
+        await until(lambda: "It is built." in tmux("capture-pane", "-p"))
         tmux("send-keys", "-l", "And then I")
         await until(lambda: "And then I" in tmux("capture-pane", "-p"))
         await house.ask(await house.send("Are you there?"), is_read)
@@ -210,11 +213,11 @@ async def test_an_idle_codex_is_woken_without_a_pane_until_it_is_closed(house: H
     house.run("postroom setup codex")
     house.model.script = ["It is built."]
     with house.pane("env -u TMUX -u TMUX_PANE codex 'Build it.'") as tmux:
-        await until(lambda: "Trust all" in tmux("capture-pane", "-p"), 100)
+        await until(lambda: "Trust all" in tmux("capture-pane", "-p"))
         while "Trust all" in tmux("capture-pane", "-p"):
             tmux("send-keys", "2", "Enter")
             await asyncio.sleep(1)  # it takes no keys while it starts
-        await until(lambda: "It is built." in tmux("capture-pane", "-p"), 100)
+        await until(lambda: "It is built." in tmux("capture-pane", "-p"))
         tmux("send-keys", "-l", "And then I")
         await until(lambda: "And then I" in tmux("capture-pane", "-p"))
         await house.ask(await house.send("Are you there?"), is_read)
@@ -269,7 +272,7 @@ async def test_no_message_answers_what_an_agent_asks_its_user(house: House, prog
     house.model.script = [step, "It is done."]
     with house.pane(f"postroom attach; exec {program}") as tmux:
         await house.send("Touch it.")
-        await until(lambda: house.model.asked, 100)
+        await until(lambda: house.model.asked)
         path = await house.send("Go on.")
         await house.ask("/v1/agents", lambda agents: "asks: " in str(agents))
         await asyncio.sleep(2)  # the dispatcher looks again each second
@@ -286,9 +289,11 @@ async def serve_opencode(home: Home, program: str) -> AsyncIterator[httpx2.Async
     server = await asyncio.create_subprocess_exec(*command, stdout=PIPE, cwd=home.shop, env=home.environment)
     try:
         assert server.stdout
-        while b"listening on " not in (line := await asyncio.wait_for(server.stdout.readline(), 60)):
+        while b"listening on " not in (line := await asyncio.wait_for(server.stdout.readline(), PATIENCE_S)):
             assert line, "opencode has ended"
-        async with httpx2.AsyncClient(base_url=line.decode().split()[-1], timeout=60, trust_env=False) as opencode:
+        async with httpx2.AsyncClient(
+            base_url=line.decode().split()[-1], timeout=PATIENCE_S, trust_env=False
+        ) as opencode:
             yield opencode
     finally:
         server.terminate()
@@ -303,7 +308,7 @@ async def test_eight_messages_to_a_session_are_eight_turns_in_order(tmp_path: Pa
         session = (await opencode.post("/session", json={})).json()["id"]
         (tmp_path / "postroom.toml").write_text(f'[[opencode]]\nurl = "{opencode.base_url}"\n')
         with serve(tmp_path):
-            async with client(tmp_path, "boss") as boss, asyncio.timeout(120):
+            async with client(tmp_path, "boss") as boss, asyncio.timeout(PATIENCE_S):
                 for number in range(8):
                     message = {"recipient": session, "body": f"This is number {number}."}
                     await boss.request("POST", "/v1/messages", message)

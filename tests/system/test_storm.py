@@ -6,9 +6,10 @@ import sys
 
 import pytest
 
+from patience import PATIENCE_S
 from storm.__main__ import blow
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("engine", ["sqlite", "postgresql"])
@@ -41,4 +42,4 @@ asyncio.run(main())
 
 def test_every_plant_still_applies(database_url: str) -> None:
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-    subprocess.run([sys.executable, "-c", PLANT_ALL, database_url], env=environment, check=True, timeout=60)
+    subprocess.run([sys.executable, "-c", PLANT_ALL, database_url], env=environment, check=True, timeout=PATIENCE_S)

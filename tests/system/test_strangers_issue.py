@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from patience import PATIENCE_S
 from processes import client, serve
 from sources.test_approval import SETTINGS, deliver
 from sources.test_trust import LABELED, by
@@ -43,7 +44,7 @@ asyncio.run(main(pathlib.Path(__file__).parent))
 
 
 async def wait_for(admin, todo, **fields):
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(PATIENCE_S):
         while not fields.items() <= (await admin.get(todo["id"])).items():
             await asyncio.sleep(0.05)
 

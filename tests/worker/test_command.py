@@ -8,6 +8,7 @@ import sys
 import pytest
 from click.testing import CliRunner
 
+from patience import PATIENCE_S
 from postroom import connect
 from postroom.cli.command import WrongUsage
 from postroom.cli.main import postroom
@@ -38,7 +39,7 @@ async def test_the_command_drains_a_database_and_exits_despite_stuck_threads(dat
             await client.create("q", title)
     command = [sys.executable, "-P", "-m", "postroom", "worker", "tasks:handle", "-q", "q", "--database", database_url]
     command += ["--until-empty", "--time-limit", "1s", "--concurrency", "2", "--json"]
-    printed = await asyncio.to_thread(subprocess.check_output, command, cwd=tmp_path, timeout=40)
+    printed = await asyncio.to_thread(subprocess.check_output, command, cwd=tmp_path, timeout=PATIENCE_S)
     assert json.loads(printed) == {"claimed": 4, "completed": 1, "failed": 3, "released": 0, "lost": 0}
 
 

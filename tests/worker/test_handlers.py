@@ -10,17 +10,17 @@ from decimal import Decimal
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.worker import Retry, Worker
 
 pytestmark = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
-DEADLINE_S = 30
 
 
 @asynccontextmanager
 async def running(worker):
     task = asyncio.create_task(worker.run())
     try:
-        async with asyncio.timeout(DEADLINE_S):
+        async with asyncio.timeout(PATIENCE_S):
             yield
     finally:
         worker.stop()
@@ -33,7 +33,7 @@ async def create(client, *titles):
 
 
 async def drain(client, handler, **options):
-    await asyncio.wait_for(Worker(client, ["emails"], handler, **options).run(until_empty=True), DEADLINE_S)
+    await asyncio.wait_for(Worker(client, ["emails"], handler, **options).run(until_empty=True), PATIENCE_S)
 
 
 async def test_a_busy_worker_leaves_the_next_todo_untouched(anna, bob):
@@ -102,7 +102,7 @@ async def test_exceptions_are_logged_with_their_traceback(anna, caplog):
 
 
 async def test_plain_handlers_reach_the_concurrency(anna):
-    barrier = threading.Barrier(40, timeout=DEADLINE_S)
+    barrier = threading.Barrier(40, timeout=PATIENCE_S)
     ids = await create(anna, *["x"] * 40)
     await drain(anna, lambda todo: barrier.wait(), concurrency=40)
     assert {(await anna.get(id))["result"] for id in ids} == set(range(40))
@@ -114,17 +114,17 @@ async def test_a_released_plain_handler_does_not_continue(anna):
     def handler(todo):
         try:
             started.set()
-            resume.wait(DEADLINE_S)
+            resume.wait(PATIENCE_S)
             continued.set()
         finally:
             ended.set()
 
     [id] = await create(anna, "x")
     async with running(Worker(anna, ["emails"], handler)):
-        await asyncio.to_thread(started.wait, DEADLINE_S)
+        await asyncio.to_thread(started.wait, PATIENCE_S)
     assert (await anna.get(id))["state"] == "pending"
     resume.set()
-    assert ended.wait(DEADLINE_S)
+    assert ended.wait(PATIENCE_S)
     assert not continued.is_set()
 
 
@@ -144,7 +144,7 @@ asyncio.run(Worker(Client(), ["emails"], handler).run())
     [id] = await create(anna, "x")
     environment = {**os.environ, "POSTROOM_DATA": str(post.settings.data)}
     process = await asyncio.create_subprocess_exec(sys.executable, "-c", program, env=environment)
-    assert await asyncio.wait_for(process.wait(), DEADLINE_S) == 0
+    assert await asyncio.wait_for(process.wait(), PATIENCE_S) == 0
     todo = await anna.get(id)
     assert (todo["state"], todo["attempt"]) == ("pending", 0)
 

@@ -6,11 +6,11 @@ from contextlib import suppress
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom import connect
 from postroom.worker import Stats, Worker, claims, slots
 
 pytestmark = pytest.mark.parametrize("database_url", ["sqlite"], indirect=True)
-DEADLINE_S = 30
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ def client(request, database_url):
 
 async def drain(client, titles, handler, **options):
     ids = [(await client.create("q", title))["id"] for title in titles]
-    await asyncio.wait_for(Worker(client, "q", handler, **options).run(until_empty=True), DEADLINE_S)
+    await asyncio.wait_for(Worker(client, "q", handler, **options).run(until_empty=True), PATIENCE_S)
     return [await client.get(id) for id in ids]
 
 
@@ -181,5 +181,5 @@ async def test_overlapping_claims_lose_and_repeat_nothing(embedded, monkeypatch,
     assert (await worker.run(until_empty=True)).completed == (stop_after or 102)
     assert len(claimers) > 1
     while len(seen) < len(todos):
-        seen += [todo.id for todo in await claim_next("q", limit=102, wait_s=DEADLINE_S)] or pytest.fail("lost")
+        seen += [todo.id for todo in await claim_next("q", limit=102, wait_s=30)] or pytest.fail("lost")
     assert sorted(seen) == sorted(todo.id for todo in todos)

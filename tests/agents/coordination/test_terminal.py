@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.agents.coordination import socket as lines
 from postroom.agents.coordination.socket import listen
 from postroom.agents.delivery import opencode
@@ -321,7 +322,7 @@ async def test_a_session_gets_its_wake_when_it_is_idle(
 
 async def eventually(post: Post, id: str, **expected: Any) -> None:
     """Wait until a message is shown so."""
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while await shown(post, id, *expected) != tuple(expected.values()):
             await asyncio.sleep(0.02)
 

@@ -11,6 +11,7 @@ import pytest
 from standardwebhooks import Webhook
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.agents.delivery import dispatcher, opencode
 from postroom.client import Client
 from postroom.core.settings import OpencodeServer, Settings, WebhookReceiver
@@ -96,7 +97,7 @@ async def test_a_queued_message_follows_the_turn_without_a_periodic_check(anna, 
     monkeypatch.setattr(dispatcher, "POLL_FOR_S", 3600)
     session = fake.session("a", works=True)
     id = await send(anna, "ses_a")
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while "is working" not in [agent["waiting_for"] for agent in await agents(anna)]:
             await asyncio.sleep(0.02)
     session.works = False
@@ -200,7 +201,7 @@ async def test_a_prompt_that_is_accepted_and_not_stored_is_a_failed_attempt(
 
 async def fails(agent: Client, id: str, error: str) -> None:
     """Wait until an attempt has failed for this reason."""
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while error not in ((await delivery(agent, id))["last_error"] or ""):
             await asyncio.sleep(0.02)
 
@@ -285,7 +286,7 @@ async def test_a_session_at_work_keeps_its_todo(post: Post, anna: Client, bob: C
         await post.let_pass(0)
         before = (await anna.get(id))["renewed_at"]
         await post.let_pass(100)
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(PATIENCE_S):
             while (await anna.get(id))["renewed_at"] == before:
                 await post.let_pass(0)
     assert (await anna.get(id))["state"] == "claimed"
@@ -349,7 +350,7 @@ async def test_idle_agents_are_told_one_after_the_other_that_work_waits(
         await attach(ben, "ses_b", queues=["builds", "paused"])
         fake.session("c").works = True
         await attach(anna, "ses_c", queues=["builds"])
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(PATIENCE_S):
             while "is working" not in [agent["status"] for agent in await agents(anna)]:
                 await asyncio.sleep(0.02)
         await anna.request("PATCH", "/v1/queues/paused", {"paused": True})
@@ -404,7 +405,7 @@ async def test_each_message_arrives_once_though_the_daemon_is_killed(
                 ids += [await send(anna, session.id, str(number)) for session in sessions]
                 await until(lambda: all(len(session.prompts) > number for session in sessions))  # noqa: B023
             daemon.send_signal(signal.SIGKILL)
-            daemon.wait(20)
+            daemon.wait(PATIENCE_S)
         fake.answers.set()
     with serve(tmp_path, POSTROOM_DATABASE=database_url):
         async with client(tmp_path, "anna") as anna:

@@ -5,6 +5,7 @@ import asyncio
 import pytest
 
 from agents.delivery.test_delivery import SECRETS, Receiver, agents, delivery, fails, send
+from patience import PATIENCE_S
 from postroom.core.settings import OpencodeServer
 from processes import serve
 from standins.opencode import FakeOpencode
@@ -62,9 +63,9 @@ async def test_each_message_goes_to_the_daemon_that_has_its_endpoint(peer, anna,
 
 async def test_a_message_waits_a_day_for_a_stopped_daemon(peer, post, anna, far):
     peer.kill()
-    peer.wait(20)
+    peer.wait(PATIENCE_S)
     id = await send(anna, far.session("a").id)
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while "waits for another daemon" not in str(await agents(anna)):
             await asyncio.sleep(0.02)
     assert (await delivery(anna, id))["attempts"] == 0

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.agents.delivery import tmux
 from postroom.agents.delivery.adapter import Busy, Due, Gone
 from postroom.agents.delivery.programs import load_programs
@@ -77,7 +78,7 @@ def message(body: str = "hello", id: str = "msg_1") -> Due:
 
 async def free(adapter: Tmux, agent: Agent, due: Due | None = None) -> None:
     """Wait until the agent takes messages."""
-    deadline = time.monotonic() + 10
+    deadline = time.monotonic() + PATIENCE_S
     while True:
         try:
             return await adapter.check(agent, due)
@@ -468,6 +469,6 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
     assert terminal.facts("sent")[0].endswith(f"acknowledge: postroom ack {sent['message']['id']}]\nHello")
     terminal.tmux("kill-server")
     await post.let_pass(20)
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while (await anna.get(todo["id"]))["state"] == "claimed":
             await post.let_pass(0)

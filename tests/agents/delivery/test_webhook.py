@@ -7,6 +7,7 @@ from email.utils import formatdate
 import pytest
 
 from agents.delivery.test_delivery import SECRETS, Receiver, agents, delivery, fails, send
+from patience import PATIENCE_S
 from postroom.core.settings import OpencodeServer, WebhookReceiver
 from standins.server import Cut
 
@@ -32,7 +33,7 @@ def settings(settings, receiver):
 async def wait_for_dispatcher(post, anna):
     """Return when the dispatcher has done everything that is due for ops."""
     await delivery(anna, await send(anna, "other"), "delivered")
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while (await post.app.state.agents.get("ops")).held_by:
             await asyncio.sleep(0.02)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.core.process import read_process
 from processes import client, serve, until
 from standins.terminal import Terminal
@@ -17,7 +18,7 @@ async def test_a_message_from_the_command_line_is_in_the_pane(terminal: Terminal
     environment = {**os.environ, "POSTROOM_DATA": str(tmp_path)}
 
     def run(command: str) -> str:
-        return subprocess.check_output(f"{postroom} {command}".split(), env=environment, text=True, timeout=20)
+        return subprocess.check_output(f"{postroom} {command}".split(), env=environment, text=True, timeout=PATIENCE_S)
 
     with serve(tmp_path):
         assert "nobody has used the name" in run("send robin Welcome")
@@ -49,7 +50,7 @@ async def test_a_daemon_that_is_killed_while_it_writes_loses_and_doubles_nothing
                 await bob.request("POST", "/v1/messages", {"recipient": "robin", "body": body})
             await until(lambda: terminal.shows("[postroom"))
     with serve(tmp_path):
-        await until(lambda: len(terminal.facts("sent")) == 2, 60)
+        await until(lambda: len(terminal.facts("sent")) == 2)
         assert [text.partition("\n")[2] for text in terminal.facts("sent")] == ["one", "two"]
 
 

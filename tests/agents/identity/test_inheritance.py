@@ -40,7 +40,7 @@ class Pane:
         """Start the agent `shop`, and let it claim the todo `td_job`."""
         await self.boss.request("POST", "/v1/todos", {"queue": "builds", "title": "Build", "id": "td_job"})
         self.terminal.type(command, "Enter")
-        await until(lambda: self.terminal.shows("agent is ready"), 60)
+        await until(lambda: self.terminal.shows("agent is ready"))
         await self.run("todo claim td_job")
         assert (await self.boss.get("td_job"))["owner"] == "shop"
 
@@ -49,7 +49,7 @@ class Pane:
         script = self.folder / f"script-{next(self.numbers)}"
         script.write_text(f"{POSTROOM} {command} > {script}.new 2>&1; mv {script}.new {script}.out")
         self.terminal.type(how.format(script.name), "Enter")
-        await until(script.with_suffix(".out").exists, 60)
+        await until(script.with_suffix(".out").exists)
         return script.with_suffix(".out").read_text()
 
     async def attached(self):

@@ -33,7 +33,7 @@ async def test_agents_survive_a_change_of_host_name(terminal, tmp_path):
     with serve(tmp_path, PYTHONPATH=str(tmp_path)):
         async with client(tmp_path, "bob") as bob:
             await bob.request("POST", "/v1/messages", {"recipient": "robin", "body": "Hello"})
-        await until(lambda: terminal.facts("sent"), 40)
+        await until(lambda: terminal.facts("sent"))
         assert await name_on("cafe.local") == name
 
 

@@ -17,6 +17,7 @@ from mcp import Client as McpClient
 
 from conftest import Post
 from core.http.test_mcp import bridge, on_sqlite
+from patience import PATIENCE_S
 from postroom.agents.delivery.adapter import Due
 from postroom.agents.delivery.text import envelope
 from postroom.client import Client
@@ -201,7 +202,7 @@ async def test_the_plugin_of_opencode(post: Post, tmp_path: Path) -> None:
         words = ("node", "--input-type=module", "-e", DRIVER, str(plugin), json.dumps([name, given, context]))
         environment = {**os.environ, "POSTROOM_DATA": str(post.settings.data)}
         process = await asyncio.create_subprocess_exec(*words, env=environment, stdout=PIPE)
-        output, _ = await asyncio.wait_for(process.communicate(), 30)
+        output, _ = await asyncio.wait_for(process.communicate(), PATIENCE_S)
         return json.loads(output)
 
     a, b = ({"sessionID": session, "directory": f"/ü/{session[-1]}"} for session in (A, B))

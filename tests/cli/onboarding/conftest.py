@@ -5,6 +5,8 @@ import tomllib
 
 import pytest
 
+from patience import PATIENCE_S
+
 
 @pytest.fixture
 def init(tmp_path):
@@ -20,7 +22,7 @@ def init(tmp_path):
     def run(folder, *flags, name="init", typed="", **variables):
         command = [sys.executable, "-m", "postroom", name, *flags]
         done = subprocess.run(
-            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=110
+            command, cwd=folder, env=base | variables, input=typed, capture_output=True, text=True, timeout=PATIENCE_S
         )
         return done.returncode, " ".join((done.stdout + done.stderr).split())
 

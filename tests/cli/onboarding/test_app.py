@@ -35,9 +35,9 @@ async def test_an_app_opens_the_pull_request_and_renews_its_token(github, init, 
         github.server.token_lifetime_s = 1502
         github.label(issue := github.open_issue())
         with serve(tmp_path / "d"):
-            await until(lambda: posts and github.reviewers(github.pulls()[0].ref), 90)
+            await until(lambda: posts and github.reviewers(github.pulls()[0].ref))
             tokens = github.server.tokens
-            await until(lambda first=tokens["fixer[bot]"]: tokens["fixer[bot]"] != first, 60)
+            await until(lambda first=tokens["fixer[bot]"]: tokens["fixer[bot]"] != first)
             listed, shown = (init(shop, *words, name="issues")[1] for words in ([], ["show", f"{github.name}{issue}"]))
             assert "created" in init(shop, f"{github.name}{issue}", name="trace")[1]
     assert (github.items[github.pulls()[0].ref].by, b"Pull request for" in posts[0]) == ("fixer[bot]", True)

@@ -9,6 +9,7 @@ import tomllib
 
 import pytest
 
+from patience import PATIENCE_S
 from processes import serve, until
 from standins.forges.driver import git
 
@@ -63,12 +64,12 @@ async def test_without_a_remote_the_work_is_on_a_branch(local, init, tmp_path):
         with subprocess.Popen(command, cwd=local, env=variables, stderr=subprocess.PIPE, text=True) as watching:
             advice = next(line for line in watching.stderr if " s  " in line).partition(": postroom queue ")[2]
             assert init(local, *advice.split(), name="queue")[0] == 0
-            await until((tmp_path / "started").exists, 60)
+            await until((tmp_path / "started").exists)
             watching.send_signal(signal.SIGINT)
-            assert watching.wait(60) == 130
+            assert watching.wait(PATIENCE_S) == 130
         (tmp_path / "go").touch()
-        await until(lambda: "Wait" in git(local, "log", "--all", "--format=%s"), 60)
-        await until(lambda: not any(tmp_path.glob("d/runs/*.json")), 60)
+        await until(lambda: "Wait" in git(local, "log", "--all", "--format=%s"))
+        await until(lambda: not any(tmp_path.glob("d/runs/*.json")))
         assert init(local, "--remove", "--yes")[0] == 0
     assert not tomllib.loads((tmp_path / "d/postroom.toml").read_text()).get("runner")
 

@@ -41,7 +41,7 @@ def test_a_fork_without_issues_takes_those_of_its_parent(hosted, init, tmp_path)
     assert (written(tmp_path), hosted.labels()) == ((hosted.name, fork.name, "upstream/main"), ["postroom"])
 
 
-@pytest.mark.timeout(400)
+@pytest.mark.slow
 async def test_from_init_to_the_merge_across_a_private_fork(gitea, init, tmp_path):
     fork = gitea.fork()
     shop = clone(tmp_path / "shop", upstream=gitea, origin=fork)
@@ -68,17 +68,17 @@ async def test_from_init_to_the_merge_across_a_private_fork(gitea, init, tmp_pat
         return gitea.api("GET", f"git/refs/pull/{pull.ref.number}/head")[0]["object"]["sha"] == head and head
 
     with serve(tmp_path / "d"):
-        await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)
+        await until(lambda: "ready for review" in str(gitea.comments(issue)))
         [pull] = gitea.pulls()
         assert (branches(gitea), pull.head in branches(fork)) == (["main"], True)
         fork.api("POST", "contents/note", by="bot", branch=pull.head, content="bWluZQ==")
-        await until(is_current, 60)
+        await until(is_current)
         gitea.review(pull.ref, "Once more")
-        await until(lambda: updates() == 1 and is_current(), 120)
+        await until(lambda: updates() == 1 and is_current())
         gitea.set_status(is_current(), "failed")
-        await until(lambda: updates() == 2 and is_current(), 120)
+        await until(lambda: updates() == 2 and is_current())
         gitea.merge(pull.ref)
-        await until(lambda: branches(fork) == ["main"] and "merged" in gitea.comments(issue)[0].body, 60)
+        await until(lambda: branches(fork) == ["main"] and "merged" in gitea.comments(issue)[0].body)
     sizes = {each["name"]: each["size"] for each in gitea.api("GET", "contents")}
     assert (sizes["cart"], sizes["note"], len(gitea.pulls())) == (3 * len("new\n"), len("mine"), 1)
 

@@ -10,6 +10,7 @@ import tomllib
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.onboarding.credentials import VARIABLES
 from processes import client, serve, until
 from requirements import require
@@ -30,7 +31,7 @@ async def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp
     hosted.open_issue("Not for Postroom")
     hosted.label(issue := hosted.open_issue())
     with serve(tmp_path / "d"):
-        await until(hosted.pulls, 90)
+        await until(hosted.pulls)
         async with client(tmp_path / "d", "anna") as anna:
             assert len((await anna.request("GET", "/v1/todos"))["todos"]) == 1
     [pull] = hosted.pulls()
@@ -109,7 +110,7 @@ async def test_source_test_polls_instead_of_inventing_an_issue(github, init, tmp
             assert (await anna.request("GET", "/v1/todos"))["todos"] == []
 
 
-@pytest.mark.timeout(400)
+@pytest.mark.slow
 async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_token(gitea, init, tmp_path):
     shop = gitea.clone(tmp_path / "shop")
     git(shop, "remote", "set-url", "origin", f"git@localhost:{gitea.name}.git")
@@ -122,13 +123,13 @@ async def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_toke
     file.write_text(file.read_text().replace("poll_interval_s = 8", "poll_interval_s = 1"))
     gitea.label(issue := gitea.open_issue())
     with serve(tmp_path / "d", GIT_SSH_COMMAND="false"):
-        await until(lambda: "ready for review" in str(gitea.comments(issue)), 120)
+        await until(lambda: "ready for review" in str(gitea.comments(issue)))
         assert (tmp_path / "cart").read_text() == "new\n"
         [pull] = gitea.pulls()
         gitea.review(pull.ref, verdict="commented", lines=[("cart", 1, "Once more")])
-        await until(lambda: "Pushed an update" in str(gitea.comments(pull.ref)), 120)
+        await until(lambda: "Pushed an update" in str(gitea.comments(pull.ref)))
         gitea.close(pull.ref)
-        await until(lambda: "was closed" in str(gitea.comments(issue)), 60)
+        await until(lambda: "was closed" in str(gitea.comments(issue)))
     assert (tmp_path / "cart").read_text() == "new\nnew\n"
 
 
@@ -148,15 +149,15 @@ async def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, t
     (tmp_path / "bin/systemctl").write_text('#!/bin/sh\ntouch "$HOME/$2"\n')
     shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["bot"]}
     asking = asyncio.create_task(asyncio.to_thread(init, shop, "--yes", "--no-trial", "--check", "make test", **token))
-    await until((tmp_path / "restart").exists, 60)
+    await until((tmp_path / "restart").exists)
 
     def doctor():
         environment = {"HOME": str(tmp_path), "POSTROOM_DATA": f"{tmp_path}/d"}
         command = [sys.executable, "-m", "postroom", "doctor"]
-        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60).stdout
+        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=PATIENCE_S).stdout
 
     with serve(tmp_path / "d"):  # as systemd would
         code, said = await asking
         assert (code, "next: postroom open" in said) == (0, True), said
-        await until(lambda: re.search(r"✓ polling .*caught up .* ago.*5,?000", doctor()), 60)
+        await until(lambda: re.search(r"✓ polling .*caught up .* ago.*5,?000", doctor()))
     assert github.tokens["bot"] not in (tmp_path / ".config/systemd/user/postroom.service").read_text()

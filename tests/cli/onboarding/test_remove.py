@@ -36,11 +36,11 @@ async def test_a_run_is_not_disturbed_and_its_work_stays(github, init, tmp_path)
     assert init(shop, *FLAGS, "--program", "../bin/fixer", GH_ENTERPRISE_TOKEN=github.tokens["bot"])[0] == 0
     github.label(github.open_issue())
     with serve(tmp_path / "d", PATH=os.environ["PATH"]):
-        await until((tmp_path / "started").exists, 90)
+        await until((tmp_path / "started").exists)
         code, said = init(shop, "--remove", "--yes")
         assert (code, "is at work" in said, any(tmp_path.glob("d/tokens/*"))) == (1, True, True), said
         assert init(shop, "stop", said.split()[-1], name="runner")[0] == 0
-        await until(lambda: not any(tmp_path.glob("d/runs/*.json")), 60)
+        await until(lambda: not any(tmp_path.glob("d/runs/*.json")))
         code, said = init(shop, "--remove", "--yes")
     [branch] = git(shop, "branch", "--list", "postroom/*").split()
     assert (code, branch in said, git(shop, "show", f"{branch}:cart")) == (0, True, "fixed\n"), said
@@ -52,8 +52,8 @@ async def test_a_pushed_branch_goes_and_one_with_a_further_commit_stays(github, 
     assert init(shop, *FLAGS, "--program", "../bin/fixer", GH_ENTERPRISE_TOKEN=github.tokens["bot"])[0] == 0
     github.label(github.open_issue())
     with serve(tmp_path / "d", PATH=os.environ["PATH"]):
-        await until(lambda: any(not each.suffix for each in shop.glob(".git/postroom-heads/*/*")), 90)
-        await until(lambda: not any(tmp_path.glob("d/runs/*.json")), 60)
+        await until(lambda: any(not each.suffix for each in shop.glob(".git/postroom-heads/*/*")))
+        await until(lambda: not any(tmp_path.glob("d/runs/*.json")))
     [branch] = git(shop, "branch", "--list", "postroom/*").split()
     further = git(shop, "commit-tree", "-p", branch, "-m", "More", f"{branch}^{{tree}}").strip()
     git(shop, "branch", f"{branch}-next", further)

@@ -7,6 +7,7 @@ import tomllib
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.onboarding.trackers import TOKEN_PARTS
 from processes import serve, until
 
@@ -21,7 +22,7 @@ def login(project, account="bot"):
     return dict(zip(TOKEN_PARTS[project.kind], project.tokens[account].split(":"), strict=True))
 
 
-@pytest.mark.timeout(300)
+@pytest.mark.slow
 async def test_a_label_in_the_tracker_leads_to_a_pull_request_and_remove_undoes_it(github, standalone, init, tmp_path):
     shop, file = github.clone(tmp_path / "shop"), tmp_path / "d/postroom.toml"
     variables = {"GH_LOGIN": github.tokens["bot"], **login(standalone)}
@@ -45,7 +46,7 @@ async def test_a_label_in_the_tracker_leads_to_a_pull_request_and_remove_undoes_
     )
     standalone.label(standalone.open_issue())
     with serve(tmp_path / "d"):
-        await until(github.pulls, 90)
+        await until(github.pulls)
     [pull] = github.pulls()
     assert f"{standalone.name}-1".lower() in pull.head.lower()
     await until(lambda: init(shop, "--remove", "--yes")[0] == 0)  # the run may still be ending
@@ -64,7 +65,7 @@ def test_a_terminal_is_asked_and_an_older_setup_with_a_webhook_source_stays(gith
         variables = {"PATH": "/usr/bin:/bin", "HOME": str(tmp_path), "POSTROOM_DATA": str(file.parent), **login(linear)}
         typed.write(b"eng\ny\nn\n")
         done = subprocess.run(
-            command, cwd=shop, env=variables, stdin=stdin, capture_output=True, text=True, timeout=110
+            command, cwd=shop, env=variables, stdin=stdin, capture_output=True, text=True, timeout=PATIENCE_S
         )
     assert (done.returncode, 'projects = ["ENG"]' in done.stdout) == (0, True), done.stdout + done.stderr
     after = tomllib.loads(file.read_text())

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 import psutil
 import pytest
 
+from patience import PATIENCE_S
 from processes import client, serve, until
 from requirements import require
 from standins.forges.web import Reply
@@ -63,7 +64,7 @@ async def test_a_check_that_cannot_fail_is_a_problem_until_a_trial_passes(begin,
     assert f"postroom runner try {runner['name']}" in [each["fix"] for each in problems], problems
     github.commit("main", SHOP)
     assert init(tmp_path, "try", runner["name"], name="runner")[0] == 0
-    await until(lambda: not any(tmp_path.glob("d/trials/*")), 60)
+    await until(lambda: not any(tmp_path.glob("d/trials/*")))
 
 
 def test_the_sandbox_learns_a_local_mirror_and_doctor_proves_the_boundary(begin, init, tmp_path):
@@ -112,10 +113,10 @@ def start(github, tmp_path):
 @pytest.mark.parametrize("ending", [signal.SIGINT, signal.SIGKILL])
 async def test_an_interrupted_trial_leaves_nothing_behind(start, github, tmp_path, ending):
     with start("--yes", "--setup", f"trap '' TERM; read answer; sleep 600 & echo $! > {tmp_path}/pid; wait") as process:
-        await until(lambda: (tmp_path / "pid").exists() and (tmp_path / "pid").read_text(), 60)
+        await until(lambda: (tmp_path / "pid").exists() and (tmp_path / "pid").read_text())
         process.send_signal(ending)
-    await until(lambda: not (tmp_path / "d").exists(), 60)
-    await until(lambda: not psutil.pid_exists(int((tmp_path / "pid").read_text())), 60)
+    await until(lambda: not (tmp_path / "d").exists())
+    await until(lambda: not psutil.pid_exists(int((tmp_path / "pid").read_text())))
     assert github.labels() == []
 
 
@@ -124,6 +125,6 @@ def test_on_a_terminal_the_agent_may_find_the_commands(start, tmp_path):
     with open(keyboard, "wb", buffering=0) as typed, open(terminal) as stdin:
         typed.write(b"y\ny\n\n\n")
         program = f'echo "check = \\"{TESTS}\\"" > .postroom.toml'
-        said, _ = start(program=program, stdin=stdin, stdout=subprocess.PIPE, text=True).communicate(timeout=120)
+        said, _ = start(program=program, stdin=stdin, stdout=subprocess.PIPE, text=True).communicate(timeout=PATIENCE_S)
     [runner] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"]
     assert (runner["check"], "fails on broken code" in " ".join(said.split())) == (TESTS, True)

@@ -3,11 +3,12 @@
 import asyncio
 from contextlib import suppress
 
+from patience import PATIENCE_S
 from postroom.errors import Unavailable
 
 
 async def until_ready(agent, expected=True):
-    async with asyncio.timeout(40):
+    async with asyncio.timeout(PATIENCE_S):
         while True:
             ready = False
             with suppress(Unavailable):

@@ -11,6 +11,7 @@ from psycopg.conninfo import conninfo_to_dict
 from blackhole import Proxy
 from conftest import create_database
 from core.db.readiness import until_ready
+from patience import PATIENCE_S
 from postgres import control, serve_postgres
 from postroom.core.db import Change, connect, copy
 from postroom.errors import Unavailable
@@ -39,8 +40,8 @@ async def test_leases_expire_after_connections_are_dropped(direct, proxy, proxie
             await anna.create("builds", "Release")
             assert (await anna.request("POST", "/v1/todos/claim", {"queues": ["builds"], "lease_s": 5}))["todos"]
             proxy.drop()
-            await until(lambda: not proxy.stalled, 45)
-            await until(lambda: observer.execute("select state from todos").fetchone() == ("pending",), 45)
+            await until(lambda: not proxy.stalled)
+            await until(lambda: observer.execute("select state from todos").fetchone() == ("pending",))
             await until_ready(anna)
 
 
@@ -48,7 +49,7 @@ async def test_signals_arrive_after_the_listener_is_dropped(direct, proxy, proxi
     sender, receiver = await connect(direct), await connect(proxied)
     for _ in range(2):
         with receiver.signals.listen(["queue:a"]) as heard:
-            await until(lambda: sender.signals.publish([Change("queue:a")]) or heard.is_set(), 30)
+            await until(lambda: sender.signals.publish([Change("queue:a")]) or heard.is_set())
         proxy.drop()
         await asyncio.sleep(0.2)  # signals in flight must not count for the next round
     await sender.close()
@@ -57,9 +58,9 @@ async def test_signals_arrive_after_the_listener_is_dropped(direct, proxy, proxi
 
 async def test_a_dropped_migration_does_not_keep_its_lock(proxy, proxied):
     proxy.trigger = b"COMMIT"
-    database = await asyncio.wait_for(connect(proxied), 40)
+    database = await asyncio.wait_for(connect(proxied), PATIENCE_S)
     assert "did not answer" in database.fault
-    await until(lambda: not database.fault, 40)
+    await until(lambda: not database.fault)
     await database.close()
 
 

@@ -24,6 +24,7 @@ from starlette.routing import Mount, Route
 
 import postroom.server.serve
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core import request as connect
 from postroom.core.address import SOCKET, TERMINAL_SOCKET, Daemon
@@ -157,7 +158,7 @@ async def send(http: httpx2.AsyncClient, call: Call, headers: dict[str, str]) ->
         return answer.status_code, "" if is_endless else (await answer.aread()).decode()
 
 
-@pytest.mark.timeout(300)  # it sends a thousand requests
+@pytest.mark.slow  # it sends a thousand requests
 async def test_nobody_reads_or_changes_what_is_anothers(tmp_path: Path) -> None:
     port, hooks_port = free_port(), free_port()
     on_socket = httpx2.AsyncHTTPTransport(uds=str(tmp_path / SOCKET))
@@ -165,9 +166,9 @@ async def test_nobody_reads_or_changes_what_is_anothers(tmp_path: Path) -> None:
         async with (
             client(tmp_path, "boss") as boss,
             client(tmp_path, "anna") as anna,
-            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{port}", timeout=60) as web,
-            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{hooks_port}", timeout=60) as hooks,
-            httpx2.AsyncClient(base_url="http://localhost", transport=on_socket, timeout=60) as unix,
+            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{port}", timeout=PATIENCE_S) as web,
+            httpx2.AsyncClient(base_url=f"http://127.0.0.1:{hooks_port}", timeout=PATIENCE_S) as hooks,
+            httpx2.AsyncClient(base_url="http://localhost", transport=on_socket, timeout=PATIENCE_S) as unix,
         ):
             admin = {"authorization": boss.http.headers["authorization"]}
             new: list[dict[str, Any]] = [{"name": "anna"}, {"name": "mallory", "queues": ["open"]}]

@@ -15,6 +15,7 @@ from mcp import Client as McpClient
 from mcp import StdioServerParameters
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.client import Client
 from processes import serve
 
@@ -46,7 +47,7 @@ class Raw:
 
     async def read(self) -> Any:
         assert self.process.stdout
-        return json.loads(await asyncio.wait_for(self.process.stdout.readline(), 20))
+        return json.loads(await asyncio.wait_for(self.process.stdout.readline(), PATIENCE_S))
 
 
 @asynccontextmanager
@@ -140,7 +141,7 @@ async def test_a_bridge_ends_with_its_parent(post: Post, bob: Client) -> None:
     os.write(writing, b'{"jsonrpc": "2.0", "id": 1, "method": "ping"}\n')
     await parent.stdout.readline()
     parent.kill()
-    assert await asyncio.wait_for(parent.stdout.read(), 20) == b""  # which is held open by the bridge too
+    assert await asyncio.wait_for(parent.stdout.read(), PATIENCE_S) == b""  # which is held open by the bridge too
     await parent.wait()
     os.close(reading)
     os.close(writing)

@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from jsonschema_rs import is_valid
 from schemathesis import GenerationMode
 
+from patience import PATIENCE_S
 from postroom.core.address import ADMIN_TOKEN
 from processes import free_port, serve
 
@@ -31,7 +32,7 @@ def without_nulls(fields):
     return {key: value for key, value in fields.items() if value is not None}
 
 
-@pytest.mark.timeout(120 + 10 * EXAMPLES)
+@pytest.mark.timeout(600 + 10 * EXAMPLES)
 @pytest.mark.parametrize(  # PostgreSQL refuses more than SQLite
     "database_url", ["postgresql", "sqlite"][: 1 + (EXAMPLES > 5)], indirect=True
 )
@@ -48,7 +49,7 @@ def test_the_document_is_true(database_url: str, tmp_path: Path) -> None:
             for part in (case.query, case.body):
                 if isinstance(part, dict) and isinstance(wait_s := part.get("wait_s"), float | int):
                     part["wait_s"] = min(wait_s, 0) if wait_s <= 50 else wait_s
-            answer = case.call(headers=headers, timeout=20)
+            answer = case.call(headers=headers, timeout=PATIENCE_S)
             assert answer.status_code < 500 or answer.json()["error"]["code"] == "unavailable", answer.text
             modes: Any = {kind.value: part.mode for kind, part in case.meta.components.items()} if case.meta else {}
             if GenerationMode.NEGATIVE not in modes.values():

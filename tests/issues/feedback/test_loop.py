@@ -5,17 +5,18 @@ import time
 import pytest
 
 from issues.publishing.project import configure
+from patience import PATIENCE_S
 from postroom.runners.programs import program_for
 from processes import client, free_port, serve
 from standins.agents import Home
 from standins.forges.driver import git
 from standins.model import Model
 
-pytestmark = pytest.mark.timeout(400)
+pytestmark = pytest.mark.slow
 
 
 def wait_for(condition):
-    deadline = time.monotonic() + 120
+    deadline = time.monotonic() + PATIENCE_S
     while not (found := condition()):
         assert time.monotonic() < deadline
         time.sleep(0.3)

@@ -6,6 +6,7 @@ import sys
 
 import tomlkit
 
+from patience import PATIENCE_S
 from postroom.issues.publishing.effects import DAEMON
 from postroom.queue.todos.requests import NewTodo
 from standins.forges.standin import PASSING_FAULT
@@ -73,7 +74,7 @@ async def wait_for_rest(post):
         select id, note, reason from todos where queue = '_outbox' and state <> 'done' and note is not null order by id
     """
     database = post.app.state.database
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(PATIENCE_S):
         while await database.transaction(lambda tx: tx.execute(busy)):
             await asyncio.sleep(0.05)
     return await database.transaction(lambda tx: tx.execute(failed))

@@ -6,6 +6,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import httpx2
 
+from patience import PATIENCE_S
+
 HOP_BY_HOP = {"host", "connection", "content-length", "transfer-encoding"}
 
 
@@ -50,7 +52,10 @@ def pass_through(write, forward):
 @contextmanager
 def serve_proxy(url):
     """Yield a server whose `intercept(write, forward)` returns a response, or None to drop the connection."""
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server, httpx2.Client(base_url=url, timeout=60) as upstream:
+    with (
+        ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server,
+        httpx2.Client(base_url=url, timeout=PATIENCE_S) as upstream,
+    ):
         server.upstream, server.intercept = upstream, pass_through
         server.url = f"http://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()

@@ -21,7 +21,7 @@ real_forge = pytest.mark.parametrize("hosted", ["gitea"], indirect=True)
 async def during_run(project):
     gate = project.post.settings.data / "gate"
     await project.add(f"test -f {gate}.passed || touch {gate}; while test -f {gate}; do sleep 0.05; done; {FIX}")
-    await until(gate.exists, 60)
+    await until(gate.exists)
     try:
         yield
     finally:

@@ -116,7 +116,7 @@ async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
         f"touch {desk.data}/begun; until test -e {desk.data}/go; do sleep 0.1; done; {FIX}"
     )
     await desk.state.schedules.run_now(admin, "nightly")
-    await until((desk.data / "begun").exists, 60)
+    await until((desk.data / "begun").exists)
     hosted.merge(hosted.pulls()[0].ref)
     await desk.state.polling.poll_now("forge")
     (desk.data / "agent").write_text("true")
@@ -136,7 +136,7 @@ async def test_what_a_person_removes_before_the_merge_is_not_proposed_again(desk
     hosted.commit(pull.head, {"unwanted": ""})
     gate = f"touch {desk.data}/begun; until test -e {desk.data}/go; do sleep 0.1; done"
     await desk.add(f"{gate}; touch new", subject=f"todo:{first}")
-    await until((desk.data / "begun").exists, 60)
+    await until((desk.data / "begun").exists)
     git(hosted.folder, "update-ref", f"refs/heads/{pull.head}", wanted)
     hosted.pushed()
     hosted.merge(pull.ref)

@@ -17,7 +17,7 @@ from runners.preview.studio import BLUE, RED, SERVE, complete, describe
 from runners.test_leaks import TOKEN
 from server.pages.test_pages import browser, read, stranger  # noqa: F401
 
-pytestmark = [pytest.mark.parametrize("database_url", ["sqlite"], indirect=True), pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.parametrize("database_url", ["sqlite"], indirect=True), pytest.mark.slow]
 one_forge = pytest.mark.parametrize("hosted", ["gitlab"], indirect=True)
 RUNNER = {"sandbox": True, "clean_check": True, "preview": {"command": SERVE, "port": 8000}}
 

@@ -9,7 +9,7 @@ from requirements import require
 from runners.preview.studio import BLUE, RED, SERVE, Studio, describe
 from runners.repositories import sh
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.runners.programs import program_for
 
 
@@ -140,5 +141,5 @@ def test_local_rules_keep_their_place_when_the_program_starts_in_a_subfolder(tmp
 
 def test_the_package_imports_only_the_standard_library():
     script = "import sys; old = set(sys.modules); import postroom.runners.programs; print(*set(sys.modules) - old)"
-    modules = subprocess.check_output([sys.executable, "-c", script], text=True, timeout=60).split()
+    modules = subprocess.check_output([sys.executable, "-c", script], text=True, timeout=PATIENCE_S).split()
     assert {module.partition(".")[0] for module in modules} - sys.stdlib_module_names == {"postroom"}

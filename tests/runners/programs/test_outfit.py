@@ -9,6 +9,7 @@ import tomllib
 import pytest
 import tomlkit
 
+from patience import PATIENCE_S
 from postroom.runners.programs import program_for
 
 HOOKS = {"hooks": {"Stop": "private"}, "mcp": {"a": "private"}, "mcp_servers": {"a": "private"}, "plugin": ["private"]}
@@ -109,7 +110,7 @@ def test_a_login_runs_apart_from_what_an_agent_left_and_replaces_only_on_success
     (tmp_path / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
     variables = os.environ | {"POSTROOM_DATA": str(tmp_path), "CLAUDE_CONFIG_DIR": str(tmp_path)}
     command = [sys.executable, "-m", "postroom", "runner", "login", "fixer"]
-    done = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
     assert (bool(done.returncode), "stored no login" in done.stderr) == (code, code), done.stderr
     assert (login / ".credentials.json").read_text() == ("old\n" if code else "new\n")
     assert (tmp_path / "mine").read_text() == "old\n"

@@ -4,12 +4,13 @@ import asyncio
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.errors import Unavailable
 from postroom.server.monitoring import health
 
 
 async def until_ready_is(client, status):
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(PATIENCE_S):
         while (answer := await client.http.get("/ready")).status_code != status:
             await asyncio.sleep(0.05)
     return answer.text

@@ -13,6 +13,7 @@ import httpx2
 import pytest
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.cli.output import short
 from postroom.client import Client
 from postroom.errors import Unavailable
@@ -165,9 +166,9 @@ async def test_everybody_hears_what_concerns_them(post: Post, anna: Client) -> N
         async with stream(anna) as all_, stream(anna, "queue=open&kind=todo") as open_, stream(carl) as carls:
             await anna.create("secret", "x")
             todo = await anna.create("open", "y")
-            assert (await asyncio.wait_for(all_.get(), 5))["topic"] == "queue:secret"
+            assert (await asyncio.wait_for(all_.get(), PATIENCE_S))["topic"] == "queue:secret"
             for changes in (open_, carls):
-                change = await asyncio.wait_for(changes.get(), 5)
+                change = await asyncio.wait_for(changes.get(), PATIENCE_S)
                 assert (change["topic"], change["id"], change["state"]) == ("queue:open", todo["id"], "pending")
 
 
@@ -175,7 +176,7 @@ async def test_a_stream_ends_with_its_token(post: Post, anna: Client) -> None:
     token = (await anna.request("POST", "/v1/tokens", {"name": "carl"}))["token"]
     async with post.agent("carl") as carl:
         carl.http.headers["authorization"] = f"Bearer {token}"
-        async with carl.http.stream("GET", "/v1/stream") as answer, asyncio.timeout(20):
+        async with carl.http.stream("GET", "/v1/stream") as answer, asyncio.timeout(PATIENCE_S):
             await until(lambda: post.app.state.database.signals.watching)
             await anna.request("DELETE", "/v1/tokens/carl")
             await anna.create("builds", "x")
@@ -197,7 +198,7 @@ async def test_the_commands_show_the_same(post: Post, anna: Client) -> None:
         await anna.claim_next()
         assert tail.stdout
         for words in (["waiting"], ["running", "anna"]):
-            line = (await asyncio.wait_for(tail.stdout.readline(), 10)).decode()
+            line = (await asyncio.wait_for(tail.stdout.readline(), PATIENCE_S)).decode()
             assert line.split()[1:] == [short(todo["id"]), *words]
     finally:
         tail.kill()

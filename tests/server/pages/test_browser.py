@@ -11,6 +11,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
 
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.sources.signatures import hex_sha256
 from standins.company import PAGES, SETTINGS, open_page, open_pages, run_company
@@ -26,7 +27,7 @@ TOO_WIDE = "document.documentElement.scrollWidth - innerWidth"
 pytestmark = [
     pytest.mark.skipif(not (CHROMIUM and AXE.exists()), reason="on Debian and Ubuntu: apt-get install chromium npm"),
     pytest.mark.asyncio(loop_scope="session"),
-    pytest.mark.timeout(300),
+    pytest.mark.slow,
 ]
 fixture = pytest_asyncio.fixture(loop_scope="session", scope="module")
 expect.set_options(timeout=30_000)
@@ -208,7 +209,7 @@ async def test_a_live_update_does_not_extend_an_approval_to_unread_text(browser,
             body = json.dumps(event | {"sender": issue["user"]}).encode()
             signature = f"sha256={hex_sha256('made-up', body)}"
             headers = {"x-github-event": "issues", "x-github-delivery": title, "x-hub-signature-256": signature}
-            async with httpx2.AsyncClient(trust_env=False, timeout=60) as provider:
+            async with httpx2.AsyncClient(trust_env=False, timeout=PATIENCE_S) as provider:
                 return (await provider.post(url, content=body, headers=headers)).json()["todos"]
 
         url = (await admin.request("GET", "/v1/sources"))[0]["url"]

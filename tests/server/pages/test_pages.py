@@ -14,6 +14,7 @@ import httpx2
 import pytest
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.auth.service import Auth
 from processes import serve
@@ -27,7 +28,7 @@ EVIL = "<script>alert(1)</script>\x1b[31m\u202e"
 async def stranger(post: Post) -> AsyncIterator[httpx2.AsyncClient]:
     """A browser that is not signed in."""
     transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
-    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=60) as browser:
+    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=PATIENCE_S) as browser:
         yield browser
 
 
@@ -298,9 +299,9 @@ async def test_a_page_hears_of_changes(anna: Client, browser: httpx2.AsyncClient
             while not (await anext(lines)).startswith("data:"):
                 pass
 
-        await asyncio.wait_for(wait(), 5)
+        await asyncio.wait_for(wait(), PATIENCE_S)
         await anna.create("builds", "x")
-        await asyncio.wait_for(wait(), 5)
+        await asyncio.wait_for(wait(), PATIENCE_S)
 
 
 def test_the_port_for_webhooks_has_no_pages(tmp_path: Path) -> None:
@@ -309,8 +310,10 @@ def test_the_port_for_webhooks_has_no_pages(tmp_path: Path) -> None:
     with serve(tmp_path, POSTROOM_HOOKS_PORT=str(port)):
         command = (sys.executable, "-m", "postroom", "open")
         environment = {**os.environ, "POSTROOM_DATA": str(tmp_path), "DISPLAY": "", "WAYLAND_DISPLAY": ""}
-        link = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=20).stdout.strip()
-        with httpx2.Client(follow_redirects=True, timeout=60) as browser:
+        link = subprocess.run(
+            command, env=environment, capture_output=True, text=True, timeout=PATIENCE_S
+        ).stdout.strip()
+        with httpx2.Client(follow_redirects=True, timeout=PATIENCE_S) as browser:
             link = link.replace("postroom.localhost", "127.0.0.1")
             assert "Ready" in browser.get(link).text
             for path in ("/", "/todos", "/sign-in?code=x", "/static/style.css", "/changes"):

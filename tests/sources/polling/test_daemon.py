@@ -8,13 +8,14 @@ import sys
 import tomlkit
 
 from issues.test_lifecycle import complete
+from patience import PATIENCE_S
 from processes import client, free_port, serve
 
 
 def postroom(data, *arguments):
     variables = os.environ | {"POSTROOM_DATA": str(data), "HOME": str(data), "COLUMNS": "200"}
     command = [sys.executable, "-m", "postroom", *arguments]
-    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=60).stdout
+    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S).stdout
 
 
 async def test_webhooks_and_polling_make_one_todo_and_survive_a_kill(tmp_path, gitea):
@@ -25,7 +26,7 @@ async def test_webhooks_and_polling_make_one_todo_and_survive_a_kill(tmp_path, g
     variables = {"TOKEN": gitea.tokens["bot"], "POSTROOM_HOOKS_PORT": str(port)}
     gitea.add_webhook(f"http://127.0.0.1:{port}/hooks/forge", "secret")
     with serve(tmp_path, **variables):
-        async with asyncio.timeout(90), client(tmp_path, "anna") as anna:
+        async with asyncio.timeout(PATIENCE_S), client(tmp_path, "anna") as anna:
             while not any(each["polled_at"] for each in await anna.request("GET", "/v1/polls")):
                 await asyncio.sleep(0.05)
             gitea.label(gitea.open_issue("Before"))

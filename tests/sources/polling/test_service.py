@@ -6,6 +6,7 @@ from datetime import datetime
 import pytest
 
 from issues.test_lifecycle import ask, complete, sqlite_only
+from patience import PATIENCE_S
 from postroom.sources.polling.service import Polling
 from postroom.sources.polling.store import LEASE_S
 from server.pages import test_pages
@@ -141,7 +142,7 @@ async def test_one_daemon_polls_a_source_and_a_stalled_one_is_fenced_off(polled,
     await polled.configure()
     assert await other.store.acquire("forge")
     github.open_issue()
-    async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
+    async with asyncio.timeout(PATIENCE_S), asyncio.TaskGroup() as tasks:
         tasks.create_task(other.poll_now("forge"))
         await stalled.wait()
         assert await polled.poll() == []

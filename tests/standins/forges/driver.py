@@ -7,6 +7,7 @@ from abc import abstractmethod
 from pathlib import Path
 from typing import NamedTuple
 
+from patience import PATIENCE_S
 from postroom.forges.connect import connect
 from postroom.forges.git import environment
 from postroom.forges.model import Location, Ref
@@ -36,7 +37,7 @@ def git(folder, *arguments, env=None, author="owner"):
     identity = ["-c", f"user.name={author}", "-c", f"user.email={author}@example.test"]
     variables = os.environ | {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_HTTP_USER_AGENT": PERSON} | (env or {})
     command = ["git", "-C", folder, *identity, *arguments]
-    done = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
     if done.returncode:
         raise ChildProcessError(done.stderr)
     return done.stdout

@@ -14,6 +14,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from leftovers import temporary_folder
+from patience import PATIENCE_S
 from postroom.forges.model import Ref
 from processes import free_port
 from standins.forges.driver import PNG, Hosted, SeenComment, SeenPull, line_range
@@ -86,23 +87,23 @@ def serve_gitea(program):
             options = {"user": USER, "cwd": name, "env": variables, "stdout": log, "stderr": log}
             process = subprocess.Popen([*WRAPPER, program, "web"], **options)
             try:
-                with httpx2.Client(base_url=f"http://127.0.0.1:{port}/api/v1", timeout=60) as http:
+                with httpx2.Client(base_url=f"http://127.0.0.1:{port}/api/v1", timeout=PATIENCE_S) as http:
                     _wait_until_ready(http, process, folder / "output")
                     admin = f"--username root --password {PASSWORD} --email root@example.test --admin"
                     subprocess.run(
                         [*WRAPPER, program, "admin", "user", "create", *admin.split()],
                         check=True,
-                        timeout=60,
+                        timeout=PATIENCE_S,
                         **options,
                     )
                     yield GiteaServer(f"http://127.0.0.1:{port}", http, folder)
             finally:
                 process.kill()
-                process.wait(20)
+                process.wait(PATIENCE_S)
 
 
 def _wait_until_ready(http, process, log):
-    deadline = time.monotonic() + 90
+    deadline = time.monotonic() + PATIENCE_S
     while process.poll() is None and time.monotonic() < deadline:
         with suppress(httpx2.TransportError):
             if http.get("version").is_success:
@@ -133,7 +134,7 @@ class GiteaServer:
 
     def api(self, method, path, /, *, by="owner", retry_on=(), **body):
         """Call the API and read all pages. `retry_on` lists the statuses that mean Gitea is still processing a push."""
-        headers, deadline = {"authorization": f"token {self.tokens[by]}"}, time.monotonic() + 30
+        headers, deadline = {"authorization": f"token {self.tokens[by]}"}, time.monotonic() + PATIENCE_S
         while True:
             response = self.http.request(method, path, json=body or None, headers=headers)
             if response.status_code not in retry_on or time.monotonic() > deadline:
@@ -147,7 +148,7 @@ class GiteaServer:
     def trust_key(self, key):
         """Give the owner an SSH key for signing. Only the web interface can verify one, so the database is told."""
         id = self.api("POST", "user/keys", title=str(key)[-40:], key=Path(f"{key}.pub").read_text())["id"]
-        with closing(sqlite3.connect(self.folder / "data/gitea.db", timeout=20)) as db, db:
+        with closing(sqlite3.connect(self.folder / "data/gitea.db", timeout=PATIENCE_S)) as db, db:
             db.execute("update public_key set verified = 1 where id = ?", [id])
 
     def create_repository(self, organisation=None):

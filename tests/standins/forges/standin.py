@@ -21,6 +21,7 @@ from email.utils import format_datetime
 from pathlib import Path
 from urllib.parse import unquote, urlencode
 
+from patience import PATIENCE_S
 from standins.forges.driver import ACCOUNTS, PERSON, git
 from standins.forges.pushes import Refusal, read_push, refuse_push
 from standins.forges.quota import HOUR_S, Window
@@ -354,7 +355,7 @@ class StandIn:
             "HTTP_CONTENT_ENCODING": request.headers.get("content-encoding", ""),
         }
         done = subprocess.run(
-            ["git", "http-backend"], input=request.body, env=variables, capture_output=True, timeout=60
+            ["git", "http-backend"], input=request.body, env=variables, capture_output=True, timeout=PATIENCE_S
         )
         head, _, body = done.stdout.partition(b"\r\n\r\n")
         headers = dict(line.lower().split(": ", 1) for line in head.decode().splitlines())

@@ -9,6 +9,7 @@ from contextlib import suppress
 import httpx2
 import pytest
 
+from patience import PATIENCE_S
 from processes import free_port
 from requirements import require
 
@@ -20,7 +21,7 @@ class Topic:
         self.url = f"ntfy://{address}/{self.name}?mode=private&image=no"
 
     def messages(self):
-        answer = httpx2.get(self.feed, trust_env=False, verify=False, timeout=60).raise_for_status()
+        answer = httpx2.get(self.feed, trust_env=False, verify=False, timeout=PATIENCE_S).raise_for_status()
         return [json.loads(line) for line in answer.content.splitlines()]
 
 
@@ -30,7 +31,7 @@ def ntfy(tmp_path_factory):
     config.write_text(f"listen-http: '{address}'\nvisitor-request-limit-burst: 1000000\nlog-level: warn\n")
     with subprocess.Popen([require("ntfy"), "serve", "--config", config]) as server:
         try:
-            deadline = time.monotonic() + 30
+            deadline = time.monotonic() + PATIENCE_S
             while time.monotonic() < deadline:
                 with suppress(httpx2.ConnectError):
                     Topic(address).messages()

@@ -168,7 +168,7 @@ async def test_a_dead_letter_is_notified_although_the_daemon_is_killed(tmp_path,
             connection, _ = silent.accept()
         connection.close()
     with serve(tmp_path, PHONE=topic.url):
-        await until(topic.messages, 60)
+        await until(topic.messages)
     [message] = topic.messages()
     assert message["message"].endswith(f"/todos/{todo['id']}")
     assert "nfty://" not in capfd.readouterr().err

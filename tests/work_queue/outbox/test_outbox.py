@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 
+from patience import PATIENCE_S
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, Invalid, NotFound
 from postroom.queue.outbox import worker
@@ -38,7 +39,7 @@ async def add(post, **fields):
 
 
 async def reaches(post, id, shown, attempts=0):
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while (todo := await post.app.state.todos.get(PERSON, id)).shown != shown or len(todo.attempts) < attempts:
             await asyncio.sleep(0.01)
     return todo

@@ -2,12 +2,14 @@
 
 import subprocess
 
+from patience import PATIENCE_S
+
 NAME = "forge.invalid/acme/shop"
 
 
 def git(folder, *words):
     command = ["git", "-c", "user.name=test", "-c", "user.email=test@localhost", *words]
-    subprocess.run(command, cwd=folder, check=True, capture_output=True, timeout=30)
+    subprocess.run(command, cwd=folder, check=True, capture_output=True, timeout=PATIENCE_S)
 
 
 def make_shop(folder):

@@ -4,6 +4,7 @@ import json
 import subprocess
 
 from core.http.test_mcp import on_sqlite
+from patience import PATIENCE_S
 from postroom.cli import doctor, hook, plugin, setup
 from postroom.core.auth.model import Caller
 from postroom.server.hooks.edits import check_edit
@@ -55,7 +56,7 @@ def test_the_installed_command_fails_open(tmp_path, monkeypatch):
     hooks = json.loads(plugin.build("claude", ["postroom"])[plugin.find_folder("claude") / plugin.HOOKS])
     command = hooks["hooks"]["PreToolUse"][0]["hooks"][0]["command"]
     for line in (command, command.replace(hook.__file__, f"{tmp_path}/uninstalled.py")):
-        assert subprocess.check_output(line, shell=True, input=b"{}", timeout=30) == b""
+        assert subprocess.check_output(line, shell=True, input=b"{}", timeout=PATIENCE_S) == b""
 
 
 def test_doctor_reports_an_installation_without_the_hook_and_setup_replaces_it(tmp_path, monkeypatch):

@@ -9,7 +9,7 @@ from processes import client, serve
 from system.test_real_agents import House
 from work_queue.reservations.checkouts import make_shop
 
-pytestmark = [pytest.mark.agents, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.agents
 
 CODEX = "codex exec --sandbox danger-full-access --dangerously-bypass-hook-trust"
 PATCH = "*** Begin Patch\n*** Add File: src/{0.name}\n+edited\n*** End Patch"

@@ -9,6 +9,7 @@ import pytest
 from mcp import Client as McpClient
 
 from core.http.test_mcp import bridge, on_sqlite
+from patience import PATIENCE_S
 from postroom import Client, Conflict, Forbidden, Invalid, SyncClient, TooLarge, connect
 from postroom.agents.identity import service as agents
 from postroom.core.auth.model import Caller
@@ -150,7 +151,7 @@ async def test_the_page_releases_what_was_reserved_together(post, anna):
     ids = " ".join(each.id for each in await anna.reserve_files(["<i>", "src"], reason="<u>Login"))
     await anna.reserve_files("src/a.py", reason="Other")
     transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
-    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=60) as browser:
+    async with httpx2.AsyncClient(transport=transport, base_url=ORIGIN, timeout=PATIENCE_S) as browser:
         await browser.get((await anna.request("POST", "/v1/links"))["url"])
         page = await read(browser, "/agents")
         assert all(text in page for text in ("&lt;i&gt;", "&lt;u&gt;Login", f'name="release" value="{ids}"'))

@@ -137,13 +137,13 @@ async def test_each_of_1000_schedules_fires_once_although_a_daemon_is_killed_whi
         database.execute("drop index idx_todos_dedupe")  # or the key would hide a second firing
         database.execute(GATE)  # holds each daemon between creating its todos and its commit
         database.execute("update schedules set next_at = next_at - 86400000")
-        await until(lambda: waiting_at(0) == 2, 60)
+        await until(lambda: waiting_at(0) == 2)
         database.execute("select pg_advisory_unlock(0)")  # both commit a batch, which must not be the same one
-        await until(lambda: waiting_at(1) == 2, 60)
+        await until(lambda: waiting_at(1) == 2)
         victim.kill()
         victim.wait()
         database.execute("select pg_advisory_unlock(1)")
-        await until(lambda: not count("schedules where last_at is null"), 60)
+        await until(lambda: not count("schedules where last_at is null"))
         assert database.execute("select count(*), count(distinct title) from todos").fetchone() == (1000, 1000)
 
 

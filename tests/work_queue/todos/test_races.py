@@ -12,6 +12,7 @@ from pathlib import Path
 import psycopg
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.errors import Unavailable
 from processes import client, serve, until
@@ -86,9 +87,9 @@ async def test_a_command_waits_through_a_restart(tmp_path: Path) -> None:
             await anna.create("builds", "Build it", delay_s=0.5)
         waiting = subprocess.Popen(words, env={**os.environ, "POSTROOM_DATA": str(tmp_path)}, stdout=subprocess.PIPE)
         daemon.send_signal(signal.SIGTERM)
-        daemon.wait(10)
+        daemon.wait(PATIENCE_S)
     with serve(tmp_path):
-        output, _ = await asyncio.to_thread(waiting.communicate, timeout=30)
+        output, _ = await asyncio.to_thread(waiting.communicate, timeout=PATIENCE_S)
     assert b"Build it" in output
 
 
@@ -136,7 +137,7 @@ async def test_what_was_answered_survives_25_kills(database_url: str, tmp_path: 
                     agents.append(hire())
             stop.set()
             await creating
-            async with client(tmp_path, "judge") as judge, asyncio.timeout(30):
+            async with client(tmp_path, "judge") as judge, asyncio.timeout(PATIENCE_S):
                 open_todos = 1
                 while open_todos:
                     await asyncio.sleep(0.1)
