@@ -136,7 +136,9 @@ def recipe(job: Job, commands: Recipe, versions: Sequence[object] = ()) -> setup
     """Return all that the setup in a job's workspace depends on, besides the repository's files."""
     config, found = job.config, commands.setups
     caches = config.sandbox and Caches(Path(config.data), config.runner).generation
-    context = [[each.directory, each.environment] for each in found]
+    context: object = [[each.directory, each.environment] for each in found]
+    if len(found) == 1 and not found[0].environment:
+        context = found[0].directory  # as release 0.4 stored it, so that its workspaces stay warm
     return setups.Recipe(
         "\n".join(each.setup for each in found), json.dumps([context, config.wrapper, caches, *versions])
     )
