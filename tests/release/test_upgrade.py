@@ -1,75 +1,113 @@
-"""Work that the real release 0.3 has begun goes on to its merge, with the same settings and programs."""
+"""Work that a real earlier release has begun goes on to its merge, with the same settings and programs."""
 
-import io
+import os
 import subprocess
-import sys
-import tarfile
-from pathlib import Path
+from contextlib import contextmanager
 
 import pytest
 
 from issues.feedback.test_loop import wait_for, wait_for_update
-from issues.publishing.project import configure
+from issues.publishing.project import STATUS_MARKER
 from postroom import SyncClient
 from processes import client, serve
+from releases import COMMITS, released_python
 
-pytestmark = [pytest.mark.timeout(400), pytest.mark.no_tables]
-RELEASE = "6d02e3a"
-AGENT = f"""
+pytestmark = [pytest.mark.slow, pytest.mark.no_tables]
+AGENT = """#!/bin/sh
 task=$(cat)
 todo=$(echo "$task" | grep -o 'td_[0-9a-f-]*' | head -1)
+test -d node_modules || exit 1
 case $task in
-  *"Take plums"*) echo plums > basket ;;
-  *"The basket is wrong"*) {sys.executable} -m postroom todo ask "$todo" "Which fruit?" ;;
-  *) echo $POSTROOM_RUN >> cart ;;
+  *"Take plums"*) echo answer >> {journal}; echo plums > basket ;;
+  *"The basket is wrong"*) echo question >> {journal}; {python} -m postroom todo ask "$todo" "Which fruit?" ;;
+  *"Add pears"*) echo review >> {journal}; echo pears >> cart ;;
+  *) echo issue >> {journal}; echo apples >> cart ;;
 esac
 """
 
 
-@pytest.fixture
-def released_source(tmp_path_factory):
-    archive = subprocess.run(["git", "archive", RELEASE, "src"], cwd=Path(__file__).parents[2], capture_output=True)
-    if archive.returncode:
-        pytest.skip("this checkout lacks the history: git fetch --unshallow")
-    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-        files.extractall(folder := tmp_path_factory.mktemp("release"), filter="data")
-    return str(folder / "src")
+def set_up(data, gitea, python, version):
+    """Let the release write its settings. Setup and agent note each of their starts in `data/journal`."""
+    (data / "agent").write_text(AGENT.format(python=python, journal=data / "journal"))
+    (data / "agent").chmod(0o700)
+    setup = f"echo setup >> {data}/journal; mkdir -p node_modules; echo '*' > node_modules/.gitignore"
+    flags = ["--yes", "--no-service", f"--program={data}/agent", f"--setup={setup}", "--check=test -f README.md"]
+    flags += ["--no-trial", "--no-sandbox"] * (version != "0.3.0")
+    variables = {"PATH": os.environ["PATH"], "HOME": data, "POSTROOM_DATA": data, "GITEA_TOKEN": gitea.tokens["bot"]}
+    subprocess.run(
+        [python, "-m", "postroom", "init", *flags], cwd=gitea.clone(data / "shop"), env=variables, check=True
+    )
 
 
-def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, released_source, tmp_path):
-    polling = {"poll": True, "poll_interval_s": 0.5, "repositories": [gitea.name], "require_label": True}
-    configure(tmp_path, gitea, accounts=["bot"], **polling)
-    (tmp_path / "agent").write_text(AGENT)
-    settings = (tmp_path / "postroom.toml").read_text()
+@contextmanager
+def daemon(data, database_url, **options):
+    """Yield a client, and stop the daemon as an upgrade does."""
+    with serve(data, POSTROOM_DATABASE=database_url, **options) as process:
+        with SyncClient(client(data, "boss")) as boss:
+            yield boss
+        process.terminate()
+        assert process.wait() == 0
 
-    with serve(tmp_path, POSTROOM_DATABASE=database_url, PYTHONPATH=released_source) as old:
-        reviewed, asked = (gitea.open_issue(body=body) for body in ("The cart is empty", "The basket is wrong"))
+
+def said(gitea, ref):
+    """Return what Postroom has posted besides its status comment."""
+    return [each.body for each in gitea.comments(ref) if each.author == "bot" and STATUS_MARKER not in each.body]
+
+
+def status(gitea, issue):
+    return "".join(each.body for each in gitea.comments(issue) if STATUS_MARKER in each.body)
+
+
+def merge(gitea, pull):
+    """Gitea refuses until it has checked the pull request after the last push or merge."""
+    wait_for(lambda: gitea.api("GET", f"pulls/{pull.ref.number}")["mergeable"])
+    gitea.merge(pull.ref)
+
+
+@pytest.mark.parametrize("version", COMMITS)
+def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, version, tmp_path):
+    set_up(tmp_path, gitea, python := released_python(version), version)
+    settings, name = (tmp_path / "postroom.toml").read_text(), gitea.name.replace("/", "-")
+    reviewed, asked = (gitea.open_issue(body=body) for body in ("The cart is empty", "The basket is wrong"))
+
+    def poll():
+        boss.request("POST", f"/v1/sources/{name}/poll")
+
+    with daemon(tmp_path, database_url, python=python) as boss:
+        assert boss.request("GET", "/v1/status")["version"] == version
+        wait_for(lambda: any(each["polled_at"] for each in boss.request("GET", "/v1/polls")))
         gitea.label(reviewed)
         gitea.label(asked)
-        [pull] = wait_for(gitea.pulls)
-        wait_for(lambda: "ready for review" in str(gitea.comments(reviewed)))
-        wait_for(lambda: len(gitea.comments(asked)) == 2 and "Which fruit?" in str(gitea.comments(asked)))
-        with SyncClient(client(tmp_path, "boss")) as boss:
-            assert "/v1/issues" not in boss.request("GET", "/openapi.json")["paths"], "this is not the release"
-            boss.request("PATCH", "/v1/queues/inbox", {"paused": True})
-            gitea.review(pull.ref, "Almost", lines=[("cart", 1, "Add pears")])
-            wait_for(lambda: boss.list_todos().todos[0].kind == "feedback")
-        old.terminate()
-        assert old.wait(30) == 0
+        poll()
+        wait_for(lambda: said(gitea, asked))
+        wait_for(lambda: "ready for review" in status(gitea, reviewed))
+        [pull] = gitea.pulls()
+        boss.request("PATCH", f"/v1/queues/{name}", {"paused": True})
+        gitea.review(pull.ref, "Almost", lines=[("cart", 1, "Add pears")])
+        poll()
+        wait_for(lambda: "feedback" in {each.kind for each in boss.list_todos().todos})
+    before = (tmp_path / "journal").read_text()
 
-    with serve(tmp_path, POSTROOM_DATABASE=database_url), SyncClient(client(tmp_path, "boss")) as boss:
-        boss.request("PATCH", "/v1/queues/inbox", {"paused": False})
+    with daemon(tmp_path, database_url) as boss:
+        boss.request("PATCH", f"/v1/queues/{name}", {"paused": False})
         wait_for_update(gitea, pull, 1)
         gitea.comment(asked, "Take plums")
-        [answered] = wait_for(lambda: [each for each in gitea.pulls() if each.ref != pull.ref])
-        for issue, each in ((reviewed, pull), (asked, answered)):
-            gitea.merge(each.ref)
-            wait_for(lambda issue=issue: "merged" in gitea.comments(issue)[0].body)
+        poll()
+        wait_for(lambda: "ready for review" in status(gitea, asked))
+        for each in gitea.pulls():
+            merge(gitea, each)
+            poll()
+        wait_for(lambda: all("merged" in status(gitea, issue) for issue in (reviewed, asked)))
         wait_for(lambda: list(gitea.branches()) == ["main"])
-        assert [(each.kind, each.state) for each in boss.list_todos().todos] == [
-            ("feedback", "done"),
-            *[("issue", "done")] * 2,
-        ]
+        todos = [(each.kind, each.state) for each in boss.list_todos().todos]
+        assert todos == [("feedback", "done"), ("issue", "done"), ("issue", "done")]
         assert boss.request("GET", "/v1/status")["problems"] == []
-    assert (len(gitea.read("main", "cart").split()), gitea.read("main", "basket")) == (2, "plums\n")
+
+    assert sorted(before.split()) == ["issue", "question", "setup", "setup"]
+    setups = ["setup"] * 2 * (version == "0.3.0")  # it kept no workspace
+    assert sorted((tmp_path / "journal").read_text().removeprefix(before).split()) == ["answer", "review", *setups]
+    assert [each.state for each in gitea.pulls()] == ["merged"] * 2
+    assert [len(said(gitea, each)) for each in (reviewed, asked, pull.ref)] == [0, 1, 1]
+    assert [status(gitea, each).count(STATUS_MARKER) for each in (reviewed, asked)] == [1, 1]
+    assert [gitea.read("main", each) for each in ("cart", "basket")] == ["apples\npears\n", "plums\n"]
     assert (tmp_path / "postroom.toml").read_text() == settings
