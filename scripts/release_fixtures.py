@@ -8,6 +8,7 @@ import json
 import os
 import platform
 import shutil
+import socket
 import subprocess
 import sys
 import tarfile
@@ -24,6 +25,7 @@ from postroom.client import Client
 from postroom.core.settings import Settings
 from postroom.server.app import create_app
 from processes import client, serve
+from release_work import record_issues, wait_for
 
 ROOT = Path(__file__).resolve().parents[1]
 TEXT = 'Grüße, 日本語 🎉 it\'s "100%" \\ <b>'
@@ -108,27 +110,39 @@ async def store_planned_work(admin: Client, todos: dict[str, str]) -> list[str]:
     return [f"/v1/plans/{plan.id}", "/v1/schedules/leap", "/v1/reservations"]
 
 
-async def wait_for_run(admin: Client) -> str:
-    """Return the id of the runner's run once it has ended."""
-    while True:
-        for run in await admin.request("GET", "/v1/runs"):
-            if run["ended_at"]:
-                return run["id"]
-        await asyncio.sleep(0.1)
+async def wait_for_run(admin: Client, todo: str) -> str:
+    """Return the id of a todo's run once it has ended."""
+
+    async def find() -> list[str]:
+        return [run["id"] for run in await admin.request("GET", f"/v1/runs?todo_id={todo}") if run["ended_at"]]
+
+    return (await wait_for(find))[0]
 
 
-async def store_samples(data: Path) -> dict[str, Any]:
+async def store_take(admin: Client, data: Path, run: str) -> str:
+    """Take a run over as a person who hangs up at once, and return the id of the new todo."""
+    name = "take-00000000"
+    with socket.create_server(str(data / name), family=socket.AF_UNIX) as terminal:
+        terminal.settimeout(120)
+        taken = await admin.request("POST", f"/v1/runs/{run}/take", {"socket": name})
+        terminal.accept()[0].close()
+    await wait_for_run(admin, taken["todo_id"])
+    return taken["todo_id"]
+
+
+async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
     """Fill a running daemon, and return what the tests expect of its data."""
     async with client(data, "admin") as admin, client(data, "anna") as anna, client(data, "bob") as bob:
-        todos, messages = await store_todos(admin, anna), await store_messages(anna, bob)
+        todos, messages = issues | await store_todos(admin, anna), await store_messages(anna, bob)
         token = await admin.request("POST", "/v1/tokens", {"name": "builder", "queues": ["builds"]})
         event = await admin.request("POST", "/v1/sources/github/sample")
         todos["webhook"] = event["todos"][0]
         await admin.http.post("/hooks/github", json={"unsigned": True})
-        run = await asyncio.wait_for(wait_for_run(admin), 120)
+        run = await wait_for_run(admin, todos["run"])
+        todos["taken"] = await store_take(admin, data, run)
         paths = [
             *await store_planned_work(admin, todos),
-            *(f"/v1/{name}" for name in ("agents", "events", "queues", "refusals", "runs", "tokens")),
+            *(f"/v1/{name}" for name in ("agents", "events", "issues", "queues", "refusals", "runs", "tokens")),
             *(f"/v1/todos/{id}" for id in todos.values()),
             *(f"/v1/messages/{id}" for id in messages.values()),
             f"/v1/events/{event['event_id']}/body",
@@ -138,6 +152,9 @@ async def store_samples(data: Path) -> dict[str, Any]:
             "token": token["token"],
             "lease_id": (await anna.get(todos["claimed"]))["lease_id"],
             "run": run,
+            "screenshots": [
+                f"{file.parent.stem}/screenshots/{file.name}" for file in data.glob("runs/*.screenshots/*.png")
+            ],
             "todos": todos,
             "messages": messages,
             "responses": {path: await admin.request("GET", path) for path in paths},
@@ -153,13 +170,14 @@ async def write_interface(data: Path, file: Path) -> None:
 def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     """Run a daemon, store the samples, and return its data folder."""
     (data := home / engine).mkdir(0o700)
-    (data / "postroom.toml").write_text(SETTINGS)
     (data / "machine-id").write_text("example\n")
+    issues = record_issues(data, TEXT, **environment)
+    (data / "postroom.toml").write_text(SETTINGS)
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
             asyncio.run(write_interface(data, output / "interface.txt"))
             (output / "modules.txt").write_text("".join(f"{name}\n" for name in list_modules()))
-        expected = asyncio.run(store_samples(data))
+        expected = asyncio.run(store_samples(data, issues))
         daemon.terminate()
         daemon.wait(60)
     (output / f"{engine}.json").write_text(json.dumps(expected, indent=1, ensure_ascii=False) + "\n")
@@ -190,6 +208,7 @@ def dump_database(url: str) -> str:
 def check_portable(output: Path) -> None:
     """Refuse fixtures that contain a path or the host name of this machine."""
     traces = [str(ROOT), sys.prefix, f":{platform.node()}:", f" on {platform.node()}"]
+    traces.append(str(shutil.which("node")))
     for file in output.iterdir():
         content = file.read_bytes()
         if tarfile.is_tarfile(file):
@@ -209,6 +228,8 @@ def main() -> None:
         subprocess.run(f"{git} --allow-empty", shell=True, cwd=home, check=True, timeout=60)
 
         data = record("sqlite", home, output)
+        for cache in ("checks", "sandboxes", "tools", "worktrees"):  # they name this machine's programs
+            shutil.rmtree(data / cache)
         with tarfile.open(output / "data.tar.gz", "w:gz") as archive:
             archive.add(data, ".", filter=lambda member: member.replace(uid=0, gid=0, uname="", gname="", deep=False))
         backup = [sys.executable, "-m", "postroom", "backup", output / "backup.db"]

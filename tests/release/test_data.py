@@ -11,6 +11,7 @@ import tarfile
 import time
 from pathlib import Path
 
+import httpx2
 import psycopg
 import pytest
 
@@ -90,8 +91,18 @@ async def test_released_data_opens_whole(post, anna, bob, expected, origin):
             assert known_fields(await admin.request("GET", path), released) == known_fields(released, released), path
         if origin == "folder":
             assert "fixed" in (await admin.http.get(f"/v1/runs/{expected['run']}/log")).text
+            await check_screenshots_show(post, admin, expected)
         await check_todos_continue(post, admin, anna, expected)
     await check_mail_continues(anna, bob, expected)
+
+
+async def check_screenshots_show(post, admin, expected):
+    link = httpx2.URL((await admin.request("POST", "/v1/links"))["url"])
+    transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
+    async with httpx2.AsyncClient(transport=transport, base_url=link.join("/"), timeout=PATIENCE_S) as browser:
+        await browser.get(link)  # signs in
+        for path in expected.get("screenshots", ()):
+            assert (await browser.get(f"/runs/{path}")).content.startswith(b"\x89PNG"), path
 
 
 async def check_todos_continue(post, admin, anna, expected):
