@@ -2,8 +2,12 @@
 
 from datetime import timedelta
 
-from postroom.forges import markup
+import pytest
+
+from postroom.forges import gitea_conflicts, markup
 from postroom.forges.connect import connect
+from postroom.forges.git import environment
+from standins.forges.driver import git
 
 
 async def test_a_read_only_team_is_not_trusted_although_it_can_be_assigned(gitea_server):
@@ -58,3 +62,49 @@ def test_inert_text_renders_no_mention_reference_or_image(gitea):
     for text in ("@owner", r"\@owner", "&#64;owner", "&commat;owner", "#1", "&num;1", "!1", "<img src=x.png>"):
         assert "<a " in render(text), text
         assert "<a " not in render(markup.inert(text)), text
+
+
+@pytest.fixture
+def without_rechecks(monkeypatch):
+    monkeypatch.setattr(gitea_conflicts, "RECHECKS_S", ())
+
+
+@pytest.mark.parametrize(
+    ("on_base", "conflict"),
+    [
+        ({"other": "new\n"}, None),
+        ({"a b/#cart": "1\n2\n3\n4\nfive\n"}, None),
+        ({"a b/#cart": "eins\n2\n3\n4\n5\n"}, True),
+        ({"added": "theirs\n"}, True),
+    ],
+    ids=["another file", "another line", "the same line", "the same new file"],
+)
+async def test_the_files_decide_about_a_conflict_during_giteas_check(gitea, without_rechecks, on_base, conflict):
+    gitea.commit("main", {"a b/#cart": "1\n2\n3\n4\n5\n"})
+    gitea.commit("feature", {"a b/#cart": "one\n2\n3\n4\n5\n", "added": "ours\n"})
+    with gitea.still_checking(ref := gitea.open_pull("feature")):
+        gitea.commit("main", on_base)
+        gitea.make_private()
+        async with gitea.connect() as forge:
+            assert [(await forge.pull_request(ref.number)).conflict for _ in range(2)] == [conflict] * 2
+
+
+async def test_a_resolved_conflict_does_not_return_during_giteas_check(gitea, without_rechecks, tmp_path):
+    gitea.commit("feature", {"cart": "ours\n"})
+    with gitea.still_checking(ref := gitea.open_pull("feature")):
+        gitea.commit("main", {"cart": "theirs\n"})
+        git(clone := gitea.clone(tmp_path / "shop"), "checkout", "feature")
+        git(clone, "merge", "--strategy=ours", "--no-edit", "origin/main")
+        git(clone, "push", "origin", "feature", env=environment(gitea.url, gitea.tokens["owner"]))
+        async with gitea.connect() as forge:
+            assert (await forge.pull_request(ref.number)).conflict is None
+
+
+async def test_gitea_is_believed_once_no_check_can_take_so_long(gitea, without_rechecks, monkeypatch):
+    gitea.commit("feature", {"cart": "ours\n"})
+    with gitea.still_checking(ref := gitea.open_pull("feature")):
+        gitea.commit("main", {"cart/list": "theirs\n"})
+        async with gitea.connect() as forge:
+            assert (await forge.pull_request(ref.number)).conflict is None
+            monkeypatch.setattr(gitea_conflicts, "LONGEST_CHECK_S", 0)
+            assert (await forge.pull_request(ref.number)).conflict is True

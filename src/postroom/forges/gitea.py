@@ -1,10 +1,10 @@
 """Gitea and Forgejo. A server describes its API at /swagger.v1.json."""
 
-import asyncio
 import re
 from collections.abc import Collection
 from contextlib import suppress
 from datetime import datetime
+from functools import partial
 from typing import Any, ClassVar
 from urllib.parse import quote
 
@@ -12,6 +12,7 @@ from postroom.forges.attachments import UUID, Attachments, read_link
 from postroom.forges.ci import STATUSES, Ci, noting_refusal
 from postroom.forges.errors import BadResponse, Denied, Missing, Permanent, Rejected
 from postroom.forges.forge import login, timestamp
+from postroom.forges.gitea_conflicts import GiteaConflicts
 from postroom.forges.github_style import GitHubStyle, read_issue, read_status
 from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import MAX_PAGES, Query
@@ -30,7 +31,6 @@ from postroom.forges.model import (
     Verdict,
 )
 
-CONFLICT_RECHECKS_S = (0.5, 1.5, 3.0)
 _STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
 _VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
 _SCHEDULED, _UNSCHEDULED = "pull_scheduled_merge", "pull_cancel_scheduled_merge"
@@ -83,8 +83,7 @@ class Gitea(GitHubStyle):
 
     def __init__(self, location: Location, token: str) -> None:
         super().__init__(location, token)
-        self._conflicts: dict[int, str] = {}
-        """The head commit of each pull request with a confirmed conflict."""
+        self._conflicts = GiteaConflicts(self._http)
 
     async def can_write(self, account: str) -> bool:
         try:
@@ -113,16 +112,7 @@ class Gitea(GitHubStyle):
         return (await self.issue(ref)).updated_at > at
 
     async def pull_request(self, number: int) -> PullRequest:
-        """Gitea also says "not mergeable" while it is still checking, so a new conflict must persist to count."""
-        pull = await super().pull_request(number)
-        for delay in CONFLICT_RECHECKS_S:
-            if pull.conflict and self._conflicts.get(number) != pull.head_sha:
-                await asyncio.sleep(delay)
-                pull = await super().pull_request(number)
-        self._conflicts.pop(number, None)
-        if pull.conflict:
-            self._conflicts[number] = pull.head_sha
-        return pull
+        return await self._conflicts.confirm(partial(super().pull_request, number))
 
     async def merges_by_itself(self, number: int) -> bool:
         """The pull request has no such field. Its timeline has each scheduling and each cancellation."""

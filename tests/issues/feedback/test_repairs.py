@@ -168,3 +168,12 @@ async def test_a_head_that_the_forge_still_shows_after_our_push_gets_no_repair(f
     assert (len(await followed.look()), (await followed.stored()).head) == (1, followed.head())
     hosted.set_status(followed.head(), "failed", name="unit")
     assert len(await followed.look()) == 2
+
+
+@sqlite
+@on("gitea")
+async def test_no_repair_starts_while_gitea_is_still_checking(followed, hosted):
+    with hosted.still_checking(followed.ref):
+        hosted.commit("main", {"other": "theirs\n"})
+        assert await followed.look() == []
+    assert (await followed.stored()).rounds == 0

@@ -280,6 +280,23 @@ class GiteaRepository(Hosted):
     def merge(self, ref, *, by="owner"):
         self.api("POST", f"pulls/{ref.number}/merge", by=by, retry_on=(405,), Do="squash")
 
+    @contextmanager
+    def still_checking(self, ref):
+        """Let no check of a pull request for conflicts come to an end, as on a busy server."""
+        id, checking = self.api("GET", f"pulls/{ref.number}")["id"], 1
+        trigger = f"""
+            create trigger checking_{id} after update on pull_request when new.id = {id} begin
+              update pull_request set status = {checking}, merge_base = old.merge_base where id = {id};
+            end;
+            update pull_request set status = {checking} where id = {id};
+        """
+        with closing(sqlite3.connect(self.server.folder / "data/gitea.db", timeout=20)) as db:
+            db.executescript(trigger)
+            try:
+                yield
+            finally:
+                db.executescript(f"drop trigger checking_{id}")
+
     def lock(self, ref):
         self.api("PUT", f"issues/{ref.number}/lock", lock_reason="Resolved")
 
