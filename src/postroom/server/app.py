@@ -41,6 +41,7 @@ from postroom.compat.settings import daemon as old_settings
 from postroom.core.db import connect
 from postroom.core.http import http
 from postroom.core.http.operations import derive_routes
+from postroom.core.http.spool import SpoolResponses
 from postroom.core.machine import store_machine_id
 from postroom.core.settings import Settings
 from postroom.server.core_services import OPERATIONS
@@ -92,6 +93,7 @@ def create_app(settings: Settings) -> FastAPI:
     app.add_middleware(http.LocalOnly, hooks_port=settings.hooks_port, refuse=view.refuse)
     old_settings.add_middleware(app, settings)
     app.add_middleware(MeasureRequests)
+    app.add_middleware(SpoolResponses)
     http.add_error_handlers(app, view.refuse)
     app.openapi = lambda: http.describe(app)  # type: ignore[method-assign]
     app.router.routes.insert(0, Route("/mcp", tools, methods=["POST"]))
