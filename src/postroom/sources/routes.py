@@ -21,6 +21,7 @@ from postroom.sources.rules import Rule
 from postroom.sources.service import Webhooks
 from postroom.sources.signatures import WebhookRequest
 
+SMALL_BODY = 64 * 1024
 LARGE_BODY = 256 * 1024
 
 router = APIRouter(route_class=http.StrictRoute, tags=["webhooks"])
@@ -37,19 +38,20 @@ Service = Annotated[Webhooks, Depends(_webhooks)]
 async def _read(name: str, request: Request, webhooks: Webhooks) -> AsyncIterator[WebhookRequest]:
     """Provide the raw request. Query parameters count as headers, such as `?token`.
 
-    Large bodies arrive on disk and enter memory one at a time, so neither many senders nor slow ones hold up others.
+    All but small bodies arrive on disk and enter memory in turns, so neither many senders nor slow ones hold up others.
     """
     source = webhooks.source(name)
     given = request.query_params.multi_items() if request.scope["query_string"] else []
     query = [(f"?{key}".encode(), value.encode()) for key, value in given]
     head = WebhookRequest.read([*request.headers.raw, *query], b"")
-    with SpooledTemporaryFile(LARGE_BODY) as spool:
+    with SpooledTemporaryFile(SMALL_BODY) as spool:
         try:
             await _copy_body(request, spool, source.max_bytes)
         except TooLarge as error:
             await webhooks.refuse(source, head, str(error))
             raise
-        async with webhooks.large_body if spool.tell() > LARGE_BODY else nullcontext():
+        turn = webhooks.large_body if spool.tell() > LARGE_BODY else webhooks.medium_bodies
+        async with turn if spool.tell() > SMALL_BODY else nullcontext():
             spool.seek(0)
             yield head._replace(body=spool.read())
 

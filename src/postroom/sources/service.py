@@ -74,6 +74,8 @@ class Webhooks:
         self.data = data
         self.large_body = asyncio.Lock()
         """Held while a large incoming body is in memory."""
+        self.medium_bodies = asyncio.Semaphore(32)
+        """Held likewise for the bodies that are too many, rather than too large, to be all in memory."""
         self.stored_body = asyncio.Lock()
         """Held while a stored body, which may be large, is loaded and parsed."""
         self.record = Batch(self._record)
@@ -160,7 +162,9 @@ class Webhooks:
         """Return what was posted, byte for byte. A run gets only what `read_body` returns."""
         if caller.trusted_only:
             return json.dumps(await self.read_body(caller, id)).encode()
-        return (await self.store.request((await self.get(caller, id)).id)).body
+        event = await self.get(caller, id)
+        async with self.stored_body:
+            return (await self.store.request(event.id)).body
 
     async def read_body(self, caller: Caller, id: str) -> Body:
         """Return what was posted as a JSON object for an agent's prompt."""
