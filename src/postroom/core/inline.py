@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine
+from contextlib import AbstractAsyncContextManager, nullcontext
 from contextvars import ContextVar
 from typing import Any, TypeVar
 
@@ -28,3 +29,14 @@ def drive(coroutine: Coroutine[Any, Any, T]) -> T:
 async def compute(work: Callable[[], T]) -> T:
     """Do CPU-bound work without holding up the event loop."""
     return work() if is_inline.get() else await asyncio.to_thread(work)
+
+
+class Turns:
+    """Lets a few tasks at a time do work that takes much memory. An inline call cannot wait, and needs no turn."""
+
+    def __init__(self, count: int) -> None:
+        self.semaphore = asyncio.Semaphore(count)
+
+    def take(self, *, is_needed: bool = True) -> AbstractAsyncContextManager[None]:
+        """Return the context in which the work is done."""
+        return self.semaphore if is_needed and not is_inline.get() else nullcontext()

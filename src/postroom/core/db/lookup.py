@@ -1,5 +1,6 @@
 """Concurrent reads of different keys share one statement."""
 
+import sys
 from collections import defaultdict
 from collections.abc import Sequence
 
@@ -13,10 +14,10 @@ class Lookup:
     This is no cache: the statement starts after the call, so it sees everything that was committed before.
     """
 
-    def __init__(self, db: Database, statement: str) -> None:
+    def __init__(self, db: Database, statement: str, most: int = sys.maxsize) -> None:
         self.db = db
         self.statement = statement
-        self.batch = Batch(self._read)
+        self.batch = Batch(self._read, most)
 
     async def __call__(self, key: str) -> list[Row]:
         """Return the rows of one key."""

@@ -29,7 +29,7 @@ class Claims:
     def __init__(self, store: TodoStore, transitions: Transitions) -> None:
         self.store = store
         self.transitions = transitions
-        self.claim_single = Batch(self._claim_singles)
+        self.claim_single = Batch(self._claim_singles, most=100)
         self.complete_single = Batch(self._complete_singles)
 
     async def take(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:

@@ -13,7 +13,7 @@ class TodoReader:
     def __init__(self, db: Database) -> None:
         self.db = db
         self.store = TodoStore(db)
-        self.by_id = Lookup(db, "todos.get")
+        self.by_id = Lookup(db, "todos.get", most=50)
         self.by_owner = Lookup(db, "todos.held")
         self.claim_keys = Lookup(db, "todos.claim_keys")
         self.finished = Lookup(db, "todos.finished")

@@ -3,7 +3,7 @@
 import asyncio
 import random
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import AsyncIterator, Collection, Sequence
 from itertools import starmap
 from typing import Any
 
@@ -11,6 +11,7 @@ from pydantic_core import from_json, to_json
 
 from postroom.core.db import Database, Row, Transaction, UniqueViolation
 from postroom.core.ids import new_id
+from postroom.core.inline import Turns
 from postroom.errors import Conflict
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Attempt, Created, Question, Todo
@@ -28,6 +29,10 @@ class TodoStore:
 
     def __init__(self, db: Database | Transaction) -> None:
         self.db = db
+        self.claiming = Turns(8)
+        """Held while a claim loads up to a batch's bytes. SQLite would load those of all waiting claims together."""
+        self.repeating = Turns(8)
+        """The same for repeated claims, which unlike new ones may wait for a lock."""
 
     async def create(self, rows: Sequence[dict[str, Any]]) -> list[Created]:
         """Create todos and return them in order, or the live one that has the same queue and key.
@@ -128,15 +133,16 @@ class TodoStore:
             }
             for place, (owner, wanted) in enumerate(claims, 1)
         ]
-        claimed = await self.db.run(
-            "todos.claim",
-            rows=rows,
-            owners={owner for owner, _ in claims},
-            alone=len(claims) == 1,
-            queues=queues,
-            trusted_only=claims[0][1].trusted_only,
-            limit=limit,
-        )
+        async with self.claiming.take(is_needed=limit > len(claims)):
+            claimed = await self.db.run(
+                "todos.claim",
+                rows=rows,
+                owners={owner for owner, _ in claims},
+                alone=len(claims) == 1,
+                queues=queues,
+                trusted_only=claims[0][1].trusted_only,
+                limit=limit,
+            )
         by_lease: dict[object, list[Todo]] = {row["lease_id"]: [] for row in rows}
         for todo in sorted(starmap(Todo, claimed), key=lambda todo: (-todo.priority, todo.id)):
             by_lease[todo.lease_id].append(todo)
@@ -151,7 +157,8 @@ class TodoStore:
 
     async def repeat_claim(self, claim_key: str, owner: str) -> list[Todo]:
         """Return what the owner still holds of its claim with this key."""
-        return [Todo(*row) for row in await self.db.run("todos.repeat_claim", claim_key=claim_key, owner=owner)]
+        async with self.repeating.take():
+            return [Todo(*row) for row in await self.db.run("todos.repeat_claim", claim_key=claim_key, owner=owner)]
 
     async def undo_claim(self, claimed: Sequence[Todo]) -> list[Row]:
         """Give back the todos of one claim, unless it has been repeated meanwhile."""
@@ -268,6 +275,13 @@ class TodoStore:
     async def load(self, ids: Collection[str]) -> list[Todo]:
         """Return whole todos, oldest first."""
         return [Todo(*row) for row in await self.db.run("todos.load", ids=ids)]
+
+    async def load_batches(self, ids: Collection[str]) -> AsyncIterator[list[Todo]]:
+        """Yield whole todos, oldest first, as many at a time as fit into a batch."""
+        left = set(ids)
+        while left and (todos := [Todo(*row) for row in await self.db.run("todos.load_batch", ids=left)]):
+            left -= {todo.id for todo in todos}
+            yield todos
 
     async def attempts(self, ids: Collection[str]) -> list[Attempt]:
         """Return the attempts that did not finish these todos, oldest first."""

@@ -128,7 +128,8 @@ class Transitions:
 
     async def _observe_rows(self, tx: TodoTransaction, changed: Sequence[Row]) -> None:
         if ids := [id for id, queue, *_ in changed if any(o.kinds and o.covers(queue) for o in self.observers)]:
-            await self.report(tx, [Transition(_kind_of(todo), todo) for todo in await TodoStore(tx).load(ids)])
+            async for todos in TodoStore(tx).load_batches(ids):
+                await self.report(tx, [Transition(_kind_of(todo), todo) for todo in todos])
 
     async def report(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
         """Call each observer with the transitions that it subscribes to."""
