@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import math
 import multiprocessing
 import os
 import random
@@ -22,6 +23,7 @@ import click
 
 import large_requests
 import report
+import stored_data
 from postroom.client import Client
 from postroom.core.address import SOCKET, TERMINAL_SOCKET
 from processes import client, free_port, serve
@@ -29,10 +31,12 @@ from processes import client, free_port, serve
 ABOUT = """\
 An agent creates, claims and finishes todos. Meanwhile {:,} MCP connections are opened and dropped at any moment, {:,}
 clients send or read a byte now and then, and others write noise and damaged requests to all ports and sockets.
+They come twice; "during" is the first visit, and "after" follows each one.
 Tasks are the daemon's asyncio tasks, without those that run from its start.
 """
-MOST_LEFT = {"memory (MiB)": 40, "descriptors": 5, "tasks": 5, "lines in the log": 10}
-"""What may be more afterwards than before."""
+MOST_LEFT = {"memory (MiB)": 10, "descriptors": 5, "tasks": 5, "lines in the log": 10}
+"""What may be more after the second visit than before the first. For memory: than after the first."""
+VISITS = 2
 STARTUP = """
 import asyncio, gc, os, resource, signal
 resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
@@ -194,7 +198,7 @@ def has_more(before: dict[str, float], now: dict[str, float]) -> list[str]:
 
 
 async def run(plan: Plan) -> list[dict[str, float]]:
-    """Return all figures before, during and after the visit of the strangers."""
+    """Return all figures before the strangers, during their first visit, and after each."""
     folder, figures = plan.folder, list[dict[str, float]]()
     (folder / "sitecustomize.py").write_text(STARTUP.format(folder=folder))
     (folder / "postroom.toml").write_text('[[source]]\nname = "github"\nprovider = "github"\nsecrets = ["secret"]\n')
@@ -213,15 +217,21 @@ async def run(plan: Plan) -> list[dict[str, float]]:
                 figures.append(answers | state)
 
             await note(plan.seconds / 4)
-            strangers = multiprocessing.get_context("spawn").Process(target=visit, args=(plan._replace(token=token),))
-            strangers.start()
-            await note(plan.seconds, strangers.is_alive)
-            assert strangers.exitcode == 0
-            deadline = time.monotonic() + 60  # the last connections are accepted when their clients have left
-            while has_more(figures[0], at_rest := await measure(daemon, folder, 1)) and time.monotonic() < deadline:
-                pass
-            await note(plan.seconds / 4)
-            figures[-1]["tasks"] = min(figures[-1]["tasks"], at_rest["tasks"])  # the worker's requests are no leak
+            idle = figures[0] | {"memory (MiB)": math.inf}
+            for number in range(VISITS):
+                strangers = multiprocessing.get_context("spawn").Process(
+                    target=visit, args=(plan._replace(token=token),)
+                )
+                strangers.start()
+                await note(plan.seconds, strangers.is_alive)
+                assert strangers.exitcode == 0
+                if number:
+                    figures.pop()
+                deadline = time.monotonic() + 60  # the last connections are accepted when their clients have left
+                while has_more(idle, at_rest := await measure(daemon, folder, 1)) and time.monotonic() < deadline:
+                    pass
+                await note(plan.seconds / 4)
+                figures[-1]["tasks"] = min(figures[-1]["tasks"], at_rest["tasks"])  # the worker's requests are no leak
     return figures
 
 
@@ -230,9 +240,15 @@ async def run(plan: Plan) -> list[dict[str, float]]:
 @click.option("--drops", default=10_000, show_default=True, help="How many MCP connections are opened and dropped.")
 @click.option("--slow", default=1000, show_default=True, help="How many clients send or read byte by byte.")
 @click.option("--only-large", is_flag=True, help="Measure only the large requests.")
+@click.option("--only-stored", is_flag=True, help="Measure only the reads of large stored data.")
 @click.option("--write", is_flag=True, help="Write the tables into docs/internals/performance.md.")
-def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> None:
+def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: bool, write: bool) -> None:
     """Print an ordinary client's latency and the daemon's resource use, and fail if resources leak."""
+    if only_stored:
+        table = asyncio.run(stored_data.measure())
+        if write:
+            report.write("Large stored data", "make strangers ARGS=--only-stored", f"{stored_data.ABOUT}\n{table}")
+        sys.exit("a case has failed" if "failed" in table else 0)
     table = asyncio.run(large_requests.measure())
     if write:
         report.write("Large requests", "make strangers", f"{large_requests.ABOUT}\n{table}")
@@ -242,11 +258,11 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, write: bool) -> 
         figures = asyncio.run(run(Plan(seconds, drops, slow, Path(folder), free_port(), free_port())))
         log = (Path(folder) / "log").read_text()
     rows = [f"| {name} | {' | '.join(f'{each[name]:,.0f}' for each in figures)} |" for name in figures[0]]
-    table = "\n".join(["| | before | during | after |", "| --- | --: | --: | --: |", *rows])
+    table = "\n".join(["| | before | during |" + " after |" * VISITS, "| --- |" + " --: |" * len(figures), *rows])
     print(table, log[-5000:], sep="\n")
     if write:
         report.write("Strangers", "make strangers", f"{ABOUT.format(drops, slow)}\n{table}")
-    if left := has_more(figures[0], figures[2]):
+    if left := has_more(figures[0] | {"memory (MiB)": figures[2]["memory (MiB)"]}, figures[-1]):
         sys.exit(f"too much is left: {', '.join(left)}")
 
 

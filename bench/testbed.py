@@ -62,7 +62,7 @@ class Testbed:
             (data / "postroom.toml").write_text(settings)
             with serve(data, python=python, POSTROOM_DATABASE=url, HOME=folder, **environment) as process:
                 yield RunningDaemon(data=data, pid=process.pid)
-                if python == sys.executable:
+                if python == sys.executable and process.poll() is None:
                     self.peaks_mb.append(memory_mb(process.pid, "VmHWM"))
 
     @property
