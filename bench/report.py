@@ -34,8 +34,8 @@ def describe_machine() -> str:
 
 def write(section: str, command: str, text: str) -> None:
     """Replace the section of this name on the page of figures, or add it at the end."""
-    page = re.sub("(?m)^Machine: .*", f"Machine: {describe_machine()}.", PAGE.read_text())
+    page, machine = PAGE.read_text(), describe_machine()
     before, _, after = page.partition(f"\n## {section}\n")
     _, next_heading, rest = after.partition("\n## ")
-    made = f"`{command}`, {date.today()}"
+    made = f"`{command}`, {date.today()}" + ("" if f"Machine: {machine}." in page else f", on {machine}")
     PAGE.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")
