@@ -96,7 +96,7 @@ def test_a_wrong_entry_is_refused(entry):
 
 @pytest.mark.parametrize("name", ADDRESSES)
 def test_a_name_of_this_machine_needs_its_address_listed(stack, name):
-    port, _ = start_server(stack)
+    port = stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
     assert status(f"CONNECT {name}:{port} HTTP/1.1", f"{name}:{port}") == 403
     with pytest.raises(Refused):
         Network([], {}, is_open=True).connect(Host(name, port))

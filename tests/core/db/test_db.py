@@ -163,7 +163,7 @@ def trouble(kind: str, database_url: str) -> Iterator[None]:
 
     match kind:
         case "full disk":
-            resource.setrlimit(resource.RLIMIT_FSIZE, (2**20, limits[1]))
+            resource.setrlimit(resource.RLIMIT_FSIZE, (4096, limits[1]))  # or a small write would end the fault
         case "moved file":
             file.rename(f"{file}.moved")
         case "server away":
