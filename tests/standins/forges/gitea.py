@@ -46,6 +46,9 @@ ENABLED = false
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
+; A channel can list an item as queued after it was taken. That pull request would be "checking" for ever.
+[queue.pr_patch_checker]
+TYPE = level
 [webhook]
 ALLOWED_HOST_LIST = loopback
 [repository.signing]
