@@ -21,7 +21,7 @@ demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash
 test: test-setup ## Test every behavior once, and the stores and contracts on every engine and forge
 	$(BIN)/pytest $(PARALLEL) --part main $(ARGS)
 
-test-matrix: test-setup ## Run what `make test` leaves out: the other engines, forges, versions of git and seeds
+test-matrix: test-setup ## Run what `make test` leaves out: other engines and forges, storms, and long scenarios
 	$(BIN)/pytest $(PARALLEL) --part matrix $(ARGS)
 
 test-quick: .venv/ready ## Run a cross-section of the tests on SQLite (under 2 minutes)

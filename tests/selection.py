@@ -42,7 +42,8 @@ def pytest_collection_modifyitems(config, items):
 def choose(items, part):
     behaviors = {}
     for item in sorted(items, key=_preference):
-        behaviors.setdefault(_behavior(item), item)
+        if not item.get_closest_marker("matrix"):
+            behaviors.setdefault(_behavior(item), item)
     main = set(behaviors.values())
     return {"main": main, "matrix": set(items) - main, "quick": _cross_section(main)}[part]
 

@@ -81,9 +81,8 @@ def test_nothing_is_written_without_consent(gitlab, user):
 
 
 @slow
-@pytest.mark.parametrize("forge", ["github", "gitlab"])
-def test_it_passes_after_init_and_reports_nothing_private(forge, request, user, tmp_path):
-    hosted = request.getfixturevalue(forge)
+@pytest.mark.parametrize("hosted", ["github", "gitlab"], indirect=True)
+def test_it_passes_after_init_and_reports_nothing_private(hosted, user, tmp_path):
     flags = ["--yes", "--no-service", "--no-trial", "--no-sandbox", "--program=true", "--check=true"]
     code, said = user.run(hosted, "init", *flags)
     assert (code, "postroom rehearse" in said, hosted.items) == (0, True, {}), said
@@ -115,7 +114,9 @@ def test_it_passes_after_init_and_reports_nothing_private(forge, request, user, 
     report = json.loads(text)
     assert [each["step"] for each in report["steps"]] == STEPS
     created = [each["path"] for each in report["requests"] if each.get("answer", {}).get("status") == 201]
-    assert {"/REPOSITORY/issues", f"/REPOSITORY/{'pulls' if forge == 'github' else 'merge_requests'}"} <= {*created}
+    assert {"/REPOSITORY/issues", f"/REPOSITORY/{'pulls' if hosted.kind == 'github' else 'merge_requests'}"} <= {
+        *created
+    }
 
 
 @slow
@@ -202,7 +203,7 @@ def test_a_missing_permission_is_named(gitea, user):
     assert_is_clean(gitea, user)
 
 
-@slow
+@pytest.mark.matrix
 def test_a_contributor_rehearses_through_the_fork(gitea, user):
     fork = gitea.fork(by="stranger")
     git(fork.clone(user.home / "shop"), "remote", "add", "upstream", gitea.clone_url)

@@ -50,6 +50,7 @@ def variables(tmp_path_factory):
         yield variables
 
 
+@pytest.mark.matrix
 def test_the_session_has_the_recorded_output_with_the_old_api(variables):
     outcomes = play(variables | {"POSTROOM_API": "0.1"})
     for (line, outcome), (_, recorded) in zip(outcomes, read_session(), strict=True):
@@ -59,6 +60,7 @@ def test_the_session_has_the_recorded_output_with_the_old_api(variables):
             assert outcome == recorded, line
 
 
+@pytest.mark.matrix
 def test_the_session_runs_unchanged(variables):
     listed_differences = {"postroom todo next review": "4"}
     expected = [(line, listed_differences.get(line, outcome[0])) for line, outcome in read_session()]

@@ -12,7 +12,7 @@ from postroom import SyncClient
 from processes import client, serve
 from releases import COMMITS, released_python
 
-pytestmark = [pytest.mark.slow, pytest.mark.no_tables]
+pytestmark = [pytest.mark.matrix, pytest.mark.no_tables]
 AGENT = """#!/bin/sh
 task=$(cat)
 todo=$(echo "$task" | grep -o 'td_[0-9a-f-]*' | head -1)

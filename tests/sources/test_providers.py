@@ -194,6 +194,7 @@ def places(value: Any) -> Iterator[tuple[Any, Any]]:
         yield from places(value[key])
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("provider", PROVIDERS)
 @given(data=st.data())
 @settings(max_examples=100, suppress_health_check=list(HealthCheck))

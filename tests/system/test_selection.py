@@ -18,6 +18,9 @@ def test_in_a_browser(browser): pass
 @pytest.mark.slow
 def test_patient(): pass
 
+@pytest.mark.matrix
+def test_storm(): pass
+
 @pytest.mark.parametrize("text", ["empty", "long"])
 def test_input(database_url, text): pass
 
@@ -42,7 +45,12 @@ def test_main_has_every_behavior_once_and_the_matrix_has_the_rest(choose):
         *("test_both[github]", "test_both[gitlab]", "test_in_a_browser", "test_patient", "test_forge[gitlab]"),
         *("test_input[sqlite-empty]", "test_input[sqlite-long]", "test_one_engine[postgresql]"),
     }
-    assert choose("matrix") == {"test_input[postgresql-empty]", "test_input[postgresql-long]", "test_forge[gitea]"}
+    assert choose("matrix") == {
+        "test_input[postgresql-empty]",
+        "test_input[postgresql-long]",
+        "test_forge[gitea]",
+        "test_storm",
+    }
 
 
 def test_in_the_quick_part_the_files_take_turns_without_their_slow_tests(choose, monkeypatch):

@@ -41,7 +41,7 @@ def test_a_fork_without_issues_takes_those_of_its_parent(hosted, init, tmp_path)
     assert (written(tmp_path), hosted.labels()) == ((hosted.name, fork.name, "upstream/main"), ["postroom"])
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 async def test_from_init_to_the_merge_across_a_private_fork(gitea, init, tmp_path):
     fork = gitea.fork()
     shop = clone(tmp_path / "shop", upstream=gitea, origin=fork)

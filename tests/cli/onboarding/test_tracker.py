@@ -22,7 +22,7 @@ def login(project, account="bot"):
     return dict(zip(TOKEN_PARTS[project.kind], project.tokens[account].split(":"), strict=True))
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 async def test_a_label_in_the_tracker_leads_to_a_pull_request_and_remove_undoes_it(github, standalone, init, tmp_path):
     shop, file = github.clone(tmp_path / "shop"), tmp_path / "d/postroom.toml"
     variables = {"GH_LOGIN": github.tokens["bot"], **login(standalone)}

@@ -32,6 +32,7 @@ def without_nulls(fields):
     return {key: value for key, value in fields.items() if value is not None}
 
 
+@pytest.mark.matrix
 @pytest.mark.timeout(600 + 10 * EXAMPLES)
 @pytest.mark.parametrize(  # PostgreSQL refuses more than SQLite
     "database_url", ["postgresql", "sqlite"][: 1 + (EXAMPLES > 5)], indirect=True

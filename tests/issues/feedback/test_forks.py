@@ -38,6 +38,7 @@ def no_ssh(monkeypatch):
     monkeypatch.setenv("GIT_SSH_COMMAND", "false")
 
 
+@pytest.mark.matrix
 @on("github", "gitlab")  # onboarding/test_forks.py covers Gitea
 async def test_a_review_a_failed_check_and_a_conflict_are_followed_up_until_the_merge(post, hosted, anna):
     forked = await Forked(post, hosted).open(poll=True)

@@ -46,7 +46,9 @@ def merge(gitea, issue, pull):
     assert ([each.state for each in gitea.pulls()], len(gitea.comments(issue))) == (["merged"], 1)
 
 
-@pytest.mark.parametrize("events", ["polling", "polling and webhooks", "webhooks"])
+@pytest.mark.parametrize(
+    "events", ["polling", pytest.param("polling and webhooks", marks=pytest.mark.matrix), "webhooks"]
+)
 async def test_from_label_to_merge(gitea, tmp_path, events):
     port, interval_s = free_port(), 0.5 if events == "polling" else 3600
     polling = {"poll": "polling" in events, "poll_interval_s": interval_s, "repositories": [gitea.name]}

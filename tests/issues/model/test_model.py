@@ -14,7 +14,7 @@ def launcher():
         yield started
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("seed", "hosted", "database_url"),
     [(0, "github", "sqlite"), (1, "gitlab", "postgresql"), (2, "github", "postgresql"), (3, "gitea", "sqlite")],
@@ -26,7 +26,7 @@ def test_no_request_is_lost(seed, hosted, database_url, launcher):
     assert not verdict.faults, describe(outcome, verdict)
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 @pytest.mark.parametrize(("seed", "hosted"), [(2, "github"), (5, "gitlab")], indirect=["hosted"])
 def test_no_change_is_lost_on_the_other_ways_in(seed, hosted, launcher):
     outcome = play(seed, hosted=hosted, launcher=launcher, people=ways.Requesters)

@@ -10,7 +10,7 @@ from issues.publishing.project import FIX, ending
 from standins.server import Cut
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("hosted", "fault"), [("gitea", "kill after"), ("github", "drop"), ("gitlab", "kill before")], indirect=["hosted"]
 )
@@ -19,7 +19,7 @@ def test_one_pull_request_and_one_status_comment(tmp_path, hosted, fault):
         crashes.trial(dict.fromkeys(WRITES, fault))
 
 
-@pytest.mark.slow
+@pytest.mark.matrix
 def test_a_trackers_label_leads_through_a_question_to_one_merged_pull_request(tmp_path, gitea, standalone):
     """The daemon is killed after the push, after the pull request, and after each kind of write to the tracker."""
     server, issue = standalone.server, standalone.open_issue()

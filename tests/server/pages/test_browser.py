@@ -79,6 +79,7 @@ async def check_looks(page: Page) -> None:
         assert (await page.evaluate(TOO_WIDE), await page.evaluate(SERIOUS)) == (0, []), f"{width} px, {theme}"
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("name", PAGES)
 async def test_every_page_is_easy_to_read(page: Page, name: str) -> None:
     await open_page(page, name)

@@ -114,6 +114,7 @@ GATE = """
 """
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
 async def test_each_of_1000_schedules_fires_once_although_a_daemon_is_killed_while_firing(database_url, tmp_path):
     def count(rows):

@@ -10,6 +10,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import psycopg
+import pytest
 
 from conftest import Post
 from patience import PATIENCE_S
@@ -93,6 +94,7 @@ async def test_a_command_waits_through_a_restart(tmp_path: Path) -> None:
     assert b"Build it" in output
 
 
+@pytest.mark.matrix
 async def test_what_was_answered_survives_25_kills(database_url: str, tmp_path: Path) -> None:
     """Agents, the daemon and PostgreSQL are killed while todos are created and finished."""
     on_postgres = database_url.startswith("postgresql")
