@@ -104,8 +104,8 @@ class TodoVerbs(Verbs):
             todos: Each a `NewTodo`, or a dictionary of the arguments of `create`.
             connection: As for `create`.
         """
-        rows = to_rows("todos", todos, with_ids)
-        return list(map(_created, await self._send("POST /v1/todos/batch", {"todos": rows}, connection)))
+        fields = {"todos": to_rows("todos", todos, with_ids)}
+        return list(map(_created, await self._send("POST /v1/todos/batch", fields, connection)))
 
     async def get(self, id: str | Todo) -> Todo:
         """Return a todo with its payload, result and attempts."""

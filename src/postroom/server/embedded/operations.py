@@ -31,14 +31,17 @@ class Call:
 
     async def perform(self, route: str, fields: Fields) -> Any:
         """Validate the fields, and return the JSON value that the route would."""
+        return render(await self._handle(route, fields), OPERATIONS[route].operation.exclude)
+
+    async def _handle(self, route: str, fields: Fields) -> Any:
+        """The arguments end with this call, so the garbage collector need not visit them during the rendering."""
         operation: Operation = OPERATIONS[route].operation
         arguments = OPERATIONS[route].read(fields)
         if route in LISTING_QUEUES:
             await self.services.queues.refresh()
         if own := OWN.get(route):
-            return render(await own(self, **arguments))
-        service = self.services.find(operation.service)
-        return render(await operation.handler(service=service, caller=self.caller, **arguments), operation.exclude)
+            return await own(self, **arguments)
+        return await operation.handler(service=self.services.find(operation.service), caller=self.caller, **arguments)
 
 
 async def create(call: Call, new: NewTodo) -> Created:
