@@ -1,6 +1,7 @@
 """`postroom worker`: run a Python function on the todos of some queues."""
 
 import asyncio
+import gc
 import importlib
 import logging
 import os
@@ -44,6 +45,8 @@ def worker(handler: str, queues: tuple[str, ...], until_empty: bool, database: s
 
     function = load_handler(handler)
     logging.basicConfig(format="%(asctime)s %(levelname)s %(message)s")  # unless the handler's module did so
+    gc.freeze()  # a full collection would traverse all that was imported
+    gc.set_threshold(20_000)  # most objects of a batch of todos are gone before that
 
     async def work() -> Stats:
         async with Client() if database is None else connect(database) as client:
