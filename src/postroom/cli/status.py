@@ -29,7 +29,8 @@ def status() -> None:
 def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     """Return the blocks of the screen: health, queues, agents and problems."""
     health = click.style("not ready", fg="red") if found["fault"] else click.style("healthy", fg="green")
-    if not found["fault"] and (halted := [each["what"] for each in found["problems"] if each["kind"] == "runner"]):
+    halted = [each["what"] for each in found["problems"] if each["kind"] in ("runner", "source")]
+    if halted and not found["fault"]:
         health = click.style(f"running, but {' and '.join(halted)}", fg="yellow")
     blocks = [f"Postroom {found['version']} is {health}{': ' if found['fault'] else ''}{found['fault'] or ''}"]
     todo = (

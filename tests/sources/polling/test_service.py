@@ -9,6 +9,7 @@ from issues.test_lifecycle import ask, complete, sqlite_only
 from patience import PATIENCE_S
 from postroom.sources.polling.service import Polling
 from postroom.sources.polling.store import LEASE_S
+from runners.test_runners import run_command
 from server.pages import test_pages
 from sources.polling.polled import Polled
 from sources.test_contracts import send
@@ -100,13 +101,14 @@ async def test_a_rate_limit_pauses_the_whole_source(polled, post, github, status
 
 
 @sqlite_only
-async def test_token_problems_are_named_once_and_a_new_token_needs_no_restart(polled, github):
+async def test_token_problems_are_named_once_and_a_new_token_needs_no_restart(polled, post, github):
     await polled.configure(repositories=[github.name, github.server.create_repository().name])
     polled.token_file.unlink()
     await polled.attempt()
     [problem] = await polled.problems()
     assert problem["what"] == f"forge cannot poll {github.name} and 1 more"
     assert f"Save the token in {polled.token_file}" in problem["why"]
+    assert "is running, but forge cannot poll" in await asyncio.to_thread(run_command, post.settings.data, "status")
     polled.token_file.write_text(github.tokens["stranger"])
     assert "only read access" in (await polled.attempt())["error"]
     polled.token_file.write_text(github.tokens["read-only"])
