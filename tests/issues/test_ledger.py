@@ -147,3 +147,13 @@ async def test_work_is_found_by_its_pull_request(talk, hosted):
         assert (await board.get(DAEMON, name)).subject == talk.subject
     with pytest.raises(NotFound):
         await board.get(DAEMON, f"{hosted.name}{'#!'.strip(mark)}2")
+
+
+@on("github")
+async def test_an_issue_names_the_runner_that_cannot_start(talk, anna):
+    await talk.begin(runner={"program": "no-such-program", "arguments": []})
+    await talk.poll()
+    [issue] = (await anna.request("GET", "/v1/issues"))["issues"]
+    assert issue["state"] == "queued"
+    assert ", which cannot start: " in issue["waits_for"]
+    assert "no-such-program" in issue["waits_for"]

@@ -83,7 +83,7 @@ class Services(CoreServices):
         register_handlers(
             outbox=self.outbox, runners=self.runners, connections=self.forges, notifications=self.notifications
         )
-        self.board = Board(self.todos)
+        self.board = Board(self.todos, self.runners.list_runners)
 
         receivers = Receivers(settings.webhook, self.agents, database)
         panes = Sessions(database, tmux.Tmux(programs))

@@ -1,7 +1,7 @@
 """The list of issues, and the release of a held publication."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -14,6 +14,7 @@ from postroom.issues.publishing.status import Standing, judge
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
+from postroom.runners.model import RunnerView
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"
@@ -25,8 +26,8 @@ _FIRST = "999999999999999-"
 class Board:
     """For admins. A page costs the same few statements, however many issues there are."""
 
-    def __init__(self, todos: Todos) -> None:
-        self._todos, self._db = todos, todos.db
+    def __init__(self, todos: Todos, list_runners: Callable[[], Sequence[RunnerView]] = list) -> None:
+        self._todos, self._db, self._list_runners = todos, todos.db, list_runners
 
     async def find(
         self, caller: Caller, *, repository: str | None = None, cursor: str | None = None, limit: int = PAGE
@@ -90,11 +91,11 @@ class Board:
         def about(subject: str, items: Sequence[Any]) -> list[Any]:
             return [each for each in items if each.subject == subject]
 
-        views = []
+        views, runners = [], self._list_runners()
         for entry, name in zip(entries, effects, strict=True):
             work = [each for each in todos if each.thread == entry.subject]
             standing = judge(work, about(name, todos), about(entry.subject, pulls), entry)
-            view = _view(entry, standing, work, about(entry.subject, rounds))
+            view = _view(entry, standing, work, about(entry.subject, rounds), runners)
             if last := max(about(name, todos), key=lambda each: each.id, default=None):
                 failure = (last.note or last.reason) if last.reason else ""
                 view = replace(view, is_publishing=not last.is_finished, publication_failure=failure)
@@ -102,7 +103,9 @@ class Board:
         return views
 
 
-def _view(entry: Entry, standing: Standing, work: Sequence[Todo], rounds: list[Round]) -> IssueView:
+def _view(
+    entry: Entry, standing: Standing, work: Sequence[Todo], rounds: list[Round], runners: Sequence[RunnerView]
+) -> IssueView:
     todo, pull, costs = standing.todo, standing.pull, [each.cost_usd for each in rounds if each.cost_usd is not None]
     waits_for = standing.waits_for
     if blocked := next((each for each in work if each.blocked in ("approval", "answer")), None):
@@ -111,6 +114,8 @@ def _view(entry: Entry, standing: Standing, work: Sequence[Todo], rounds: list[R
         waits_for = "a comment, or a retry"
     elif pull and pull.state == "open" and not waits_for and all(each.is_finished for each in work):
         waits_for = "a person, since its automatic follow-ups are used up" if pull.stopped_at else "a review"
+    elif todo and todo.state == "pending" and not waits_for:
+        waits_for = _find_halt([each for each in runners if todo.queue in each.queues])
     return IssueView(
         name=entry.name,
         subject=entry.subject,
@@ -128,6 +133,13 @@ def _view(entry: Entry, standing: Standing, work: Sequence[Todo], rounds: list[R
         tokens=sum(each.tokens for each in rounds),
         updated_at=entry.updated_at,
     )
+
+
+def _find_halt(runners: Sequence[RunnerView]) -> str:
+    """Complete "It waits for …" if none of these runners can start work."""
+    if runners and all(each.status in ("paused", "broken") for each in runners):
+        return f"{runners[0].runner}, which {runners[0].state}"
+    return ""
 
 
 def _total(repository: str, program: str, merged: int, closed: int, merge_ms: int, cost_usd: float) -> Total:
