@@ -29,7 +29,7 @@ def disconnect(settings: Settings, terminal: Terminal, *, remote: str | None) ->
     terminal.show("This will be removed", rows)
     terminal.say()
     if not (terminal.yes or terminal.confirm("Go ahead?", default=False)):
-        raise Conflict("not confirmed, so nothing was changed", hint="postroom init --remove --yes")
+        raise Conflict("not confirmed, so nothing was changed", hint="repeat the command with --yes")
     removal.refuse_if_running()
     removal.remove_settings()
 

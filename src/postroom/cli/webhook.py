@@ -222,7 +222,7 @@ def test_rules(id: str) -> None:
 
 
 def _describe_rules(found: dict[str, Any]) -> list[str]:
-    lines = [f"rule {step}" for step in found["rules"]]
+    lines = [f"rule {step}" if ": " in step else step for step in found["rules"]]
     if found["todos"] and found.get("untrusted"):
         lines.append(f"untrusted: {found['untrusted']}")
     return [output.clean(line) for line in lines]

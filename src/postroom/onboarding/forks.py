@@ -42,7 +42,7 @@ def choose(
         credential = find_credential()
         question = f"Ask {plan.location.url} whether a remote is a fork, with the token from {credential.origin}?"
         if not (dialog.yes or dialog.confirm(question, default=True)):
-            raise Conflict("not confirmed, so nothing was changed", hint="postroom init --yes")
+            raise Conflict("not confirmed, so nothing was changed", hint="repeat the command with --yes")
         with dialog.waiting("asking the forge"):
             account, found = asyncio.run(_ask_forge(locations, credential.token))
     except ForgeError as error:

@@ -111,7 +111,7 @@ class RunnerCourse:
         if not self.is_tried:
             self._show_settings()
         if not (dialog.yes or dialog.confirm("Go ahead?", default=False)):
-            raise Conflict(NOT_CONFIRMED, hint="postroom init --yes")
+            raise Conflict(NOT_CONFIRMED, hint="repeat the command with --yes")
 
     def prove(self, notes: list[str], *, fetch_variables: Mapping[str, str], token: str) -> Outcome | None:
         """Add to `notes`. Raise Conflict if the user does not want what the trial has found."""

@@ -72,7 +72,7 @@ class Rehearsal:
         ]
         self.dialog.show(f"Rehearsing with {location.repository} on {location.url}", rows)
         if not (self.is_agreed or self.dialog.yes or self.dialog.confirm("Go on?", default=False)):
-            raise Conflict("not confirmed, so nothing was changed", hint="postroom rehearse --yes")
+            raise Conflict("not confirmed, so nothing was changed", hint="repeat the command with --yes")
         self.dialog.say()
         try:
             if self.report:

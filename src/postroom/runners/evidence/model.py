@@ -47,7 +47,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     ),
     "unloaded_without_fix": (
         "note",
-        "Without the fix, {tests} cannot be loaded, as with a new name; that does not show what {it} test{s}",
+        "Without the fix, {tests} cannot be loaded (for example, because of a new import), so {it} did not run",
     ),
     "passes_without_fix": ("warning", "{check} also passes without the fix, with the changed test files ({paths})"),
     "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
@@ -56,7 +56,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "no_test_ran": ("warning", "{check} ran no test"),
     "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
     "uncovered": ("warning", "No check covers {paths}"),
-    "no_tests": ("note", "No test file has changed; tests inside source files cannot be told apart"),
+    "no_tests": ("note", "No test file has changed (tests inside source files are not recognized)"),
     "only_tests": ("warning", "Only tests have changed ({paths})"),
     "ignored_files": ("warning", "The check ran beside ignored files of the agent, which a clone lacks ({paths})"),
     "report_unread": ("note", "Only the exit code of {check} counts, and not its test report: {reason}"),
