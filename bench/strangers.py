@@ -197,6 +197,12 @@ def has_more(before: dict[str, float], now: dict[str, float]) -> list[str]:
     return [name for name, most in MOST_LEFT.items() if now[name] > before[name] + most]
 
 
+def find_leaks(figures: list[dict[str, float]]) -> list[str]:
+    """Return of what the daemon has too much at the end of a `run`."""
+    before, _, after_first, *_, after_last = figures
+    return has_more(before | {"memory (MiB)": after_first["memory (MiB)"]}, after_last)
+
+
 async def run(plan: Plan) -> list[dict[str, float]]:
     """Return all figures before the strangers, during their first visit, and after each."""
     folder, figures = plan.folder, list[dict[str, float]]()
@@ -262,7 +268,7 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: boo
     print(table, log[-5000:], sep="\n")
     if write:
         report.write("Strangers", "make strangers", f"{ABOUT.format(drops, slow)}\n{table}")
-    if left := has_more(figures[0] | {"memory (MiB)": figures[2]["memory (MiB)"]}, figures[-1]):
+    if left := find_leaks(figures):
         sys.exit(f"too much is left: {', '.join(left)}")
 
 

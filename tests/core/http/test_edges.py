@@ -33,7 +33,7 @@ from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.server.app import create_app
 from processes import client, free_port, serve, until
-from strangers import Plan, has_more, run
+from strangers import Plan, find_leaks, run
 
 OPEN = {
     "/health": "says only that the daemon runs",
@@ -313,8 +313,7 @@ async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, mon
 @pytest.mark.skipif(not Path("/proc/self/fd").exists(), reason="only Linux says what a process has open")
 async def test_strangers_leave_nothing_behind(tmp_path: Path) -> None:
     """This is a short form of `make strangers`."""
-    before, _, after = await run(Plan(2, 100, 50, tmp_path, free_port(), free_port()))
-    assert has_more(before, after) == []
+    assert find_leaks(await run(Plan(2, 100, 50, tmp_path, free_port(), free_port()))) == []
 
 
 @pytest.mark.parametrize("body", ["<h1>Bad Gateway</h1>", "", '{"message": "Bad Gateway"}'])
