@@ -45,6 +45,7 @@ def take_turn(
 ) -> Turn:
     """`used_s` and `spent` are those of earlier turns. `observe` is called after each piece of output."""
     parser, has_answered, heard_at = program.parser(spent=spent or Usage()), not program.is_known, time.monotonic()
+    unanswered_s: float | None = None
 
     def receive(text: str) -> None:
         nonlocal has_answered, heard_at
@@ -56,13 +57,19 @@ def take_turn(
         heard_at = time.monotonic()
         observe(parser)
 
+    def poll() -> bool:
+        """Note the wait while the program runs: once it is being terminated, it reports its killed tools as ended."""
+        nonlocal unanswered_s
+        unanswered_s = time.monotonic() - heard_at if parser.awaits_model or not has_answered else None
+        return parser.trouble is not None or must_end()
+
     limits = Limits(time_s=time_limit_s - used_s, output_bytes=MAX_PROGRAM_OUTPUT, silence_s=silence_limit_s)
     (code, cutoff), _, obstacle = shell.execute(
         lambda given: program.invocation(environment={**given, **(variables or {})}, session=session),
         directory=directory,
         limits=limits,
         receive=receive,
-        must_end=lambda: parser.trouble is not None or must_end(),
+        must_end=poll,
         stdin=prompt,
         program=program,
         needs=needs,
@@ -71,10 +78,10 @@ def take_turn(
     result = parser.finish(code)
     if obstacle:  # the program is not to blame
         result = replace(result, trouble=None, session_lost=False, session=result.session or session)
-    is_silent = cutoff == "silence" or (cutoff == "time" and time.monotonic() > heard_at + MODEL_PATIENCE_S)
+    is_silent = cutoff == "silence" or (cutoff == "time" and (unanswered_s or 0) > MODEL_PATIENCE_S)
     return Turn(
         result=replace(result, note=shell.for_others(result.note), last_message=shell.for_others(result.last_message)),
         cutoff=describe_cutoff(cutoff, limits, time_limit_s) if cutoff and not result.trouble else None,
-        unanswered=is_silent and (parser.awaits_model or not has_answered),
+        unanswered=is_silent and unanswered_s is not None,
         obstacle=obstacle,
     )

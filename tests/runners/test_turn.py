@@ -1,0 +1,30 @@
+"""Who is blamed when a turn is cut off. The order in which a program's processes die is scripted."""
+
+import json
+from types import SimpleNamespace
+
+import pytest
+
+from postroom.runners.programs import program_for
+from postroom.runners.supervision import turn
+from postroom.runners.supervision.processes import Exit
+from postroom.runners.supervision.shell import Execution
+
+
+@pytest.mark.parametrize("cutoff", ["silence", "time"])
+@pytest.mark.parametrize(
+    ("before", "while_ending", "unanswered"),
+    [(["tool_call"], "tool_result", False), (["tool_call", "tool_result"], "usage", True), ([], "usage", True)],
+    ids=["tool", "model", "start"],
+)
+def test_what_a_program_prints_while_it_is_ended_shifts_no_blame(monkeypatch, cutoff, before, while_ending, unanswered):
+    def execute(build, *, receive, must_end, **_):
+        for each in before:
+            receive(json.dumps({"type": f"acp.{each}", "id": "1", "text": "make"}))
+        assert not must_end()
+        receive(json.dumps({"type": f"acp.{while_ending}", "id": "1", "text": "make"}))
+        return Execution(Exit(-15, cutoff), [], None)
+
+    monkeypatch.setattr(turn, "MODEL_PATIENCE_S", -1)
+    shell, program = SimpleNamespace(execute=execute, for_others=str), program_for("agent", protocol="acp")
+    assert turn.take_turn(shell, program, "Fix it", directory="", time_limit_s=900).unanswered is unanswered
