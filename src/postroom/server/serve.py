@@ -143,10 +143,6 @@ def run(settings: Settings) -> None:
     except ValueError as error:
         raise Invalid(str(error)) from None
     say = logger.info if settings.log == "json" else partial(print, flush=True)
-    # While a thread parses a large body, the event loop waits for the GIL after each system call and during each
-    # garbage collection. Keep both waits short.
-    sys.setswitchinterval(0.001)
-    gc.freeze()
     uvloop.run(_serve(app, [pages, hooks, *unix, *more_listeners(settings)], say))
 
 
