@@ -8,7 +8,7 @@ COMMIT_0.2 := 7bc80e3
 COMMIT_0.3 := 6d02e3a
 RELEASE_PYTHON ?= $(BIN)/python
 # More workers than two cores, because tests also wait: for ticks, leases and other processes.
-PARALLEL := -n 4 --dist worksteal
+PARALLEL := -n auto --dist worksteal
 # Containers often set this. Then each of the many processes would compile Postroom again, which an installed one does not.
 unexport PYTHONDONTWRITEBYTECODE
 
