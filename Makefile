@@ -32,7 +32,7 @@ test-setup: .venv/ready
 	@$(MAKE) --silent tests/payloads/node_modules
 
 test-agents: .venv/ready tmux npm ## Install the real agent programs (2 GB) and test against them offline
-	$(BIN)/python tests/standins/agents.py $(BIN)/pytest -m agents tests $(ARGS)
+	$(BIN)/python scripts/agent_programs.py $(BIN)/pytest -m agents tests $(ARGS)
 
 check: lint test ## Run lint, then test
 

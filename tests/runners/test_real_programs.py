@@ -12,13 +12,14 @@ from pathlib import Path
 import pytest
 import tomlkit
 
+from agent_programs import CACHE
 from leftovers import temporary_folder
 from postroom.core.address import ADMIN_TOKEN
 from postroom.runners.programs import program_for
 from postroom.runners.programs.base import ADVICE
 from processes import client, serve
 from requirements import require
-from standins.agents import CACHE, Home
+from standins.agents import Home
 from standins.index import serve_index
 from standins.model import Model, Refusal
 

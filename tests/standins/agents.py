@@ -1,36 +1,14 @@
-"""The real agent programs, never logged in, with a home of their own that keeps them to loopback.
+"""The real agent programs, never logged in, with a home of their own that keeps them to loopback."""
 
-As a program this installs them from npm. Then it runs a command where nothing but loopback can be reached, and where
-no process outlives it, if the system allows namespaces: `python agents.py pytest …`.
-"""
-
-import fcntl
 import json
 import os
-import platform
-import socket
-import struct
 import subprocess
 import sys
 from pathlib import Path
 
+from agent_programs import CACHE, PROGRAMS
 from patience import PATIENCE_S
 
-CACHE = Path(__file__).parents[2] / ".cache" / "agents"
-CPU = {"x86_64": "x64", "aarch64": "arm64"}[platform.machine()]
-OPENCODE = f"opencode-linux-{CPU}{'-baseline' * (CPU == 'x64')}/bin/opencode"
-CODEX = f"@openai/codex-linux-{CPU}/vendor/{platform.machine()}-unknown-linux-musl/bin/codex"
-PROGRAMS = {
-    "claude": ("@anthropic-ai/claude-code@2.1.332", f"@anthropic-ai/claude-code-linux-{CPU}/claude"),
-    "codex": ("@openai/codex@0.171.0", CODEX),
-    "opencode": ("opencode-ai@1.18.33", OPENCODE),
-    "opencode-1.14": ("opencode-ai@1.14.34", OPENCODE),
-    "gemini": ("@google/gemini-cli@0.61.0", "@google/gemini-cli/bundle/gemini.js"),
-    "copilot": ("@github/copilot@1.0.102", f"@github/copilot-linux-{CPU}/copilot"),
-    "qwen": ("@qwen-code/qwen-code@0.24.4", "@qwen-code/qwen-code/cli-entry.js"),
-}
-"""Each one's package, and its program there. opencode 1.14 may begin a turn while another one runs in the session."""
-ISOLATED = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"]
 QUIET = """
     CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC DISABLE_AUTOUPDATER DISABLE_ERROR_REPORTING DISABLE_TELEMETRY
     OPENCODE_DISABLE_AUTOUPDATE OPENCODE_DISABLE_CLAUDE_CODE OPENCODE_DISABLE_DEFAULT_PLUGINS
@@ -119,33 +97,3 @@ class Home:
         return subprocess.check_output(
             command, shell=True, cwd=self.shop, env=self.environment, text=True, timeout=PATIENCE_S
         )
-
-
-def install() -> None:
-    """Fetch the packages that are missing, and run none of their scripts."""
-    for name, (package, path) in PROGRAMS.items():
-        if not (CACHE / name / "node_modules" / path).exists():
-            (CACHE / name).mkdir(parents=True, exist_ok=True)
-            command = ["npm", "install", "--prefix=.", "--ignore-scripts", "--no-audit", "--no-fund", package]
-            subprocess.run(command, cwd=CACHE / name, check=True, timeout=600)
-
-
-def raise_loopback() -> None:
-    """Let the loopback interface of a new network namespace work."""
-    with socket.socket() as any_socket:
-        request = struct.pack("16sh22x", b"lo", 0)
-        _, flags = struct.unpack("16sh22x", fcntl.ioctl(any_socket, 0x8913, request))  # SIOCGIFFLAGS
-        fcntl.ioctl(any_socket, 0x8914, struct.pack("16sh22x", b"lo", flags | 1))  # SIOCSIFFLAGS, IFF_UP
-
-
-if __name__ == "__main__":
-    command = sys.argv[1:]
-    if command[0] == "isolated":
-        raise_loopback()
-        os.execvp(command[1], command[1:])
-    install()
-    if subprocess.run([*ISOLATED, "true"], capture_output=True).returncode == 0:
-        command = [*ISOLATED, sys.executable, __file__, "isolated", *command]
-    else:
-        print("No namespaces here: only their settings keep the agent programs to loopback.", file=sys.stderr)
-    os.execvp(command[0], command)

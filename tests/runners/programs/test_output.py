@@ -1,4 +1,4 @@
-"""Parsers and transcripts, on output recorded from the versions in `standins/agents.py` with the stand-in model.
+"""Parsers and transcripts, on output recorded from the versions in `agent_programs.py` with the stand-in model.
 
 The recordings omit bulky fields that no parser reads. The stand-in counts one input and one output token per request.
 """
