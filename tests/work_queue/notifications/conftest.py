@@ -28,7 +28,14 @@ class Topic:
 @pytest.fixture(scope="session")
 def ntfy(tmp_path_factory):
     address, config = f"127.0.0.1:{free_port()}", tmp_path_factory.mktemp("ntfy") / "server.yml"
-    config.write_text(f"listen-http: '{address}'\nvisitor-request-limit-burst: 1000000\nlog-level: warn\n")
+    settings = {
+        "listen-http": address,
+        "visitor-request-limit-burst": 1_000_000,
+        "log-level": "warn",
+        "cache-file": str(config.with_name("cache.db")),  # in memory, a poll during a write is answered with 500
+        "cache-startup-queries": "pragma journal_mode = wal",
+    }
+    config.write_text(json.dumps(settings))
     with subprocess.Popen([require("ntfy"), "serve", "--config", config]) as server:
         try:
             deadline = time.monotonic() + PATIENCE_S
