@@ -121,6 +121,7 @@ async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserCont
     await expect(page.locator("h1")).to_have_text("Renamed")
 
 
+@pytest.mark.matrix
 async def test_every_button_does_what_it_says(browser: Browser, tmp_path: Path) -> None:
     async with run_company(tmp_path), open_pages(browser, tmp_path) as (context, _):
         page = await context.new_page()
