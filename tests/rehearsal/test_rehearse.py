@@ -12,6 +12,7 @@ import pytest
 import tomlkit
 
 from commands import postroom
+from patience import PATIENCE_S
 from postroom.forges.model import Ref
 from postroom.forges.person import GiteaPerson
 from postroom.rehearsal.names import Name
@@ -47,7 +48,7 @@ class User:
 
     def run(self, hosted, *words, token="owner"):
         process = self.start(hosted, *words, token=token)
-        said = " ".join(process.communicate(timeout=380)[0].split())
+        said = " ".join(process.communicate(timeout=4 * PATIENCE_S)[0].split())
         return process.returncode, said
 
     def files(self):

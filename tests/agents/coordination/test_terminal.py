@@ -38,7 +38,7 @@ async def exchange(post: Post, sent: bytes) -> Any:
 
     def talk() -> bytes:
         with socket.socket(socket.AF_UNIX) as connection:
-            connection.settimeout(20)
+            connection.settimeout(PATIENCE_S)
             connection.connect(str(post.settings.terminal_socket))
             connection.sendall(sent)
             return b"".join(iter(lambda: connection.recv(65536), b""))

@@ -7,6 +7,7 @@ import pytest
 import tomlkit
 
 from cli.test_programs import run
+from patience import PATIENCE_S
 from postroom.core.problem import Problem
 from postroom.queue.notifications import service
 from postroom.queue.notifications.sender import Sender
@@ -163,7 +164,7 @@ async def test_a_dead_letter_is_notified_although_the_daemon_is_killed(tmp_path,
             await anna.request("POST", "/v1/notifications/test")
             todo = await finish(anna)
     with socket.create_server(("127.0.0.1", 0)) as silent:
-        silent.settimeout(60)
+        silent.settimeout(PATIENCE_S)
         with serve(tmp_path, PHONE=f"json://127.0.0.1:{silent.getsockname()[1]}"):
             connection, _ = silent.accept()
         connection.close()
