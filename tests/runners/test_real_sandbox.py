@@ -102,7 +102,8 @@ async def test_an_agent_reproduces_a_bug_adds_a_dependency_lints_and_commits(sit
     hidden = f"{NO_KEY} && ! grep -Rals 'First tr[y]' ~/ && test -z \"$GATEWAY\""
     with serve_index() as index:
         settings = {"allow_hosts": [urlsplit(index).netloc], "environment": {"UV_DEFAULT_INDEX": index}}
-        async with site.serving(setup="uv venv -q", check=f"{hidden} && test -e cart && python cart.py", **settings):
+        setup = "uv venv -q && uv pip install -q -r pyproject.toml"
+        async with site.serving(setup=setup, check=f"{hidden} && test -e cart && python cart.py", **settings):
             todo, run = await site.work()
     assert (todo["state"], todo["result"], run["rounds"]) == ("done", "built", 2)
     assert (run["warnings"], site.errors(run)) == ([], [])

@@ -80,6 +80,15 @@ async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin, clean_
     assert (run.outcome, lines[0].startswith("❌ `tests` did not start: ")) == ("failed", True)
 
 
+async def test_a_setup_with_uv_venv_can_be_repeated_in_the_workspace(rig, begin):
+    setup = f"{sys.executable} -m uv venv --offline --python {sys.executable} && cp requirements.txt .venv"
+    sh(rig.shop, "commit requirements.txt old")
+    run, _ = await begin(
+        "echo new > requirements.txt", setup=setup, check="grep new .venv/requirements.txt", clean_check=False
+    )
+    assert (run.outcome, run.rounds) == ("done", 1), run.note
+
+
 async def test_a_test_file_that_no_report_has_is_not_run(rig, begin):
     script = """mkdir -p web/test; echo "test('sums', () => {" > web/test/sum.test.js\n"""
     _, lines = await begin(FIX + script)

@@ -30,6 +30,8 @@ from postroom.runners.workspaces.git import Git
 Selection = Mapping[str, Sequence[str]]
 """The checks to run by name, each with the test files for its `only`, or none for its whole command."""
 FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
+_REPEATABLE = {"UV_VENV_CLEAR": "1"}
+"""In the agent's workspace setup meets what it made before, and `uv venv` would refuse to replace that."""
 _KILLED = (-signal.SIGKILL, 128 + signal.SIGKILL)
 
 
@@ -113,7 +115,7 @@ class Verifier:
     def set_up(self, name: str = "") -> list[tuple[Check, CheckResult]]:
         """Run every setup in the place as it is, and return those that fail."""
         self.place.begin_setup()
-        common = self.shell.isolation.setup_variables
+        common = {**({} if self.place.is_clean else _REPEATABLE), **self.shell.isolation.setup_variables}
         done = [
             (each, self._run("setup", replace(each, environment={**common, **each.environment}), each.setup, name))
             for each in self.recipe.setups
