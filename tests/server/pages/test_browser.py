@@ -104,7 +104,7 @@ async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserCont
     await company[1].create("keys", "The newest todo")
     await page.goto("/")
     await page.keyboard.type("gt")
-    await expect(page).to_have_url(re.compile("/todos$"))
+    await page.wait_for_url("**/todos")  # until it is loaded, since the script adds the keys
     await page.keyboard.press("/")
     await expect(page.get_by_label("Search todos")).to_be_focused()
     await page.locator("h1").click()
