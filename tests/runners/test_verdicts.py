@@ -24,13 +24,13 @@ def begin(rig):
     """Return a run, and the lines of its evidence on a pull request."""
     sh(rig.shop, f"commit cart.py 'total = 1'; commit test_cart.py '{OLD}'; commit .gitignore 'lib/\nout/'")
 
-    async def run(script, *, once=True, command=PYTEST, **settings):
+    async def run(script, *, once=True, command=PYTEST, falls_back=False, **settings):
         checks = [{"name": "tests", "command": command, "only": f"{PYTEST} {{files}}"}] * ("check" not in settings)
         settings = {"evidence": True, "clean_check": True, "check_rounds": 2, "checks": checks} | settings
         await rig.configure('case "$task" in *"Your work is saved"*) exit; esac\n' * once + script, **settings)
         _, run = await rig.finish()
         heading, _, *lines = evidence.block([run], commit="c", base="x").split("\n\n<details>")[0].split("\n")[2:]
-        assert heading.endswith("clean checkout") == settings["clean_check"], run.note
+        assert heading.endswith("clean checkout") == (settings["clean_check"] or falls_back), run.note
         return run, [each.removeprefix("- ") for each in lines]
 
     return run
@@ -74,19 +74,48 @@ async def test_stale_build_output_decides_nothing(rig, begin):
 async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin, clean_check):
     sh(rig.shop, "commit package.json 1; commit package-lock.json 1")
     run, lines = await begin(
-        "echo 2 > package.json", setup="cmp package.json package-lock.json", clean_check=clean_check
+        "echo 2 > package.json", setup="cmp package.json package-lock.json", clean_check=clean_check, falls_back=True
     )
     assert "setup `cmp package.json package-lock.json` failed (exit code 1)\npackage.json" in rig.prompts[1]
     assert (run.outcome, lines[0].startswith("❌ `tests` did not start: ")) == ("failed", True)
 
 
-async def test_a_setup_with_uv_venv_can_be_repeated_in_the_workspace(rig, begin):
-    setup = f"{sys.executable} -m uv venv --offline --python {sys.executable} && cp requirements.txt .venv"
+@pytest.mark.parametrize(
+    "first",
+    [
+        "mkdir out",
+        "git remote add upstream ../upstream && mkdir -p out",
+        f"{sys.executable} -m uv venv --offline --python {sys.executable} out",
+    ],
+    ids=["folder", "remote", "environment"],
+)
+async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, first):
     sh(rig.shop, "commit requirements.txt old")
-    run, _ = await begin(
-        "echo new > requirements.txt", setup=setup, check="grep new .venv/requirements.txt", clean_check=False
+    script = "echo new > requirements.txt; mkdir lib; touch lib/notes\n"
+    script += add_test("test_installed", 'assert "new" in open("out/requirements.txt").read()')
+    run, lines = await begin(
+        script, setup=f"{first} && cp requirements.txt out", clean_check=False, reuse_workspace=True, falls_back=True
     )
     assert (run.outcome, run.rounds) == ("done", 1), run.note
+    assert lines[:2] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
+    assert "lib/notes" not in str(lines)
+    assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nnew"
+
+
+async def test_a_formatter_is_heard_where_setup_cannot_be_repeated(rig, begin):
+    sh(rig.shop, "commit requirements.txt old")
+    check = "echo NEW > requirements.txt"
+    run, _ = await begin(
+        "echo new > requirements.txt", setup="mkdir out", check=check, clean_check=False, falls_back=True
+    )
+    assert (run.outcome, sh(rig.shop, f"git show {run.branch}:requirements.txt")) == ("done", "NEW")
+
+
+async def test_the_agent_hears_that_its_check_has_moved_to_a_clean_checkout(rig, begin):
+    script = "echo new > requirements.txt; mkdir lib; touch lib/notes"
+    run, _ = await begin(script, setup="mkdir out", check="cat lib/notes", clean_check=False, falls_back=True)
+    assert run.outcome == "failed"
+    assert "ignores these files of yours, so they are not there: lib/notes" in rig.prompts[1]
 
 
 async def test_a_test_file_that_no_report_has_is_not_run(rig, begin):

@@ -49,8 +49,7 @@ class Trees:
         found = [finding for each in self.comparisons.values() for finding in each.judge()]
         if checks and (uncovered := [path for path in changes.all if not is_checked(self._recipe, path)]):
             found.append(Finding.about("uncovered", uncovered))
-        is_clean = checks and self._verifier.place.is_clean
-        return [*[Finding("clean_checkout")] * bool(is_clean), *found, *self._unobserved]
+        return [*[Finding("clean_checkout")] * self._head.is_clean, *found, *self._unobserved]
 
     def describe(self) -> list[Finding]:
         """Return what the paths show."""

@@ -125,8 +125,9 @@ class Checking:
             self._passed[commit] = replace(found, edits=[])
             return Verified()
         bases = [each.base for each in failed if each.base and not (each.base.result.has_passed or each.base.obstacle)]
+        hints = self._blame_ignored() if found.is_clean else []
         return Verified(
-            objection="\n\n".join([*dict.fromkeys(_object(each, verdicts) for each in failed), *self._blame_ignored()]),
+            objection="\n\n".join([*dict.fromkeys(_object(each, verdicts) for each in failed), *hints]),
             base_failure="\n\n".join(each.output for each in bases) if len(bases) == len(failed) else None,
             has_new_failures=any(each.kind == "new_failures" for each in verdicts),
         )
@@ -137,7 +138,7 @@ class Checking:
             self._journal.seen.phase = "evidence"
             trees = self._trees_of(commit, Verification({}))
             found = [*trees.judge(), *trees.mix()]
-            if self._verifier.recipe.checks and not self._verifier.place.is_clean and (ignored := self._find_ignored()):
+            if commit in self._passed and not self._passed[commit].is_clean and (ignored := self._find_ignored()):
                 found.append(Finding.about("ignored_files", ignored))
             self._evidence[commit] = [*found, *trees.describe()]
         return self._record(self._evidence[commit])
@@ -174,8 +175,6 @@ class Checking:
         return self._journal.seen.evidence
 
     def _blame_ignored(self) -> list[str]:
-        if not self._verifier.place.is_clean:
-            return []
         said = "The check runs in a clean checkout of your commit, after a fresh setup."
         if not (paths := self._find_ignored()):
             return [said]

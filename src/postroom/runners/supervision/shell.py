@@ -53,6 +53,8 @@ class Execution(NamedTuple):
 class Log:
     """Hears what a shell does. This class ignores it all."""
 
+    def announce(self, step: str) -> None: ...
+
     def begin(self, step: str, script: str) -> None: ...
 
     def write(self, text: str) -> None:

@@ -4,6 +4,7 @@ import os
 import re
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
+from functools import cache
 from pathlib import Path
 
 from postroom.runners.evidence.target import Target
@@ -251,13 +252,16 @@ class Steps:
         return prompt + notes
 
     def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, *, prompt: str, news: str) -> _Stage:
-        job, verifier, lookahead = self.job, own, None
+        job, credentials = self.job, self._environment.fetch_variables
+
+        @cache
+        def clean() -> Verifier:
+            return self._held.enter_context(open_check_workspace(job, own, base=prepared.base, credentials=credentials))
+
+        verifier, lookahead = replace(own, from_scratch=clean), None
         target = Target(job, self._git, prepared, warn=self._journal.warn)
         if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
-            credentials = self._environment.fetch_variables
-            verifier = self._held.enter_context(
-                open_check_workspace(job, own, base=prepared.base, credentials=credentials)
-            )
+            verifier = clean()
             if own.shell.isolation.keeps_apart and own.recipe.checks:
                 base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
                 lookahead = Lookahead(verifier, base=base, start=prepared.commit)
@@ -389,4 +393,4 @@ class Steps:
         """Give the agent its files back, with an environment that fits them."""
         place, own = self._stage.place, self._stage.own
         if place.is_visiting and not place.show(place.saved, own.recipe):
-            self._journal.warn([f"Setup fails on the change ({each.command.failure})." for _, each in own.set_up()])
+            self._journal.warn([f"In the agent's workspace, {each.reason}." for _, each in own.set_up()])

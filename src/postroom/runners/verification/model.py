@@ -55,6 +55,8 @@ class Verification:
     """The tracked files that the checks have written."""
     is_repeated: bool = False
     """Whether its failures have been seen twice."""
+    is_clean: bool = False
+    """Whether the checks ran in a clean checkout."""
 
     @property
     def failures(self) -> dict[str, CheckResult]:

@@ -30,8 +30,6 @@ from postroom.runners.workspaces.git import Git
 Selection = Mapping[str, Sequence[str]]
 """The checks to run by name, each with the test files for its `only`, or none for its whole command."""
 FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
-_REPEATABLE = {"UV_VENV_CLEAR": "1"}
-"""In the agent's workspace setup meets what it made before, and `uv venv` would refuse to replace that."""
 _KILLED = (-signal.SIGKILL, 128 + signal.SIGKILL)
 
 
@@ -42,6 +40,8 @@ class Verifier:
     shell: Shell
     """Its area is replaced by that of the place."""
     results: Results
+    from_scratch: Callable[[], "Verifier"] | None = None
+    """Gives the verifier of a clean place. It takes a tree whose setup fails here, perhaps over its own results."""
     _trees: dict[str, str] = field(default_factory=dict)
 
     def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
@@ -54,7 +54,7 @@ class Verifier:
     def verify_change(self, commit: str, *, keep_edits: bool) -> Verification:
         """Decide about an agent's work. Only a pass in a clean checkout is taken from the store."""
         earlier = self.results.get(key := self._key(commit, None))
-        if earlier and self.place.is_clean and not (earlier.failures or earlier.edits):
+        if earlier and earlier.is_clean and not (earlier.failures or earlier.edits):
             return earlier
         found = self.run(commit, keep_edits=keep_edits)
         self.results.put(key, found := replace(found, results=_after(earlier, found)) if earlier else found)
@@ -66,7 +66,7 @@ class Verifier:
         if not found.is_repeated and any(not each.command.was_cut_off for each in found.failures.values()):
             again = self.run(commit, name=name)
             results = {name: _best_of(each, again.results[name]) for name, each in found.results.items()}
-            self.results.put(self._key(commit, None), found := Verification(results, again.edits, is_repeated=True))
+            self.results.put(self._key(commit, None), found := replace(again, results=results, is_repeated=True))
         return found
 
     def run(
@@ -87,6 +87,9 @@ class Verifier:
 
         def attempt() -> Verification:
             failed = [] if self.place.show(commit, self.recipe) else self.set_up(name)
+            if self.from_scratch and any(each.step == "setup" and not each.command.was_cut_off for _, each in failed):
+                self.shell.log.announce("setup: trying again in a clean checkout")
+                return self.from_scratch().run(commit, name=name, only=only, keep_edits=keep_edits, around=around)
             self.place.begin_checks()
             with around():
                 results = {
@@ -97,7 +100,8 @@ class Verifier:
             if failed and not any(result in results.values() for _, result in failed):  # no check has it as its own
                 results = dict.fromkeys(results, failed[0][1])
             is_whole = not any(each.command.was_cut_off or each.is_unmet for each in results.values())
-            return Verification(results, self.place.end_checks(keep_edits=keep_edits and is_whole))
+            edits = self.place.end_checks(keep_edits=keep_edits and is_whole)
+            return Verification(results, edits, is_clean=self.place.is_clean)
 
         try:
             found = attempt()
@@ -115,7 +119,7 @@ class Verifier:
     def set_up(self, name: str = "") -> list[tuple[Check, CheckResult]]:
         """Run every setup in the place as it is, and return those that fail."""
         self.place.begin_setup()
-        common = {**({} if self.place.is_clean else _REPEATABLE), **self.shell.isolation.setup_variables}
+        common = self.shell.isolation.setup_variables
         done = [
             (each, self._run("setup", replace(each, environment={**common, **each.environment}), each.setup, name))
             for each in self.recipe.setups
