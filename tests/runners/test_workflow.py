@@ -91,6 +91,8 @@ async def test_the_agent_may_repair_a_setup_that_its_branch_broke(rig):
     todo, run = await rig.finish(await rig.create(subject="cart"))
     assert (todo["state"], run.warnings) == ("done", ["setup `! ls broken` failed (exit code 1)."])
     assert "earlier work on this branch:\nbroken" in rig.prompts[1]
+    assert ["dependencies are installed" in each for each in rig.prompts] == [True, False]
+    assert "Setup has failed in your workspace" in rig.prompts[1]
 
 
 async def test_stop_saves_the_work_and_cancels_the_todo(rig):

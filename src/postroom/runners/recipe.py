@@ -88,7 +88,7 @@ class Recipe:
     def typos(self) -> list[str]:
         return list(dict.fromkeys(typo for each in self.entries for typo in find_typos(each)))
 
-    def describe(self, *, is_clean: bool) -> list[str]:
+    def describe(self, *, is_clean: bool, is_set_up: bool) -> list[str]:
         """Return the sentences that tell an agent where it is, and what has to pass."""
         commands = [
             f"`{' && '.join(filter(None, [each.prepare, without_report(each.command)]))}`"
@@ -97,6 +97,11 @@ class Recipe:
         ]
         verb = "passes" if len(commands) == 1 else "pass"
         place = " That is checked in a clean checkout of your commit, without ignored files or what you have installed."
+        setup = (
+            "The project's dependencies are installed. If you change a manifest, setup runs again before the checks."
+            if is_set_up
+            else "Setup has failed in your workspace, so you may have to install dependencies. Its output is below."
+        )
         needs = self.needs
         services = ", ".join(f"{each.name or each.command} on port {port_of(each)}" for each in needs.services)
         prepared = "".join(f", then `{each}` runs" for each in dict.fromkeys(each.prepare for each in needs.prepare))
@@ -106,8 +111,7 @@ class Recipe:
         return [
             *[f"The todo is done only if {' and '.join(commands)} {verb} afterwards.{place * is_clean}"]
             * bool(commands),
-            *["The project's dependencies are installed. If you change a manifest, setup runs again before the checks."]
-            * bool(self.setups),
+            *[setup] * bool(self.setups),
             *[f"You have these services on localhost: {services}. They start empty at each of your turns{prepared}."]
             * bool(services),
             *[f"Each check{' and the preview' * bool(self.preview)} gets empty services of its own, without your data."]

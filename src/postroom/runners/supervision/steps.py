@@ -173,7 +173,7 @@ class Steps:
         if verdict := self._find_missing_command(shell, recipe):
             return verdict
         rules = [
-            *recipe.describe(is_clean=job.policy.clean_check),
+            *recipe.describe(is_clean=job.policy.clean_check, is_set_up=not notes),
             _SCREENSHOTS * bool(recipe.preview),
             project.instructions or "",
             self._program.local_instructions(shell.folder(recipe.directory)),
@@ -219,7 +219,8 @@ class Steps:
             return obstructed(failed[0].reason, output=f"{failed[0].command.tail}\n{failed[0].command.refusal}".strip())
         self._journal.warn([f"{each.reason}." for each in failed])
         return "".join(
-            f"\nThe {each.reason}, perhaps because of earlier work on this branch:\n{each.command.tail}\n"
+            f"\nThe {each.reason}, perhaps because of an earlier setup's files, or of earlier work on this branch:\n"
+            f"{each.command.tail}\n"
             for each in failed
         )
 
