@@ -24,11 +24,11 @@ def begin(rig):
     """Return a run, and the lines of its evidence on a pull request."""
     sh(rig.shop, f"commit cart.py 'total = 1'; commit test_cart.py '{OLD}'; commit .gitignore 'lib/\nout/'")
 
-    async def run(script, *, once=True, command=PYTEST, falls_back=False, **settings):
+    async def run(script, *, once=True, command=PYTEST, falls_back=False, subject=None, **settings):
         checks = [{"name": "tests", "command": command, "only": f"{PYTEST} {{files}}"}] * ("check" not in settings)
         settings = {"evidence": True, "clean_check": True, "check_rounds": 2, "checks": checks} | settings
         await rig.configure('case "$task" in *"Your work is saved"*) exit; esac\n' * once + script, **settings)
-        _, run = await rig.finish()
+        _, run = await rig.finish(await rig.create(subject=subject))
         heading, _, *lines = evidence.block([run], commit="c", base="x").split("\n\n<details>")[0].split("\n")[2:]
         assert heading.endswith("clean checkout") == (settings["clean_check"] or falls_back), run.note
         return run, [each.removeprefix("- ") for each in lines]
@@ -117,6 +117,20 @@ async def test_the_agent_hears_that_its_check_has_moved_to_a_clean_checkout(rig,
     run, _ = await begin(script, setup="mkdir out", check="cat lib/notes", clean_check=False, falls_back=True)
     assert run.outcome == "failed"
     assert "ignores these files of yours, so they are not there: lib/notes" in rig.prompts[1]
+
+
+async def test_a_base_that_only_fails_in_another_place_excuses_nothing(rig, begin):
+    """The branch's manifest makes setup run again for the base alone, and a clean base would lack `lib/rates`."""
+    sh(
+        rig.shop,
+        add_test("test_rates", 'assert open("lib/rates").read() and cart.total == 1') + "git commit -qam rates",
+    )
+    await rig.configure("echo new > requirements.txt")
+    await rig.finish(await rig.create(subject="cart"))
+    script = f"{FIX}mkdir -p lib; echo 19 > lib/rates"
+    run, lines = await begin(script, setup="mkdir out", clean_check=False, check_rounds=1, subject="cart")
+    assert (run.outcome, run.fails_check) == ("failed", True), lines
+    assert [each.reason for each in run.evidence if each.kind == "base_unobserved"] == ["setup failed (exit code 1)"]
 
 
 async def test_a_test_file_that_no_report_has_is_not_run(rig, begin):

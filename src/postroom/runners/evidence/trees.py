@@ -17,6 +17,7 @@ class Trees:
     """For one commit, with the result of its checks. Without a `base`, no other tree is checked."""
 
     def __init__(self, verifier: Verifier, changes: Changes, head: Verification, *, base: Base | None) -> None:
+        """`verifier` must be the one that found `head`, since results from two places cannot be compared."""
         self._verifier, self._recipe, self._changes, self._head, self._base = (
             verifier,
             verifier.recipe,

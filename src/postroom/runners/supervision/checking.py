@@ -79,10 +79,18 @@ class Checking:
     """For one preparation of a run's workspace."""
 
     def __init__(
-        self, job: Job, verifier: Verifier, workspace: Workspace, journal: Journal, *, base_of: Callable[[str], Base]
+        self,
+        job: Job,
+        verifier: Verifier,
+        workspace: Workspace,
+        journal: Journal,
+        *,
+        clean: Callable[[], Verifier],
+        base_of: Callable[[str], Base],
     ) -> None:
+        """`clean` gives the verifier of the check workspace, for a commit whose setup fails in the agent's."""
         self._job, self._verifier, self._workspace, self._journal = job, verifier, workspace, journal
-        self._base_of = base_of
+        self._clean, self._base_of = clean, base_of
         self._git = Git(job.config.repository)
         self._since_ns: int | None = time.time_ns()
         """From when on only the agent has written files. None once a check has run among them."""
@@ -104,7 +112,11 @@ class Checking:
             self._find_ignored()
             self._since_ns = None
         self._trees.pop(commit, None)
-        return self._verifier.verify_change(commit, keep_edits=keep_edits)
+        found = self._verifier.verify_change(commit, keep_edits=keep_edits)
+        if found.is_clean or not any(each.is_setup_error for each in found.results.values()):
+            return found
+        self._journal.announce("setup: trying again in a clean checkout")
+        return self._clean().verify_change(commit, keep_edits=keep_edits)
 
     def judge(self, commit: str, found: Verification) -> Verified:
         """Record the verdict. Only a failure needs the base for that."""
@@ -156,7 +168,8 @@ class Checking:
             base = self._base_of(commit)
             changes = Changes.read(self._git, base.commit, commit, self._verifier.recipe)
             compares = self._job.policy.evidence and (changes.all or found.failures)
-            self._trees[commit] = Trees(self._verifier, changes, found, base=base if compares else None)
+            verifier = self._clean() if found.is_clean else self._verifier
+            self._trees[commit] = Trees(verifier, changes, found, base=base if compares else None)
         return self._trees[commit]
 
     def _record(self, findings: list[Finding]) -> list[Finding]:

@@ -259,7 +259,7 @@ class Steps:
         def clean() -> Verifier:
             return self._held.enter_context(open_check_workspace(job, own, base=prepared.base, credentials=credentials))
 
-        verifier, lookahead = replace(own, from_scratch=clean), None
+        verifier, lookahead = own, None
         target = Target(job, self._git, prepared, warn=self._journal.warn)
         if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
             verifier = clean()
@@ -272,6 +272,7 @@ class Steps:
             verifier,
             self.workspace,
             self._journal,
+            clean=clean,
             base_of=lambda commit: target.fork_of(commit, str(self._seen.base_commit)),
         )
         inspector = Inspector(job, self._journal, consult=self._consult, for_others=own.shell.for_others)

@@ -34,6 +34,11 @@ class CheckResult:
         return self.step in ("tool", "service")
 
     @property
+    def is_setup_error(self) -> bool:
+        """Whether setup has failed without being cut off, as it may when it meets its earlier results."""
+        return self.step == "setup" and not self.command.was_cut_off
+
+    @property
     def reason(self) -> str:
         if self.is_unmet:
             return str(self.command.failure)

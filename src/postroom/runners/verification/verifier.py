@@ -40,10 +40,6 @@ class Verifier:
     shell: Shell
     """Its area is replaced by that of the place."""
     results: Results
-    from_scratch: Callable[[], "Verifier"] | None = None
-    """Gives the verifier of a clean place. It takes a tree whose setup fails here, perhaps over its own results."""
-    _successor: "Verifier | None" = None
-    """That verifier, once it has shown that setup only fails here. It then takes all trees."""
     _trees: dict[str, str] = field(default_factory=dict)
 
     def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
@@ -81,12 +77,6 @@ class Verifier:
         around: Callable[[], AbstractContextManager[None]] = nullcontext,
     ) -> Verification:
         """Run the recipe, without the store. A damaged place is made again, once. `around` encloses the checks."""
-
-        def run_by(other: Verifier) -> Verification:
-            return other.run(commit, name=name, only=only, keep_edits=keep_edits, around=around)
-
-        if self._successor:
-            return run_by(self._successor)
         chosen = [each for each in self.recipe.checks if only is None or each.name in only]
         if self.recipe.needs.services and not self.shell.isolation.has_services:  # even setup may reset a database
             unmet = CheckResult(step="service", script="", command=CommandResult(1, NO_SANDBOX, "", stage="service"))
@@ -94,12 +84,6 @@ class Verifier:
 
         def attempt() -> Verification:
             failed = [] if self.place.show(commit, self.recipe) else self.set_up(name)
-            if self.from_scratch and any(each.step == "setup" and not each.command.was_cut_off for _, each in failed):
-                self.shell.log.announce("setup: trying again in a clean checkout")
-                found = run_by(clean := self.from_scratch())
-                if all(each.step != "setup" for each in found.results.values()):
-                    self._successor = clean
-                return found
             self.place.begin_checks()
             with around():
                 results = {
