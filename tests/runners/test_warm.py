@@ -53,9 +53,53 @@ async def test_a_follow_up_skips_setup_until_it_has_to_run_again(rig):
     assert [await count_setups(), await count_setups()] == [1, 1]
     (rig.folder / "broken").touch()
     await rig.configure("echo x >> cart", setup=f"{setup} ", reuse_workspace=True)
-    assert await count_setups() == 2
+    assert await count_setups() == 3  # it fails, and so is tried in a clean checkout too
     await rig.configure("echo x >> cart", setup=setup, reuse_workspace=True)
-    assert await count_setups() == 3
+    assert await count_setups() == 5
+
+
+@on_sqlite
+@on_one_git
+@pytest.mark.parametrize("changed", ["branch", "base"])
+async def test_a_setup_that_fails_over_its_own_files_gets_a_new_workspace(rig, changed):
+    sh(rig.shop, "commit .gitignore out; commit requirements.txt old")
+    setup = "git remote add upstream ../upstream && mkdir out && cp requirements.txt out"
+    edit = "echo new > requirements.txt" * (changed == "branch")
+    await rig.configure(f'cat out/requirements.txt >> "$RIG/installed"; {edit}', setup=setup, reuse_workspace=True)
+    await rig.finish(await rig.create(subject="cart"))
+    if changed == "base":
+        sh(rig.shop, "commit requirements.txt new")
+    for _ in range(2):
+        todo, run = await rig.finish(await rig.create(subject="cart"))
+        assert (todo["state"], run.warnings, run.other_branches) == ("done", [], [])
+    assert (rig.folder / "installed").read_text().split() == ["old", "new", "new"]
+    assert "setup: skipped" in await rig.runners.read_log(run.id)
+
+
+@on_sqlite
+@on_one_git
+async def test_a_workspace_stays_warm_if_setup_fails_from_scratch_too(rig):
+    sh(rig.shop, "commit .gitignore notes")
+    script = "echo x >> notes; rm requirements.txt || touch requirements.txt"
+    await rig.configure(script, setup="! ls requirements.txt", reuse_workspace=True)
+    await rig.finish(await rig.create(subject="cart"))
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert (sh(run.workspace, "cat notes"), "Setup has failed" in rig.prompts[1]) == ("x\nx", True)
+
+
+@on_sqlite
+@on_one_git
+async def test_a_new_workspace_does_not_lose_the_news_of_a_rewrite(rig):
+    sh(rig.shop, "git init -q --bare ../remote; git remote add origin ../remote; commit .gitignore out")
+    sh(rig.shop, "git push -qu origin main")
+    await rig.configure("echo x >> requirements.txt", setup="mkdir out", reuse_workspace=True, fetch=True)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    sh(rig.shop, f"git push -q origin {run.branch}")
+    await rig.finish(await rig.create(subject="cart"))
+    sh(rig.shop, "git switch -qc theirs; commit requirements.txt theirs; git switch -q main")
+    sh(rig.shop, f"git push -qf origin theirs:{run.branch}")
+    await rig.finish(await rig.create(subject="cart"))
+    assert ("A person has rewritten" in rig.prompts[2], "Setup has failed" in rig.prompts[2]) == (True, False)
 
 
 @on_sqlite

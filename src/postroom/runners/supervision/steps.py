@@ -2,7 +2,8 @@
 
 import os
 import re
-from contextlib import ExitStack
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
@@ -25,6 +26,7 @@ from postroom.runners.supervision.person import Decision, Person, Terminal
 from postroom.runners.supervision.shell import Shell
 from postroom.runners.supervision.turn import Turn
 from postroom.runners.verification.in_place import InPlace, describe_unsaved
+from postroom.runners.verification.model import CheckResult
 from postroom.runners.verification.results import Results
 from postroom.runners.verification.verifier import Verifier, versions_of
 from postroom.runners.workspaces import disk, remotes
@@ -136,13 +138,15 @@ class Steps:
             case course.Inspect():
                 return self._inspect(step.description)
 
-    def _prepare(self) -> course.Ready | Verdict:
+    def _prepare(self, notice: str = "") -> course.Ready | Verdict:
+        """`notice` is that of an abandoned preparation: a rewritten branch is noticed only once."""
         job, start = self.job, self.job.start
         self._held.close()
         try:
             prepared = self.workspace.prepare(
                 merge=start.merge, inherited=start.inherited, published=start.published, is_merged=start.is_merged
             )
+            prepared = prepared._replace(notice=notice or prepared.notice)
             self._journal.redactor.learn(self.workspace.secrets(prepared.warnings))
             self._journal.warn(prepared.warnings)
             project, warnings = combine(job.config.commands, Project.read(self._git, prepared.base))
@@ -167,7 +171,13 @@ class Steps:
         place = InPlace(self.workspace, self._git, area=shell.area, commit=prepared.commit, warn=self._journal.warn)
         results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
         own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
-        notes = self._set_up(own, prepared)
+        clean = cache(lambda: self._open_check_workspace(own, prepared))
+        failed = self._set_up(own)
+        if self._is_spoiled(prepared, failed, clean):
+            self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
+            self.workspace.abandon()
+            return self._prepare(prepared.notice)
+        notes = self._report_setup(failed, prepared)
         if isinstance(notes, Verdict):
             return notes
         if verdict := self._find_missing_command(shell, recipe):
@@ -181,7 +191,7 @@ class Steps:
         prompt, news = (
             self._write_prompt(each or job.task.prompt, rules, prepared, notes) for each in ("", job.task.news)
         )
-        self._stage = self._stage_for(own, place, prepared, prompt=prompt, news=news)
+        self._stage = self._stage_for(own, clean, place, prepared, prompt=prompt, news=news)
         return course.Ready(has_checks=bool(recipe.checks), is_known_program=self._program.is_known)
 
     def _open_shell(self) -> Shell:
@@ -204,18 +214,35 @@ class Steps:
             interruption=lambda: self._heartbeat.interruption,
         )
 
-    def _set_up(self, own: Verifier, prepared: Prepared) -> str | Verdict:
-        """Return what the agent should know about a failure, unless that has nothing to do with its branch."""
+    def _open_check_workspace(self, own: Verifier, prepared: Prepared) -> Verifier:
+        opened = open_check_workspace(self.job, own, base=prepared.base, credentials=self._environment.fetch_variables)
+        return self._held.enter_context(opened)
+
+    def _set_up(self, own: Verifier) -> list[CheckResult]:
+        """Return the failures."""
         if not own.recipe.setups:
-            return ""
+            return []
         key = disk.recipe(self.job, own.recipe, versions_of(own.recipe, own.shell.isolation))
         if self.workspace.is_set_up(key):
             self._journal.announce("setup: skipped, since nothing that it depends on has changed")
-            return ""
+            return []
         self._seen.phase = "setup"
         if not (failed := [result for _, result in own.set_up()]):
             self.workspace.note_setup(key)
-        elif prepared.commit == prepared.base_commit:
+        return failed
+
+    def _is_spoiled(self, prepared: Prepared, failed: list[CheckResult], clean: Callable[[], Verifier]) -> bool:
+        """Whether setup fails only over an earlier run's files. No clean checkout can show an unfinished merge."""
+        if not prepared.is_warm or prepared.conflict or not any(each.is_setup_error for each in failed):
+            return False
+        with suppress(OSError):
+            verifier = clean()
+            return verifier.place.show(prepared.commit, verifier.recipe) or not verifier.set_up("a clean checkout")
+        return False
+
+    def _report_setup(self, failed: list[CheckResult], prepared: Prepared) -> str | Verdict:
+        """Return what the agent should know about a failure, unless that has nothing to do with its branch."""
+        if failed and prepared.commit == prepared.base_commit:
             return obstructed(failed[0].reason, output=f"{failed[0].command.tail}\n{failed[0].command.refusal}".strip())
         self._journal.warn([f"{each.reason}." for each in failed])
         return "".join(
@@ -252,14 +279,17 @@ class Steps:
             prompt += f"\n{prepared.conflict} Resolve them and commit the merge.\n"
         return prompt + notes
 
-    def _stage_for(self, own: Verifier, place: InPlace, prepared: Prepared, *, prompt: str, news: str) -> _Stage:
-        job, credentials = self.job, self._environment.fetch_variables
-
-        @cache
-        def clean() -> Verifier:
-            return self._held.enter_context(open_check_workspace(job, own, base=prepared.base, credentials=credentials))
-
-        verifier, lookahead = own, None
+    def _stage_for(
+        self,
+        own: Verifier,
+        clean: Callable[[], Verifier],
+        place: InPlace,
+        prepared: Prepared,
+        *,
+        prompt: str,
+        news: str,
+    ) -> _Stage:
+        job, verifier, lookahead = self.job, own, None
         target = Target(job, self._git, prepared, warn=self._journal.warn)
         if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
             verifier = clean()

@@ -64,6 +64,8 @@ class Prepared(NamedTuple):
     """What the agent should know about a rewritten branch."""
     base: str = ""
     """The newest commit of the base, which the branch may lack."""
+    is_warm: bool = False
+    """Whether the folder has an earlier run's ignored files."""
 
 
 class Mounts(NamedTuple):
@@ -210,7 +212,12 @@ class Workspace:
         self._furnish(state, leftover, copy=copy, warnings=warnings)
         state.write(self._state_file)
         notice = "" if is_merged else " ".join(dict.fromkeys(notices))
-        return Prepared(start, clone.fork(base, start), conflict, list(dict.fromkeys(warnings)), notice, base)
+        warnings = list(dict.fromkeys(warnings))
+        return Prepared(start, clone.fork(base, start), conflict, warnings, notice, base, is_warm=bool(leftover))
+
+    def abandon(self) -> None:
+        """Let the next `prepare` delete the folder without saving it. No agent may have worked since the last one."""
+        self._state_file.unlink()
 
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""
