@@ -114,7 +114,7 @@ async def test_the_longest_idle_workspace_goes_first_and_the_caches_last(rig):
     runs = [old, (await rig.finish())[1], (await rig.finish())[1]]
     assert [Path(each.workspace).exists() for each in runs] == [False, True, True]
     assert "by-hand" in files(rig.shop, sh(rig.shop, f"git branch --list '{old.branch}-saved-*'"))
-    await until(lambda: rig.runners.list_runners()[0].disk_bytes > 5_000_000)
+    await until(lambda: 5_000_000 < rig.runners.list_runners()[0].disk_bytes < 6_000_000)  # measured after the removal
     [view] = await rig.boss.request("GET", "/v1/runners")
     assert (view["idle_workspaces"], view["disk_limit_bytes"]) == (2, 6_000_000)
 
