@@ -133,6 +133,27 @@ async def test_a_base_that_only_fails_in_another_place_excuses_nothing(rig, begi
     assert [each.reason for each in run.evidence if each.kind == "base_unobserved"] == ["setup failed (exit code 1)"]
 
 
+@pytest.mark.parametrize("is_base_stored", [False, True])
+async def test_a_follow_up_has_its_evidence_where_setup_cannot_be_repeated(rig, begin, is_base_stored):
+    settings = {"setup": "mkdir out", "clean_check": False}
+    if is_base_stored:
+        await begin(FIX, **settings)
+    await rig.configure("echo new > requirements.txt")
+    await rig.finish(await rig.create(subject="cart"))
+    script = FIX + add_test("test_total", "assert cart.total == 2")
+    run, lines = await begin(script, subject="cart", falls_back=True, **settings)
+    assert (run.outcome, lines[:2]) == ("done", ["✅ `tests`: 2 tests pass", "✅ `test_total` fails without the fix"])
+    assert "setup failed" not in str(lines)
+
+
+async def test_a_check_that_needs_ignored_files_stays_in_place_if_only_the_base_fails_setup(rig, begin):
+    await rig.configure("echo new > requirements.txt")
+    await rig.finish(await rig.create(subject="cart"))
+    settings = {"setup": "mkdir out", "check": "cat lib/notes", "clean_check": False}
+    run, lines = await begin(f"{FIX}mkdir lib; touch lib/notes", subject="cart", **settings)
+    assert (run.outcome, run.check_exit_code, "has no result on `main`" in str(lines)) == ("done", 0, True)
+
+
 async def test_a_test_file_that_no_report_has_is_not_run(rig, begin):
     script = """mkdir -p web/test; echo "test('sums', () => {" > web/test/sum.test.js\n"""
     _, lines = await begin(FIX + script)

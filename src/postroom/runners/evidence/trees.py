@@ -26,6 +26,8 @@ class Trees:
             base,
         )
         self._unobserved: list[Finding] = []
+        self.has_setup_error = False
+        """Whether setup has failed on one of the other trees."""
 
     @cached_property
     def comparisons(self) -> dict[str, Comparison]:
@@ -141,13 +143,15 @@ class Trees:
     def _observe(self, unknown: Kind, paths: Collection[str], verify: Callable[[], Verification]) -> Verification:
         """Evidence never blocks, so a tree that cannot be checked out is only noted."""
         try:
-            return verify()
+            found = verify()
         except OSError as error:
             if any(each in str(error) for each in FULL_DISK):
                 raise
             base = self._base.name if self._base else ""
             self._unobserved.append(Finding.about(unknown, paths, reason=str(error)[:200], base=base))
             return Verification({})
+        self.has_setup_error |= found.has_setup_error
+        return found
 
     def _see(self, result: CheckResult, *, is_old: bool = False) -> Seen:
         """`is_old` says whether the tree has the test files of the base."""

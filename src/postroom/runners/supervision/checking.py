@@ -88,7 +88,7 @@ class Checking:
         clean: Callable[[], Verifier],
         base_of: Callable[[str], Base],
     ) -> None:
-        """`clean` gives the verifier of the check workspace, for a commit whose setup fails in the agent's."""
+        """`clean` gives the verifier of the check workspace, which takes over if setup fails in the agent's."""
         self._job, self._verifier, self._workspace, self._journal = job, verifier, workspace, journal
         self._clean, self._base_of = clean, base_of
         self._git = Git(job.config.repository)
@@ -113,10 +113,9 @@ class Checking:
             self._since_ns = None
         self._trees.pop(commit, None)
         found = self._verifier.verify_change(commit, keep_edits=keep_edits)
-        if found.is_clean or not any(each.is_setup_error for each in found.results.values()):
-            return found
-        self._journal.announce("setup: trying again in a clean checkout")
-        return self._clean().verify_change(commit, keep_edits=keep_edits)
+        if found.has_setup_error and not found.is_clean:
+            return self._run_clean(commit, keep_edits=keep_edits)
+        return found
 
     def judge(self, commit: str, found: Verification) -> Verified:
         """Record the verdict. Only a failure needs the base for that."""
@@ -150,6 +149,8 @@ class Checking:
             self._journal.seen.phase = "evidence"
             trees = self._trees_of(commit, Verification({}))
             found = [*trees.judge(), *trees.mix()]
+            if trees.has_setup_error and self._move_to_clean(commit):
+                return self.gather(commit)
             if commit in self._passed and not self._passed[commit].is_clean and (ignored := self._find_ignored()):
                 found.append(Finding.about("ignored_files", ignored))
             self._evidence[commit] = [*found, *trees.describe()]
@@ -162,6 +163,19 @@ class Checking:
         seen, folder = self._journal.seen, self._job.files.screenshots
         seen.phase = "evidence"
         seen.evidence = [*seen.evidence, *pairs.compare(self._verifier, commit, self._base_of(commit), paths, folder)]
+
+    def _run_clean(self, commit: str, *, keep_edits: bool) -> Verification:
+        self._journal.announce("setup: trying again in a clean checkout")
+        return self._clean().verify_change(commit, keep_edits=keep_edits)
+
+    def _move_to_clean(self, commit: str) -> bool:
+        """Let the check workspace take the evidence for a commit that has passed in place, if it passes there too."""
+        with suppress(OSError):  # evidence never blocks
+            if not (self._passed[commit].is_clean or (found := self._run_clean(commit, keep_edits=False)).failures):
+                del self._trees[commit]
+                self.judge(commit, found)
+                return True
+        return False
 
     def _trees_of(self, commit: str, found: Verification) -> Trees:
         if commit not in self._trees:

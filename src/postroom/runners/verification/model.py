@@ -68,6 +68,10 @@ class Verification:
         return {name: each for name, each in self.results.items() if not each.has_passed}
 
     @property
+    def has_setup_error(self) -> bool:
+        return any(each.is_setup_error for each in self.results.values())
+
+    @property
     def unmet(self) -> CheckResult | None:
         return next((each for each in self.results.values() if each.is_unmet), None)
 
