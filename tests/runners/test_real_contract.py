@@ -92,7 +92,8 @@ async def test_a_429_and_a_401_pause_the_runner_and_cost_no_attempt(site):
             "postroom status || true"
         )
 
-        site.model.refusal = BAD_LOGIN
+    site.model.refusal = BAD_LOGIN
+    async with site.serving(environment=subscription):  # on a busy machine, a start may take longer than that limit
         await site.boss.request("POST", "/v1/runners/fixer/resume")
         todo, _ = await site.ended(2)
         [runner] = await site.boss.request("GET", "/v1/runners")
