@@ -78,7 +78,8 @@ class Board:
                 return Entry(*row)
         for row in await self._db.run("ledger.named", name=name):
             return Entry(*row)
-        raise NotFound(f"Postroom has not worked on {name}", hint="name it as in acme/shop#7; see `postroom issues`")
+        hint = "`postroom issues` lists names such as acme/shop#7; if yours is missing there, see `postroom status`"
+        raise NotFound(f"Postroom has not worked on {name}", hint=hint)
 
     async def _describe(self, entries: Sequence[Entry]) -> list[IssueView]:
         if not (subjects := [each.subject for each in entries]):
