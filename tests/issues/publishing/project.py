@@ -69,6 +69,9 @@ async def wait_for_rest(post):
         where queue in ('inbox', '_outbox') and (state = 'claimed' or state = 'pending' and available_at is null
           or blocked = 'subject' and not exists (
             select 1 from todos where subject = t.subject and blocked is null and available_at is not null))
+        union all  -- a run ends just after its attempt
+        select 1 from runs join todos on todos.id = todo_id
+        where ended_at is null and coalesce(todos.reason, '') <> 'cancelled'
     """
     failed = """
         select id, note, reason from todos where queue = '_outbox' and state <> 'done' and note is not null order by id
