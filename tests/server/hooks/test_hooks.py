@@ -11,8 +11,11 @@ from typing import Any
 import pytest
 
 from conftest import Post
+from patience import PATIENCE_S
 from postroom.cli import hook
 from postroom.client import Client
+from postroom.core.auth.model import Caller
+from postroom.server.hooks.model import Said
 
 
 async def run(data: Path, *words: str, text: str, is_patient: bool = True, **environment: str) -> bytes:
@@ -173,6 +176,22 @@ async def test_an_idle_session_is_woken_by_its_socket(tmp_path: Path, session: S
         agents = await anna.request("GET", "/v1/agents")
     await session.hook("SessionStart")
     assert id in await session.hook("UserPromptSubmit", prompt="Hello again")
+
+
+async def test_a_turn_has_ended_also_if_its_hook_gave_up(post, tmp_path, session, anna):
+    async def has_left():
+        return True
+
+    inbox = Inbox(session)
+    session.inbox = str(tmp_path / "claude.sock")
+    async with await asyncio.start_unix_server(inbox.take, session.inbox):
+        await session.hook("UserPromptSubmit", session.inbox, prompt="Hello")
+        id, said = await send(anna, "Are you there?"), Said.model_validate(session.said)
+        assert await post.app.state.hooks.answer(Caller("shop", "agent"), "Stop", said, session.inbox, has_left) == ""
+        async with asyncio.timeout(PATIENCE_S):
+            while await state(anna, id) != "acknowledged":
+                await asyncio.sleep(0.05)
+    assert [id in prompt for prompt in inbox.prompts] == [True]
 
 
 async def test_two_agents_cannot_answer_each_other_without_end(post: Post, anna: Client, bob: Client) -> None:

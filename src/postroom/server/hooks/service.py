@@ -66,13 +66,14 @@ class Hooks:
                 found = (await self.messages.read_inbox(caller, limit=MOST)).messages
                 session.brought = [message.id for message in found]
                 lines = [plain(message, LONGEST) for message in found]
+            known = session.mentioned
             if not caller.run:  # its todo stays claimed after `complete`, and it can claim no other
                 lines += await self._mention_work(caller, event, session)
+            if await has_left():  # the agent reads nothing, but its turn has begun or ended all the same
+                await self.messages.give_back(caller.name, session.brought)
+                session.brought, session.mentioned, lines = [], known, []
             if event == "Stop":
                 session.working, session.turns = int(bool(lines)), session.turns + bool(lines)
-            if await has_left():
-                await self.messages.give_back(caller.name, session.brought)
-                return ""
             if session != before:
                 await self.db.run("sessions.save", agent=caller.name, memory=vars(session), **vars(session))
                 place = {"reach": local_reach(), "endpoint_id": new_id("ep")}
