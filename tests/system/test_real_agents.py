@@ -31,6 +31,9 @@ class House:
         self.model = Model()
         self.home = Home(folder / "home", self.model.url, folder)
         self.boss = boss
+        codex = self.home.shop.with_name(".codex") / "config.toml"
+        # On a busy machine, Codex would begin its turn before our tools are there.
+        codex.write_text(f"mcp_optional_startup_grace_ms = 30000{codex.read_text()}")
 
     @contextmanager
     def pane(self, command: str) -> Iterator[Callable[..., str]]:
