@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
@@ -38,7 +39,7 @@ class Needs:
 @dataclass(frozen=True)
 class Recipe:
     entries: list[Check]
-    """Each has a name. The first may have no command, only a setup or the patterns for tests."""
+    """Each check has a unique name. The first entry may have no command, only a setup or the patterns for tests."""
     directory: str = ""
     """Where the agent starts."""
     unchecked: Sequence[str] = ()
@@ -55,8 +56,7 @@ class Recipe:
             tests=project.tests or [],
         )
         entries = [first] * bool(first.setup or first.command or first.tests) + (project.checks or [])
-        named = [replace(each, name=each.name or without_report(each.command)) for each in entries]
-        return cls(named, first.directory, project.unchecked or (), project.preview)
+        return cls(_with_unique_names(entries), first.directory, project.unchecked or (), project.preview)
 
     @property
     def checks(self) -> list[Check]:
@@ -126,6 +126,23 @@ class Recipe:
         for each in sorted({self.directory, *(each.directory for each in self.entries)} - {""}):
             if not git("ls-tree", "--full-tree", "-d", commit, "--", each):
                 raise BrokenProject(f"the base has no directory {each}")
+
+
+def _with_unique_names(entries: list[Check]) -> list[Check]:
+    """Name each check. Results are stored by name, so equal names get their directory, and then a number."""
+    names = [entry.name or without_report(entry.command) for entry in entries]
+    counts = Counter(names)
+    named: dict[str, Check] = {}
+    for entry, name in zip(entries, names, strict=True):
+        if counts[name] > 1:
+            name = f"{name} in {entry.directory or 'the root'}"
+        unique_name = name
+        number = 1
+        while unique_name in named:
+            number += 1
+            unique_name = f"{name} ({number})"
+        named[unique_name] = replace(entry, name=unique_name)
+    return list(named.values())
 
 
 def setup_of(check: Check) -> Check:

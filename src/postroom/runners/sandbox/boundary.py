@@ -4,6 +4,7 @@ import json
 import marshal
 import os
 import re
+import shlex
 import socket
 import sys
 import threading
@@ -13,7 +14,7 @@ from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlsplit
 
-from postroom.core.checks import port_of
+from postroom.core.checks import Check, port_of
 from postroom.core.hosts import Host
 from postroom.runners.job import folders_of
 from postroom.runners.programs import Program
@@ -165,6 +166,11 @@ class Sandbox(Isolation):
             variables = activate(self.with_tools(common, tools)[0], area, folder)
             return {"folder": str(folder), "variables": {**variables, **environment}}
 
+        def script_of(check: Check) -> str:
+            if area.has_folder(check.directory):
+                return check.prepare
+            return f"echo there is no directory {shlex.quote(check.directory)}; exit 1"
+
         return {
             "mark": MARK,
             "ready_limit_s": min(READY_LIMIT_S, self.config.command_limit_s / 2),
@@ -177,7 +183,8 @@ class Sandbox(Isolation):
                 for service, each in zip(needs.services, servers, strict=True)
             ],
             "prepare": [
-                place(each.directory, each.tools, each.environment) | {"script": each.prepare} for each in needs.prepare
+                place(each.directory, each.tools, each.environment) | {"script": script_of(each)}
+                for each in needs.prepare
             ],
         }
 

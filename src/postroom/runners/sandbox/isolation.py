@@ -38,10 +38,14 @@ class Area(NamedTuple):
     writable: Sequence[Path] = ()
     read_only: Sequence[Path] = ()
 
+    def has_folder(self, directory: str) -> bool:
+        """Whether a command can start there. A branch may have removed the folder, or linked it to outside."""
+        folder = Path(os.path.realpath(self.root / directory))
+        return folder.is_relative_to(os.path.realpath(self.root)) and os.path.isdir(folder)
+
     def folder(self, directory: str) -> Path:
-        """Return where a command starts. The root stands in if a branch has removed the folder, or made it a link."""
-        folder = self.root / directory
-        return folder if folder.is_dir() and folder.resolve().is_relative_to(self.root) else self.root
+        """Return where an agent or a person starts: in the root, if the directory is missing."""
+        return self.root / directory if self.has_folder(directory) else self.root
 
 
 class Launch(NamedTuple):
@@ -149,6 +153,6 @@ def activate(variables: dict[str, str], area: Area, folder: Path) -> dict[str, s
     """Return the variables with the workspace's virtual environment active."""
     found = {"PWD": str(folder)}
     for venv in (area.root / ".venv", folder / ".venv"):
-        if (venv / "pyvenv.cfg").exists():
+        if os.path.lexists(venv / "pyvenv.cfg"):
             found |= {"VIRTUAL_ENV": str(venv), "PATH": f"{venv}/bin:{variables.get('PATH', '')}"}
     return variables | found

@@ -41,6 +41,12 @@ class CommandResult(NamedTuple):
     stage: Literal["tool", "service", "prepare", "command"] = "command"
     """The last one that was reached. For a tool or service, `failure` is a sentence that says what to do."""
 
+    @classmethod
+    def without_directory(cls, directory: str) -> "CommandResult":
+        """Return the result of a command whose directory is missing."""
+        failure = f"there is no directory {directory}"
+        return cls(1, failure, failure)
+
 
 class Execution(NamedTuple):
     exit: Exit
@@ -92,7 +98,9 @@ class Shell:
                 said = self.run(each.prepare, step=_preparing(step), directory=each.directory, needs=own)
                 if said.failure:
                     return said._replace(stage="prepare") if said.stage == "command" else said
-            return self._run(script, step, directory, needs if needs.services else replace(needs, prepare=()))
+            if not directory or self.area.has_folder(directory):
+                return self._run(script, step, directory, needs if needs.services else replace(needs, prepare=()))
+            result = CommandResult.without_directory(directory)
         except (toolchain.MissingTool, Unavailable) as error:
             result = CommandResult(1, str(error), "", stage="service" if isinstance(error, Unavailable) else "tool")
         if step:

@@ -180,7 +180,7 @@ class Steps:
         notes = self._report_setup(failed, prepared)
         if isinstance(notes, Verdict):
             return notes
-        if verdict := self._find_missing_command(shell, recipe):
+        if verdict := self._find_missing_command(shell, recipe, prepared):
             return verdict
         rules = [
             *recipe.describe(is_clean=job.policy.clean_check, is_set_up=not notes),
@@ -251,11 +251,13 @@ class Steps:
             for each in failed
         )
 
-    def _find_missing_command(self, shell: Shell, recipe: Recipe) -> Verdict | None:
+    def _find_missing_command(self, shell: Shell, recipe: Recipe, prepared: Prepared) -> Verdict | None:
         """Find out before any tokens are spent that the program cannot start, or that a check can never pass."""
         if missing := shell.isolation.find_missing(self.job.config.program, shell.look_up):
             reason, _, output = missing.partition("\n")
             return obstructed(reason, output=output, holder=self.job.slot.own_holder)
+        if prepared.commit != prepared.base_commit:  # the branch may have removed the command, and can restore it
+            return None
         for each in recipe.checks:
             name = (
                 None

@@ -88,7 +88,7 @@ class Verifier:
             with around():
                 results = {
                     each.name: next((result for setup, result in failed if relies_on(each, setup)), None)
-                    or self._check(each, name, (only or {}).get(each.name, ()))
+                    or self._check(each, commit, name, (only or {}).get(each.name, ()))
                     for each in chosen
                 }
             if failed and not any(result in results.values() for _, result in failed):  # no check has it as its own
@@ -126,7 +126,11 @@ class Verifier:
         self.place.end_setup(has_passed=not failed)
         return failed
 
-    def _check(self, check: Check, name: str, files: Sequence[str]) -> CheckResult:
+    def _check(self, check: Check, commit: str, name: str, files: Sequence[str]) -> CheckResult:
+        # Ignored files may keep a removed folder on the disk, where a tool would find its parent's project.
+        if check.directory and not self._git("ls-tree", "--full-tree", commit, "--", check.directory):
+            missing = CommandResult.without_directory(check.directory)
+            return CheckResult(step="check", script=without_report(check.command), command=missing)
         script, folder = check.only if files else check.command, self._shell.folder(check.directory)
         has_option, is_conventional = bool(REPORT.search(script)), reports.has_conventional(script)
         is_alone = (has_option or is_conventional) and is_runner_alone(script, folder)
@@ -164,13 +168,17 @@ class Verifier:
     def _shell(self) -> Shell:
         return replace(self.shell, area=self.place.area)
 
+    @property
+    def _git(self) -> Git:
+        return Git(self.shell.isolation.config.repository)
+
     def _redact(self, cases: list[Case]) -> list[Case]:
         for_others = self._shell.for_others
         return [each._replace(message=for_others(each.message)) if each.message else each for each in cases]
 
     def _key(self, commit: str, only: Selection | None) -> str:
         if commit not in self._trees:
-            self._trees[commit] = Git(self.shell.isolation.config.repository)("rev-parse", f"{commit}^{{tree}}")
+            self._trees[commit] = self._git("rev-parse", f"{commit}^{{tree}}")
         entries = [each if only else replace(each, only="") for each in self.recipe.entries]
         versions = versions_of(self.recipe, self.shell.isolation)
         return digest(self._trees[commit], entries, only, self.place.is_clean, self._conditions, *versions)

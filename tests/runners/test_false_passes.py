@@ -1,0 +1,63 @@
+"""Changes that fail in a fresh clone, and that must not pass in a run."""
+
+import pytest
+
+from postroom.core.checks import Check
+from postroom.runners.project import Project
+from postroom.runners.recipe import Recipe
+from runners.repositories import sh
+from runners.rig import on_sqlite
+
+
+def verdicts(run):
+    return {finding.check: finding.kind for finding in run.evidence if finding.kind in ("check_passes", "check_fails")}
+
+
+@pytest.mark.parametrize(
+    ("other", "names"),
+    [
+        (Check(command="lint"), ["pytest", "lint"]),
+        (Check(command="pytest", directory="web"), ["pytest in the root", "pytest in web"]),
+        (Check(command="pytest --junitxml={report}"), ["pytest in the root", "pytest in the root (2)"]),
+        (Check(name="pytest", command="lint"), ["pytest in the root", "pytest in the root (2)"]),
+    ],
+)
+def test_checks_have_unique_names(other, names):
+    recipe = Recipe.of(Project(check="pytest", checks=[other]))
+    assert [check.name for check in recipe.checks] == names
+
+
+@on_sqlite
+async def test_the_same_command_has_a_result_in_each_directory(rig):
+    sh(rig.shop, "mkdir backend frontend; commit backend/test true; commit frontend/test true")
+    checks = [{"directory": "frontend", "command": "sh test"}]
+    await rig.configure("echo false > test", directory="backend", check="sh test", checks=checks, check_rounds=1)
+    _, run = await rig.finish()
+    assert run.outcome == "failed"
+    assert verdicts(run) == {"sh test in backend": "check_fails", "sh test in frontend": "check_passes"}
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    ("change", "clean_check"),
+    [("mv backend server", True), ("rm backend/code", False), ("mv backend server; ln -s $RIG backend", True)],
+    ids=["renamed", "emptied", "linked to outside"],
+)
+async def test_a_check_fails_without_its_directory(rig, change, clean_check):
+    sh(rig.shop, "mkdir backend; commit backend/code")
+    checks = [{"name": "backend", "directory": "backend", "command": "true"}]
+    await rig.configure(change, checks=checks, clean_check=clean_check, check_rounds=1)
+    _, run = await rig.finish()
+    assert verdicts(run) == {"backend": "check_fails"}
+    assert "there is no directory backend" in run.note
+
+
+@on_sqlite
+async def test_a_follow_up_can_restore_the_directory(rig):
+    sh(rig.shop, "mkdir backend; commit backend/code")
+    await rig.configure("mv backend server")
+    await rig.finish(await rig.create(subject="cart"))
+    await rig.configure("mv server backend", directory="backend", setup="true", check="cat code")
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "done"
+    assert "there is no directory backend" in rig.prompts[1]
