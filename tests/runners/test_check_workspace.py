@@ -79,12 +79,11 @@ def test_what_a_check_leaves_is_gone_and_setup_is_not_repeated(slot):
 
 
 def test_files_folders_and_links_take_each_others_places(slot):
-    slot.check(":")
+    before = slot.check(LIST, setup="")
     moved = "git rm -qr src cart; mkdir -p cart/in; touch cart/in/x; ln -s cart src"
-    assert slot.check(f"{LIST}; git status -s", change=moved) == (
-        ". ./cart ./cart/in ./cart/in/x ./env ./env/a ./env/b ./requirements.txt ./src\n?? env/"
-    )
-    assert (slot.check(LIST, change="git revert -n HEAD"), slot.setups) == (FRESH, 1)
+    after = slot.check(f"{LIST}; git status -s", setup="", change=moved)
+    assert after == ". ./cart ./cart/in ./cart/in/x ./requirements.txt ./src"
+    assert slot.check(LIST, setup="", change="git revert -n HEAD") == before
 
 
 @pytest.mark.parametrize(
@@ -104,9 +103,12 @@ def test_setup_starts_from_empty_when_a_manifest_changes(slot):
 
 
 def test_a_setup_that_builds_follows_the_sources_that_it_reads(slot):
-    setup = "git status -s; cp -r src out"
+    setup = "cp -r src out"
     slot.check(":", setup)
-    assert (slot.check("cat out/code", setup, change="echo new > cart; touch new.py"), slot.setups) == ("src/code", 1)
+    assert (slot.check("cat out/code", setup, change="echo new > cart; touch test_new.py"), slot.setups) == (
+        "src/code",
+        1,
+    )
     assert slot.check("cat out/code", setup, change="echo new > src/code") == "new"
     assert slot.check("ls out | xargs", setup, change="touch src/more") == "code more"
     assert slot.check("ls out", setup, change="rm src/code") == "more"
@@ -118,8 +120,29 @@ def test_a_setup_that_looks_for_packages_follows_the_folders(slot):
     assert slot.check("echo fine", setup, change="mkdir other; touch other/code") == "setup failed: "
 
 
+@pytest.mark.parametrize(
+    ("script", "change", "expected"),
+    [
+        ("ls src", "touch src/new", "code new"),
+        ("ls src", "touch src/test_new.py", "code test_new.py"),
+        ("ls src", "mv src/code src/renamed", "renamed"),
+        ("test ! -e src/new || echo found", "touch src/new", "found"),
+        ("test ! -x src/code || echo executable", "chmod +x src/code", "executable"),
+        ("git ls-files src", "touch src/test_new.py", "src/code src/test_new.py"),
+        ("git show HEAD:src/code", "echo new > src/code", "new"),
+    ],
+)
+def test_setup_runs_again_if_it_may_have_seen_the_change(slot, script, change, expected):
+    setup = "sh install > index"
+    slot.check(":", setup, change=f"echo '{script}' > install")
+    assert slot.check("xargs < index", setup, change=change) == expected
+
+
 def test_without_access_times_every_change_affects_setup():
-    assert [affects_setup(each, read=None, command="make") for each in ({"a": "M"}, {})] == [True, False]
+    assert [affects_setup(each, old=["a"], new=["a"], read=None, command="make") for each in ({"a": "M"}, {})] == [
+        True,
+        False,
+    ]
 
 
 def test_a_failed_or_interrupted_setup_is_not_built_on(slot):

@@ -1,5 +1,7 @@
 """Changes that fail in a fresh clone, and that must not pass in a run."""
 
+import os
+
 import pytest
 
 from postroom.core.checks import Check
@@ -61,3 +63,42 @@ async def test_a_follow_up_can_restore_the_directory(rig):
     _, run = await rig.finish(await rig.create(subject="cart"))
     assert run.outcome == "done"
     assert "there is no directory backend" in rig.prompts[1]
+
+
+@on_sqlite
+@pytest.mark.parametrize("clean_check", [True, False])
+async def test_setup_sees_a_new_file_in_a_folder_that_it_lists(rig, clean_check):
+    sh(rig.shop, "mkdir plugins; commit plugins/tax true; commit .gitignore index.txt")
+    settings = {
+        "setup": "ls plugins > index.txt",
+        "check": "for name in $(cat index.txt); do sh plugins/$name || exit; done",
+        "clean_check": clean_check,
+        "reuse_workspace": True,
+        "check_rounds": 1,
+    }
+    await rig.configure("echo : > plugins/tax", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "done"
+    await rig.configure("echo false > plugins/broken", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "failed"
+    assert run.check_exit_code == 1
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    "upgrade", ["echo 22.0.0 > version", "sed -i 's/$(cat .*)/22.0.0/' node"], ids=["shim", "program"]
+)
+async def test_a_stored_pass_does_not_outlive_the_default_runtime(rig, upgrade):
+    tools = rig.folder / "bin"
+    tools.mkdir()
+    (tools / "version").write_text("20.0.0")
+    (tools / "node").write_text(f"#!/bin/sh\necho $(cat {tools}/version) {tools}/node\n")
+    (tools / "node").chmod(0o755)
+    environment = {"PATH": f"{tools}:{os.defpath}"}
+    await rig.configure("touch fix", check="node | grep ^20", clean_check=True, check_rounds=1, environment=environment)
+    _, run = await rig.finish()
+    assert run.outcome == "done"
+    sh(tools, upgrade)
+    _, run = await rig.finish()
+    assert run.outcome == "failed"

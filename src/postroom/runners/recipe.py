@@ -69,6 +69,11 @@ class Recipe:
         return [each for number, each in enumerate(found) if each not in found[:number]]
 
     @property
+    def setup_script(self) -> str:
+        """The commands of all setups."""
+        return "\n".join(setup.setup for setup in self.setups)
+
+    @property
     def needs(self) -> Needs:
         """Those of an agent's turn and of the preview: what any check has. Where two differ, the first wins."""
         entries = self.entries[::-1]

@@ -43,6 +43,7 @@ _MANAGERS = {
 }
 """For each version manager: the variable with its folder, the default in the home, and its programs there."""
 _INSTALLERS = {"python": ("uv python", "pyenv"), "node": ("nvm", "fnm")}
+_RUNTIMES = ("python3", "python", "node", "ruby", "go", "java", "rustc", "php", "dotnet", "deno", "bun", "cc")
 
 
 class MissingTool(OSError):
@@ -88,6 +89,20 @@ def resolve(tools: Mapping[str, str], variables: Mapping[str, str]) -> dict[str,
     return found
 
 
+def identify_defaults(variables: Mapping[str, str]) -> list[str]:
+    """Return texts that change when a runtime on the PATH is upgraded, or a version manager selects another."""
+    defaults = {}
+    for command in _RUNTIMES:
+        if path := shutil.which(command, path=variables.get("PATH", os.defpath)):
+            defaults[command] = Path(path)
+    identities = [_identify(program) for program in defaults.values()]
+    for name, command in (("python", "python3"), ("node", "node")):
+        identities += sorted(map(_identify, _programs(name, variables)))  # a project's version file may select any
+        if command in defaults and _is_shim(name, defaults[command]):
+            identities.append(str(_probe(name, defaults[command], variables)))
+    return identities
+
+
 def expose(tools: Mapping[str, str], variables: Mapping[str, str], data: Path) -> tuple[list[Path], dict[str, str]]:
     """Return the folders to put first on the PATH, and further variables; raise MissingTool.
 
@@ -117,6 +132,20 @@ def keep_interpreter(command: list[str], tools: Mapping[str, str], variables: Ma
         if line and any(_NAMES[each].fullmatch(line[1]) for each in tools):
             return [shutil.which(line[1], path=path) or line[1], *line[2].split(), script, *command[1:]]
     return command
+
+
+def _identify(program: Path) -> str:
+    with suppress(OSError):
+        status = program.stat()
+        return f"{program.resolve()} {status.st_size} {status.st_mtime_ns}"
+    return ""
+
+
+def _is_shim(name: str, program: Path) -> bool:
+    """Whether a program only starts the real one: it is a script, or a link to a version manager."""
+    with suppress(OSError), program.open("rb") as file:
+        return file.read(2) == b"#!" or not _NAMES[name].fullmatch(program.resolve().name)
+    return False
 
 
 @cache

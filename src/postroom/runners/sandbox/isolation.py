@@ -5,6 +5,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
 from typing import ClassVar, NamedTuple
 
@@ -115,6 +116,11 @@ class Isolation(ABC):
         config = self.config
         paths = (config.data, str(places.outside(Path(config.data)).parent), config.repository, *config.private)
         return [Path(each).resolve() for each in paths]
+
+    @cached_property
+    def runtimes(self) -> list[str]:
+        """Identifies the machine's default Python, Node and other runtimes."""
+        return toolchain.identify_defaults(self.variables)
 
     def with_tools(self, variables: dict[str, str], tools: Mapping[str, str]) -> tuple[dict[str, str], list[Path]]:
         """Return the variables with the tools first on the PATH, and the folders to mount for them."""

@@ -172,7 +172,7 @@ class Steps:
         results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
         own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
         clean = cache(lambda: self._open_check_workspace(own, prepared))
-        failed = self._set_up(own)
+        failed = self._set_up(own, place)
         if self._is_spoiled(prepared, failed, clean):
             self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
             self.workspace.abandon()
@@ -218,17 +218,19 @@ class Steps:
         opened = open_check_workspace(self.job, own, base=prepared.base, credentials=self._environment.fetch_variables)
         return self._held.enter_context(opened)
 
-    def _set_up(self, own: Verifier) -> list[CheckResult]:
+    def _set_up(self, own: Verifier, place: InPlace) -> list[CheckResult]:
         """Return the failures."""
         if not own.recipe.setups:
             return []
         key = disk.recipe(self.job, own.recipe, versions_of(own.recipe, own.shell.isolation))
+        if earlier := self.workspace.last_setup:
+            place.reuse_setup(earlier)
         if self.workspace.is_set_up(key):
             self._journal.announce("setup: skipped, since nothing that it depends on has changed")
             return []
         self._seen.phase = "setup"
         if not (failed := [result for _, result in own.set_up()]):
-            self.workspace.note_setup(key)
+            self.workspace.note_setup(key, read=place.setup_inputs)
         return failed
 
     def _is_spoiled(self, prepared: Prepared, failed: list[CheckResult], clean: Callable[[], Verifier]) -> bool:

@@ -13,10 +13,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
+from postroom.runners.evidence.changes import is_test
 from postroom.runners.recipe import Recipe
 from postroom.runners.sandbox.isolation import Area, Isolation
 from postroom.runners.verification import caches, inventory
-from postroom.runners.verification.inputs import Reads, affects_setup
+from postroom.runners.verification.inputs import ReadWatcher, affects_setup
 from postroom.runners.verification.inventory import Inventory
 from postroom.runners.verification.results import digest
 from postroom.runners.verification.verifier import conditions_of, versions_of
@@ -69,8 +70,8 @@ class CheckWorkspace:
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git, self._index = self._clone.indexed, self._clone.index
         self._state = _State(commit="", setup="", objects=[])
-        self._reads: Reads | None = None
-        self._listings: dict[str, set[str]] = {}
+        self._reads: ReadWatcher | None = None
+        self._listings: dict[str, dict[str, str]] = {}
 
     def another(self, folder: Path, isolation: Isolation) -> "CheckWorkspace":
         """Return another workspace for the same commits, which shares no files with this one."""
@@ -83,7 +84,7 @@ class CheckWorkspace:
 
     @property
     def tracked(self) -> Collection[str]:
-        return self._list(self._state.commit)
+        return self._modes(self._state.commit).keys()
 
     def show(self, commit: str, recipe: Recipe) -> bool:
         setup = digest(recipe.setups, conditions_of(self._isolation), *versions_of(recipe, self._isolation))
@@ -100,12 +101,7 @@ class CheckWorkspace:
         return not recipe.setups
 
     def begin_setup(self) -> None:
-        """Make git trust the index, or a `git status` in the setup would read every file."""
-        index = self._clone.git_dir / "index"
-        later = index.stat().st_mtime + 2
-        os.utime(index, (later, later))
-        self._clone.files.append("config", "[core]\n\tcheckStat = minimal\n")  # the sandbox may show another owner
-        self._reads = Reads(self._root, self.tracked, probe=self._root / ".git")
+        self._reads = ReadWatcher(self._root, self.tracked, git_dir=self._clone.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
         state = self._state
@@ -137,9 +133,8 @@ class CheckWorkspace:
         """Bring the files to another commit, and keep setup's work. Return False if that does not hold for it."""
         state, old, new = self._state, self._list(self._state.commit), self._list(commit)
         changes = {} if commit == state.commit else self._source.changes("diff-tree", "-r", state.commit, commit)
-        command = "\n".join(each.setup for each in recipe.setups)
         old_folders, new_folders = inventory.parents(old), inventory.parents(new)
-        if command and affects_setup(changes, folders=old_folders ^ new_folders, read=state.read, command=command):
+        if recipe.setups and self._may_affect_setup(changes, commit, recipe):
             return False
         lost = inventory.sweep(self._root, state.files, caches.in_checkout(old))
         own, touched = (old | old_folders).difference(state.written), lost | changes.keys()
@@ -166,6 +161,17 @@ class CheckWorkspace:
         caches.forget_own_artifacts(self._root, self._home, new)
         self._write_git_directory(commit)
         return True
+
+    def _may_affect_setup(self, changed: Collection[str], commit: str, recipe: Recipe) -> bool:
+        """Whether setup could give another result for a commit than for the present one.
+
+        Asking whether a file exists or is executable leaves no trace, so that is assumed of all files but tests.
+        """
+        old = self._modes(self._state.commit)
+        new = self._modes(commit)
+        if any(old.get(path) != new.get(path) and not is_test(path, recipe) for path in changed):
+            return True
+        return affects_setup(changed, old=old, new=new, read=self._state.read, command=recipe.setup_script)
 
     def _check_out(self, commit: str, setup: str) -> None:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
@@ -209,10 +215,17 @@ class CheckWorkspace:
 
     def _list(self, commit: str) -> set[str]:
         """Return a commit's files, without submodules."""
+        return set(self._modes(commit))
+
+    def _modes(self, commit: str) -> dict[str, str]:
+        """Return git's mode for each of a commit's files."""
         if commit not in self._listings:
-            records = self._source.records("ls-tree", "-r", "--full-tree", commit)
-            files = {each.partition("\t")[2] for each in records if not each.startswith(submodules.GITLINK)}
-            self._listings[commit] = files
+            modes = {}
+            for record in self._source.records("ls-tree", "-r", "--full-tree", commit):
+                entry, _, path = record.partition("\t")
+                if not entry.startswith(submodules.GITLINK):
+                    modes[path] = entry.split()[0]
+            self._listings[commit] = modes
         return self._listings[commit]
 
     @cached_property

@@ -5,8 +5,9 @@ from collections.abc import Callable, Collection, Sequence
 
 from postroom.runners.recipe import Recipe
 from postroom.runners.sandbox.isolation import Area
+from postroom.runners.verification.inputs import ReadWatcher, affects_setup
 from postroom.runners.workspaces.git import Git
-from postroom.runners.workspaces.setups import is_input
+from postroom.runners.workspaces.setups import Setup
 from postroom.runners.workspaces.submodules import GITLINK
 from postroom.runners.workspaces.workspace import Workspace
 
@@ -29,21 +30,30 @@ class InPlace:
         """The last save. The caller keeps it current."""
         self._shown = commit
         self._installed: str | None = commit
-        """The commit whose manifests the environment follows."""
+        """The commit for which the work of setup holds."""
+        self.setup_inputs: list[str] | None = []
+        """What setup has read in this workspace, or None if that is unknown."""
+        self._reads: ReadWatcher
         self._prepared: set[str] = set()
         """The files that `prepare` has written before a turn."""
         self.is_visiting = False
+        self._listings: dict[str, set[str]] = {}
 
     @property
     def tracked(self) -> Collection[str]:
-        return set(self._git.records("ls-tree", "-r", "--full-tree", "--name-only", self._shown))
+        return self._list(self._shown)
+
+    def reuse_setup(self, setup: Setup) -> None:
+        """Build on the setup of an earlier run."""
+        self._installed = setup["commit"]
+        self.setup_inputs = setup.get("read")
 
     def show(self, commit: str, recipe: Recipe) -> bool:
         is_visit = commit != self.saved
         if is_visit and _SUBMODULE.search(self._git("diff-tree", "-r", self.saved, commit)):
             raise OSError("the change moves a submodule")
         self.is_visiting |= is_visit
-        is_set_up = not recipe.setups or self._follows(commit, "\n".join(each.setup for each in recipe.setups))
+        is_set_up = not recipe.setups or self._follows(commit, recipe.setup_script)
         if is_visit:
             self._workspace.visits.begin(commit, repeats_setup=not is_set_up)
         else:
@@ -56,8 +66,14 @@ class InPlace:
 
     def begin_setup(self) -> None:
         self.begin_checks()
+        self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
+        read = self._reads.finish()
+        if read is None or self.setup_inputs is None:
+            self.setup_inputs = None
+        else:  # a repeated setup may skip what it has done before
+            self.setup_inputs = sorted({*self.setup_inputs, *read})
         self._installed = self._shown if has_passed else None
         self._end("setup", keep_edits=False)
 
@@ -98,7 +114,15 @@ class InPlace:
         if not self._installed or self._installed == commit:
             return bool(self._installed)
         paths = self._git.changes("diff-tree", "-r", self._installed, commit)
-        return not any(is_input(path, command) or (self.is_visiting and path.endswith(".gitignore")) for path in paths)
+        if self.is_visiting and any(path.endswith(".gitignore") for path in paths):
+            return False
+        old = self._list(self._installed)
+        return not affects_setup(paths, old=old, new=self._list(commit), read=self.setup_inputs, command=command)
+
+    def _list(self, commit: str) -> set[str]:
+        if commit not in self._listings:
+            self._listings[commit] = set(self._git.records("ls-tree", "-r", "--full-tree", "--name-only", commit))
+        return self._listings[commit]
 
 
 def describe_unsaved(step: str, paths: Sequence[str]) -> str:

@@ -4,73 +4,75 @@ The file system tells which files were read: under the usual `relatime`, the fir
 """
 
 import os
+import posixpath
 import time
-from collections.abc import Collection, Mapping
-from contextlib import suppress
-from pathlib import Path, PurePosixPath
+from collections.abc import Collection
+from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.verification.inventory import parents
-from postroom.runners.workspaces.setups import is_input, is_manifest
+from postroom.runners.workspaces.setups import is_input
 
 _CLOCK_TICK_S = 0.02
+_GIT_FILES = ("index", "objects/info/alternates")
+"""Git reads one of these to list or read a commit's files, without touching them in the checkout."""
+_PROBE = "HEAD"
 
 
-class Reads:
-    """Watches the files of a fresh checkout and their folders, from the moment it is made."""
+class ReadWatcher:
+    """Records which tracked files are read, and which of their folders are listed, from its creation on."""
 
-    def __init__(self, root: Path, paths: Collection[str], *, probe: Path) -> None:
-        """`probe` is a file that has just been written, on the same file system."""
-        self._root = root
-        watched = [*paths, *map(_as_folder, {"", *parents(paths)})]
-        self._before = {path: _unread(root / path) for path in watched}
-        probed_at = _unread(probe)
+    def __init__(self, root: Path, tracked: Collection[str], *, git_dir: Path) -> None:
+        self._checkout = UntrustedFolder(root)
+        self._git_dir = UntrustedFolder(git_dir)
+        self._checkout_times = _reset_access_times(self._checkout, {"", *parents(tracked), *tracked})
+        self._git_times = _reset_access_times(self._git_dir, _GIT_FILES)
+        probe_time = _reset_access_times(self._git_dir, [_PROBE])
         time.sleep(_CLOCK_TICK_S)
-        probe.read_bytes()
-        self._is_recorded = probe.stat().st_atime_ns != probed_at
+        if self._git_dir.is_file(_PROBE):
+            self._git_dir.read(_PROBE, 1)
+        self._has_access_times = bool(_list_accessed(self._git_dir, probe_time))
 
     def finish(self) -> list[str] | None:
-        """Return the files and folders that were read, or None if the file system does not tell."""
-        if not self._is_recorded:
+        """Return the paths that were read, with "" for the root. Return None if any file may have been read."""
+        if not self._has_access_times or _list_accessed(self._git_dir, self._git_times):
             return None
-        return [path for path, before in self._before.items() if _read_at(self._root / path) != before]
+        return _list_accessed(self._checkout, self._checkout_times)
 
 
 def affects_setup(
-    changes: Mapping[str, str], *, folders: Collection[str] = (), read: Collection[str] | None, command: str
+    changed: Collection[str], *, old: Collection[str], new: Collection[str], read: Collection[str] | None, command: str
 ) -> bool:
-    """Whether changes, as git's status letters by path, may change what a setup makes.
+    """Whether a setup has read a changed file, or listed a folder whose entries have changed.
 
-    A new file counts if setup has read its kind: a source in the same top folder or, in the root, with its suffix.
-    The `folders` that come or go count if it has listed their parent, as when it looks for packages.
+    `old` and `new` are all files before and after the change.
     """
     if read is None:
-        return bool(changes)
-    read, kinds = set(read), {_kind(path) for path in read if not (is_manifest(path) or path.endswith("/"))}
-    return any(_as_folder(each.rpartition("/")[0]) in read for each in folders) or any(
-        path in read or is_input(path, command) or (status == "A" and _kind(path) in kinds)
-        for path, status in changes.items()
-    )
+        return bool(changed)
+    read = set(read)
+    if any(path in read or is_input(path, command) for path in changed):
+        return True
+    added_or_removed = {*old, *parents(old)} ^ {*new, *parents(new)}
+    return any(posixpath.dirname(path) in read or is_input(path, command) for path in added_or_removed)
 
 
-def _as_folder(path: str) -> str:
-    return f"{path or '.'}/"
+def _reset_access_times(folder: UntrustedFolder, paths: Collection[str]) -> dict[str, int]:
+    """Make sure that the next read of each path is recorded, and return the access times."""
+    times = {}
+    for path in paths:
+        status = folder.stat(path)
+        if status is None:
+            continue
+        times[path] = min(status.st_atime_ns, status.st_mtime_ns)
+        if status.st_atime_ns > status.st_mtime_ns:
+            os.utime(folder.root / path, ns=(times[path], status.st_mtime_ns), follow_symlinks=False)
+    return times
 
 
-def _kind(path: str) -> str:
-    top, slash, _ = path.partition("/")
-    return top + slash if slash else PurePosixPath(path).suffix
-
-
-def _unread(file: Path) -> int:
-    """Make sure that the next read is recorded, and return the time of the last."""
-    status = file.lstat()
-    if status.st_atime_ns <= status.st_mtime_ns:
-        return status.st_atime_ns
-    os.utime(file, ns=(status.st_mtime_ns, status.st_mtime_ns), follow_symlinks=False)
-    return status.st_mtime_ns
-
-
-def _read_at(file: Path) -> int | None:
-    with suppress(OSError):
-        return file.lstat().st_atime_ns
-    return None
+def _list_accessed(folder: UntrustedFolder, times: dict[str, int]) -> list[str]:
+    accessed = []
+    for path, accessed_at in times.items():
+        status = folder.stat(path)
+        if status is None or status.st_atime_ns != accessed_at:
+            accessed.append(path)
+    return accessed

@@ -193,7 +193,9 @@ def conditions_of(isolation: Isolation) -> str:
     config = isolation.config
     copied = {path: copies.digest(Path(config.repository, path)) for path in config.copy}
     variables = {name: isolation.variables.get(name) for name in isolation.configured}
-    return digest(config.runner, config.repository, config.sandbox, config.wrapper, copied, variables)
+    return digest(
+        config.runner, config.repository, config.sandbox, config.wrapper, copied, variables, isolation.runtimes
+    )
 
 
 def versions_of(recipe: Recipe, isolation: Isolation) -> list[dict[str, str]]:

@@ -139,9 +139,7 @@ def recipe(job: Job, commands: Recipe, versions: Sequence[object] = ()) -> setup
     context: object = [[each.directory, each.environment] for each in found]
     if len(found) == 1 and not found[0].environment:
         context = found[0].directory  # as release 0.4 stored it, so that its workspaces stay warm
-    return setups.Recipe(
-        "\n".join(each.setup for each in found), json.dumps([context, config.wrapper, caches, *versions])
-    )
+    return setups.Recipe(commands.setup_script, json.dumps([context, config.wrapper, caches, *versions]))
 
 
 def release(job: Job, workspace: Workspace, *, is_handed_over: bool = False) -> list[str]:

@@ -105,6 +105,7 @@ class Workspace:
         self._fetch = fetch
         self._required: dict[str, str] = {}
         self._metadata = self.folder.with_name(f"{self.folder.name}{METADATA}")
+        self.git_dir = self._metadata / "git"
         self._reuse = reuse
         self._committer = committer
         self._settings: Settings = settings
@@ -114,9 +115,7 @@ class Workspace:
 
     @cached_property
     def _clone(self) -> Clone:
-        return Clone(
-            source=self._source, folder=self.folder, git_dir=self._metadata / "git", indexes=self._metadata / "indexes"
-        )
+        return Clone(source=self._source, folder=self.folder, git_dir=self.git_dir, indexes=self._metadata / "indexes")
 
     @cached_property
     def visits(self) -> Visits:
@@ -231,7 +230,11 @@ class Workspace:
             state.write(self._state_file)
         return state.setup is not None
 
-    def note_setup(self, recipe: setups.Recipe) -> None:
+    @property
+    def last_setup(self) -> setups.Setup | None:
+        return self._load().setup
+
+    def note_setup(self, recipe: setups.Recipe, *, read: list[str] | None = None) -> None:
         if self._reuse:
             state, clone = self._load(), self._clone
             state.setup = setups.describe(
@@ -242,6 +245,8 @@ class Workspace:
                 environments=state.environments,
                 copied=state.copied,
             )
+            if state.setup:
+                state.setup["read"] = read
             state.write(self._state_file)
 
     def forget_setup(self) -> None:
