@@ -37,18 +37,20 @@ class Slot:
         (root / "data/shared").mkdir(parents=True)
         sh(self.shop, "commit requirements.txt 'a b'; mkdir src; commit src/code")
 
-    def check(self, command, setup=INSTALL, *, change="", stop=lambda: None, **settings):
-        """Commit a change, and check it with new objects, as a new run would. Return the output."""
+    def check(self, command, setup=INSTALL, *, change="", stop=lambda: None, base=None, **settings):
+        """Commit a change, and check it with new objects, as a new run would. By default it counts as merged."""
         commit = sh(self.shop, f"{change or ':'}; git add -A; git commit --allow-empty -qm x; git rev-parse HEAD")
         config = RunnerConfig(
             data=f"{self.root}/data", repository=str(self.shop), base="main", command_limit_s=60, **settings
         )
         variables = dict(os.environ, POSTROOM_RUN=self.root.name)
         isolation = isolation_for(config)(config=config, variables=variables, home=self.folder / HOME)
-        place = CheckWorkspace(self.folder, isolation, base=commit)
+        place = CheckWorkspace(self.folder, isolation, base=base or commit.split()[-1])
         shell = Shell(isolation=isolation, area=place.area, redactor=Redactor([]), log=self.log, interruption=stop)
         recipe = Recipe.of(Project(setup=setup, check=command))
         verifier = Verifier(recipe=recipe, place=place, shell=shell, results=Results(self.root))
+        if base:
+            verifier.warm_caches(base)
         [result] = verifier.run(commit.split()[-1]).results.values()
         return result.command.tail if result.has_passed else f"{result.step} failed: {result.command.tail}"
 
@@ -146,13 +148,13 @@ def test_without_access_times_every_change_affects_setup():
 
 
 def test_a_failed_or_interrupted_setup_is_not_built_on(slot):
-    setup = "test ! -e half && touch half && test -e ~/.cache/pip/online"
+    setup = f"test ! -e half && touch half && test -e {slot.root}/data/shared/online"
     assert slot.check(":", setup) == "setup failed: "
     with pytest.raises(Interrupted):
         slot.check(
             ":", f"{setup}; touch begun; sleep 60", stop=lambda: any(slot.folder.glob("checkout/*/begun")) and "stop"
         )
-    sh(slot.folder, f"mkdir -p {HOME}/.cache/pip; touch {HOME}/.cache/pip/online")
+    (slot.root / "data/shared/online").touch()
     assert slot.check("echo fine", setup) == "fine"
 
 
@@ -194,3 +196,44 @@ def test_cargo_keeps_its_dependencies_and_forgets_the_project(slot):
     build = f"for each in {made}; do mkdir -p target/debug/$(dirname $each); touch target/debug/$each; done"
     slot.check(build, "", change="""echo 'name = "shop"' > Cargo.toml""")
     assert slot.check("cd target/debug; find * .f* -type f | xargs", "") == " ".join(made.split()[:2])
+
+
+@pytest.mark.parametrize("cache", ["~/.cache/huggingface", "target/debug/deps"])
+@pytest.mark.parametrize(
+    "damage", ["echo branch > new", "echo branch > model", "rm model; mkfifo model", 'rm -r "$PWD"; ln -s /usr "$PWD"']
+)
+def test_only_what_the_base_writes_into_a_cache_reaches_other_changes(slot, cache, damage):
+    slot.check(f"mkdir -p {cache}; echo base > {cache}/model", change="touch Cargo.toml")
+    base = sh(slot.shop, "git rev-parse HEAD")
+    assert slot.check(f"cd {cache} && {damage}", change="echo one > cart", base=base) == ""
+    assert slot.check(f"cd {cache}; test -f model && cat *", change="echo two > cart", base=base) == "base"
+    assert slot.setups == 1
+
+
+def test_what_the_setup_of_a_change_downloads_lasts_as_long_as_that_setup(slot):
+    setup = "mkdir -p ~/.npm; for name in $(cat requirements.txt); do touch ~/.npm/$name; done"
+    slot.check(":", setup)
+    base = sh(slot.shop, "git rev-parse HEAD")
+    slot.check("touch ~/.npm/junk", setup, change="echo c > requirements.txt", base=base)
+    assert slot.check("ls ~/.npm | xargs; rm ~/.npm/c", setup, change="echo new > cart", base=base) == "a b c"
+    assert slot.setups == 2
+    assert slot.check("ls ~/.npm | xargs", setup, base=base) == "a b c"
+    assert slot.check("ls ~/.npm | xargs", setup, change="echo d > requirements.txt", base=base) == "a b d"
+
+
+def test_only_the_bytecode_of_the_base_is_kept(slot):
+    setup = "mkdir -p env/site-packages/tax"
+    bytecode = "env/site-packages/tax/__pycache__"
+    slot.check(f"mkdir {bytecode}; touch {bytecode}/kept.pyc {bytecode}/changed.pyc", setup)
+    base = sh(slot.shop, "git rev-parse HEAD")
+    slot.check(f"echo branch | tee {bytecode}/new.pyc {bytecode}/changed.pyc", setup, base=base)
+    assert slot.check(f"ls {bytecode}", setup, base=base) == "kept.pyc"
+    assert slot.setups == 1
+
+
+def test_the_base_is_checked_to_fill_a_cache_that_changes_have_missed(slot):
+    check = "test -e ~/go/pkg/big || { echo download; mkdir -p ~/go/pkg; truncate -s 11M ~/go/pkg/big; }"
+    base = sh(slot.shop, "git rev-parse HEAD")
+    outputs = [slot.check(check, base=base) for _ in range(4)]
+    assert outputs == ["download", "download", "", ""]
+    assert slot.log.names.count("check on the base") == 1

@@ -23,7 +23,7 @@ from postroom.runners.verification.verifier import Verifier
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import Git
-from postroom.runners.workspaces.workspace import Workspace
+from postroom.runners.workspaces.workspace import Prepared, Workspace
 
 SHOWN_IGNORED = 20
 SHOWN_TAIL_LINES = 15
@@ -49,7 +49,7 @@ def open_check_workspace(job: Job, own: Verifier, *, base: str, credentials: dic
 class Lookahead:
     """Checks the base and runs setup while the agent works. The isolation must keep the two apart."""
 
-    def __init__(self, verifier: Verifier, *, base: str | None, start: str) -> None:
+    def __init__(self, verifier: Verifier, *, base: str | None, start: Prepared) -> None:
         self._is_cancelled = False
         interruption = verifier.shell.interruption
         shell = replace(
@@ -68,11 +68,12 @@ class Lookahead:
         self._is_cancelled = True
         self._thread.join()
 
-    def _run(self, verifier: Verifier, base: str | None, start: str) -> None:
+    def _run(self, verifier: Verifier, base: str | None, start: Prepared) -> None:
         with suppress(Interrupted, OSError):  # the check meets the same trouble, and reports it
+            verifier.warm_caches(start.base_commit)
             if base:
                 verifier.verify_base(base)
-            verifier.run(start, only={})
+            verifier.run(start.commit, only={})
 
 
 class Checking:

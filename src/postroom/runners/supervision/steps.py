@@ -299,8 +299,11 @@ class Steps:
             verifier = clean()
             if own.shell.isolation.keeps_apart and own.recipe.checks:
                 base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
-                lookahead = Lookahead(verifier, base=base, start=prepared.commit)
+                lookahead = Lookahead(verifier, base=base, start=prepared)
                 self._held.callback(lookahead.cancel)
+            else:
+                with suppress(OSError):  # the check meets the same trouble, and reports it
+                    verifier.warm_caches(prepared.base_commit)
         checking = Checking(
             job,
             verifier,

@@ -1,10 +1,11 @@
 """Where tools keep downloaded or compiled dependencies. Only these outlast a tree without being setup's work."""
 
+import posixpath
 import re
 from collections.abc import Collection
-from pathlib import Path
 
-from postroom.runners.workspaces.files import delete
+from postroom.core.untrusted import UntrustedFolder
+from postroom.runners.verification import inventory
 
 IN_HOME = frozenset(
     """
@@ -29,21 +30,30 @@ def in_checkout(tracked: Collection[str]) -> set[str]:
     }
 
 
-def forget_own_artifacts(root: Path, home: Path, tracked: Collection[str]) -> None:
+def is_bytecode(path: str) -> bool:
+    """Whether a path is compiled code of an installed Python package, which Python writes again if it is missing."""
+    return "/site-packages/" in path and "/__pycache__" in path
+
+
+def forget_own_artifacts(checkout: UntrustedFolder, home: UntrustedFolder, tracked: Collection[str]) -> None:
     """Take out of the caches what a tool has made of the project itself. The tracked files must be untouched."""
     crates = set()
-    for manifest in (root / path for path in tracked if path.rpartition("/")[2] == "Cargo.toml"):
-        if manifest.is_file() and not manifest.is_symlink():
-            with manifest.open("rb") as content:
-                crates |= {name.decode() for name in _CRATE.findall(content.read(_MAX_MANIFEST_BYTES))}
-    for folder in (root / each for each in in_checkout(tracked) if not each.endswith("deps")):
-        for crate in crates:  # without its fingerprint, a crate is compiled again
-            for each in folder.glob(f"{crate}-{'[0-9a-f]' * 16}"):
-                delete(each)
+    for path in tracked:
+        if posixpath.basename(path) == "Cargo.toml" and checkout.is_file(path):
+            crates |= {name.decode() for name in _CRATE.findall(checkout.read(path, _MAX_MANIFEST_BYTES))}
+    for folder in in_checkout(tracked):
+        if folder.endswith("deps"):  # without its fingerprint, a crate is compiled again
+            continue
+        for name in checkout.entries(folder):
+            if name.rpartition("-")[0] in crates:
+                checkout.delete(f"{folder}/{name}")
     if any(path.endswith("pom.xml") for path in tracked):  # `mvn install` puts the project among its dependencies
-        for each in list(home.glob(".m2/repository/**/maven-metadata-local.xml")):
-            delete(each.parent)
+        for path in inventory.take(home, below=".m2/repository"):
+            if path.endswith("/maven-metadata-local.xml"):
+                home.delete(posixpath.dirname(path))
 
 
-def _targets(tracked: Collection[str]) -> list[str]:
-    return [f"{path.removesuffix('Cargo.toml')}target" for path in tracked if path.rpartition("/")[2] == "Cargo.toml"]
+def _targets(tracked: Collection[str]) -> set[str]:
+    """Return Cargo's output folders. One with tracked files is not a cache."""
+    targets = {f"{path.removesuffix('Cargo.toml')}target" for path in tracked if f"/{path}".endswith("/Cargo.toml")}
+    return targets and targets.difference(tracked, inventory.parents(tracked))

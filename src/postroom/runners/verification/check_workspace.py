@@ -13,10 +13,12 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.evidence.changes import is_test
 from postroom.runners.recipe import Recipe
 from postroom.runners.sandbox.isolation import Area, Isolation
 from postroom.runners.verification import caches, inventory
+from postroom.runners.verification.base_cache import BaseCache
 from postroom.runners.verification.inputs import ReadWatcher, affects_setup
 from postroom.runners.verification.inventory import Inventory
 from postroom.runners.verification.results import digest
@@ -28,6 +30,8 @@ from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import GitError, Repository
 
 HOME = "home"
+COLD_CACHE_BYTES = 10 * 1024 * 1024
+"""If a change has added so much to the caches, it pays to let the base fill them."""
 
 
 @dataclass(kw_only=True)
@@ -45,6 +49,8 @@ class _State:
     """The tracked files and folders that setup has read, if that is known."""
     written: list[str] = field(default_factory=list)
     """Those that it has changed."""
+    cached: dict[str, Inventory] = field(default_factory=dict)
+    """What the setup of a change has added to each of the base's caches."""
 
 
 class CheckWorkspace:
@@ -66,7 +72,11 @@ class CheckWorkspace:
         self._credentials, self._edits_to = credentials, edits_to
         self._source = Repository(isolation.config.repository)
         self._root = folder / "checkout" / (self._source.folder.name.lstrip(".") or "project")
-        self._home, self._state_file = folder / HOME, folder / "state.json"
+        self._files = UntrustedFolder(self._root)
+        self._home = UntrustedFolder(folder / HOME)
+        self._state_file = folder / "state.json"
+        self._cold_marker = folder / "caches-are-cold"
+        self._last_base_file = folder / "last-checked-base"
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git, self._index = self._clone.indexed, self._clone.index
         self._state = _State(commit="", setup="", objects=[])
@@ -88,7 +98,7 @@ class CheckWorkspace:
 
     def show(self, commit: str, recipe: Recipe) -> bool:
         setup = digest(recipe.setups, conditions_of(self._isolation), *versions_of(recipe, self._isolation))
-        self._home.mkdir(0o700, parents=True, exist_ok=True)
+        self._home.root.mkdir(0o700, parents=True, exist_ok=True)
         with suppress(OSError, ValueError):  # then nothing there can be relied on
             self._state = _State(**json.loads(self._state_file.read_text()))
             self._state_file.unlink()
@@ -111,19 +121,36 @@ class CheckWorkspace:
         home = inventory.take(self._home, caches.IN_HOME)
         state.home = {path: stamp for path, stamp in home.items() if path not in self._isolation.furnished}
         self._write_git_directory(state.commit)
+        if self._shows_base():
+            self._save_caches()
+        else:
+            state.cached = {name: cache.differences() for name, cache in self._caches(self.tracked).items()}
         if has_passed:
             self._store()
 
     def begin_checks(self) -> None: ...
 
     def end_checks(self, *, keep_edits: bool) -> list[str]:
-        if not (self._root.is_dir() and self._index.exists()):
+        if not (self._files.is_dir("") and self._index.exists()):
             raise GitError(f"the check workspace {self._folder} was deleted during the check")
         files, paths = self._state.files, set(self.tracked).difference(self._state.written)
         edits = sorted(path for path in paths if self._stamp(path) != files.get(path))
         for path in edits if keep_edits and self._edits_to else ():
             _copy_edit(self._root / path, Path(self._edits_to or "", path))
+        if self._shows_base() and self._state_file.exists():
+            self._save_caches()
+            files |= {path: stamp for path, stamp in self._take_inventory().items() if caches.is_bytecode(path)}
+            self._store()
         return edits
+
+    def wants_base_check(self, commit: str) -> bool:
+        if not self._cold_marker.exists():
+            return False
+        self._cold_marker.unlink()
+        if self._last_base_file.exists() and self._last_base_file.read_text() == commit:
+            return False
+        self._last_base_file.write_text(commit)
+        return True
 
     def renew(self) -> bool:
         delete(self._folder)
@@ -136,19 +163,23 @@ class CheckWorkspace:
         old_folders, new_folders = inventory.parents(old), inventory.parents(new)
         if recipe.setups and self._may_affect_setup(changes, commit, recipe):
             return False
-        lost = inventory.sweep(self._root, state.files, caches.in_checkout(old))
+        lost = _sweep(self._files, state.files, caches.in_checkout(old))
         own, touched = (old | old_folders).difference(state.written), lost | changes.keys()
         if (
-            inventory.sweep(self._home, state.home, caches.IN_HOME)
+            _sweep(self._home, state.home, caches.IN_HOME)
+            or caches.in_checkout(old) != caches.in_checkout(new)
+            or not self._restore_caches(new, keep=state.cached)
             or any(path in state.files and path not in own for path in touched | (new_folders - old_folders))
             or any(path not in old and path not in new for path in changes)  # a submodule
             or any(path.endswith(".gitattributes") for path in changes)
         ):
             return False
         for path in changes.keys() & old:
-            delete(self._root / path)
+            self._files.delete(path)
         for path in sorted((old_folders - new_folders) - lost, reverse=True):
-            (self._root / path).rmdir()  # fails if setup has put something there
+            if self._files.entries(path):  # setup has put something there
+                return False
+            self._files.delete(path)
         if changes:
             self._git("read-tree", "--reset", commit)
         if wanted := touched & new:
@@ -158,7 +189,7 @@ class CheckWorkspace:
             state.files.pop(path, None)
         state.files |= {path: self._stamp(path) for path in wanted | inventory.parents(wanted)}
         state.commit = commit
-        caches.forget_own_artifacts(self._root, self._home, new)
+        caches.forget_own_artifacts(self._files, self._home, new)
         self._write_git_directory(commit)
         return True
 
@@ -177,13 +208,14 @@ class CheckWorkspace:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
         self._state_file.unlink(missing_ok=True)
         delete(self._index.parent)
-        for folder in (self._root, self._index.parent):
-            folder.mkdir(parents=True, exist_ok=True)
+        self._index.parent.mkdir(parents=True)
+        self._files.make_folder("")
         tracked = self._list(commit)
-        inventory.sweep(self._root, {}, caches.in_checkout(tracked))
+        inventory.sweep(self._files, {}, caches.in_checkout(tracked))
         inventory.sweep(self._home, {}, caches.IN_HOME)
+        self._restore_caches(tracked, keep={})
         self._clone.check_out(commit)
-        caches.forget_own_artifacts(self._root, self._home, tracked)
+        caches.forget_own_artifacts(self._files, self._home, tracked)
         self._write_git_directory(commit)
         inner = submodules.populate(self._clone, base=self._base, warnings=[], credentials=self._credentials)
         copy_files(self._source.folder, self._root, self._copied, [])
@@ -191,22 +223,44 @@ class CheckWorkspace:
         self._state = _State(commit=commit, setup=setup, objects=objects)
         self._state.files = self._take_inventory()
 
+    def _shows_base(self) -> bool:
+        """Whether the commit is in the history of the base branch, so that its code is trusted."""
+        return self._source.contains(self._base, self._state.commit)
+
+    def _caches(self, tracked: Collection[str]) -> dict[str, BaseCache]:
+        return {
+            "home": BaseCache(self._home, caches.IN_HOME, store=self._folder / "caches/home"),
+            "checkout": BaseCache(self._files, caches.in_checkout(tracked), store=self._folder / "caches/checkout"),
+        }
+
+    def _save_caches(self) -> None:
+        for cache in self._caches(self.tracked).values():
+            cache.save()
+        self._state.cached = {}
+
+    def _restore_caches(self, tracked: Collection[str], *, keep: dict[str, Inventory]) -> bool:
+        """Undo what changes have written into the caches. Return whether the entries in `keep` are intact."""
+        is_intact = True
+        for name, cache in self._caches(tracked).items():
+            is_intact &= cache.restore(keep.get(name, {}))
+            if cache.discarded_bytes > COLD_CACHE_BYTES:
+                self._cold_marker.touch()
+        return is_intact
+
     def _write_git_directory(self, commit: str) -> None:
         git_dir = self._clone.git_dir
         delete(git_dir)
-        delete(self._root / ".git")
+        self._files.delete(".git")
         self._clone.create(head=commit, refs=self._refs, settings=self._isolation.git_settings)
         ignore(git_dir, self._copied)
         self._clone.files.replace_index(self._index)
 
     def _take_inventory(self) -> Inventory:
-        found = inventory.take(self._root, caches.in_checkout(self.tracked))
+        found = inventory.take(self._files, caches.in_checkout(self.tracked))
         return {path: stamp for path, stamp in found.items() if path.partition("/")[0] != ".git"}
 
     def _stamp(self, path: str) -> str:
-        with suppress(OSError):
-            return inventory.stamp(os.lstat(f"{self._root}/{path}"))
-        return ""
+        return inventory.stamp_of(self._files, path)
 
     def _store(self) -> None:
         draft = self._state_file.with_suffix(".new")
@@ -235,6 +289,11 @@ class CheckWorkspace:
     @cached_property
     def _copied(self) -> list[str]:
         return check_copy_paths(self._source.folder, self._isolation.config.copy)
+
+
+def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
+    """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
+    return {path for path in inventory.sweep(root, expected, cache_folders) if not caches.is_bytecode(path)}
 
 
 def _copy_edit(source: Path, target: Path) -> None:

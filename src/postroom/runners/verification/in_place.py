@@ -102,6 +102,9 @@ class InPlace:
         if self._prepared and (paths := sorted(self._prepared & self._git.changes("diff-tree", "-r", old, new).keys())):
             self._warn([f"The check has overwritten files of prepare, with any edit by the agent: {_name(paths)}."])
 
+    def wants_base_check(self, commit: str) -> bool:
+        return False
+
     def renew(self) -> bool:
         return False
 

@@ -3,10 +3,8 @@
 import os
 import stat
 from collections.abc import Collection, Iterable
-from contextlib import suppress
-from pathlib import Path
 
-from postroom.runners.workspaces.files import delete
+from postroom.core.untrusted import UntrustedFolder
 
 Inventory = dict[str, str]
 """The stamps of files and folders, by relative path."""
@@ -20,33 +18,43 @@ def stamp(status: os.stat_result) -> str:
     return f"{status.st_mode} {status.st_ino} {status.st_size} {status.st_mtime_ns} {changed_at}"
 
 
-def take(root: Path, caches: Collection[str]) -> Inventory:
-    found: Inventory = {}
-    waiting = [""]
-    for folder in waiting:
-        for path, status in _list(root, folder, caches):
-            found[path] = stamp(status)
-            waiting += [f"{path}/"] * stat.S_ISDIR(status.st_mode)
-    return found
+def take(root: UntrustedFolder, caches: Collection[str] = (), *, below: str = "") -> Inventory:
+    """Return the stamps of all that is in the folder `below`, without the caches."""
+    inventory: Inventory = {}
+    folders = [below]
+    for folder in folders:
+        for path, status in _list(root, folder, caches).items():
+            inventory[path] = stamp(status)
+            if stat.S_ISDIR(status.st_mode):
+                folders.append(path)
+    return inventory
 
 
-def sweep(root: Path, inventory: Inventory, caches: Collection[str]) -> set[str]:
+def sweep(root: UntrustedFolder, inventory: Inventory, caches: Collection[str]) -> set[str]:
     """Leave only the caches, and what is as in the inventory. Return the paths of the inventory that are gone."""
-    kept, around, waiting = set(), parents(caches), [""]
-    for folder in waiting:
-        for path, status in _list(root, folder, caches):
+    kept = set()
+    around_caches = parents(caches)
+    folders = [""]
+    for folder in folders:
+        for path, status in _list(root, folder, caches).items():
             is_folder = stat.S_ISDIR(status.st_mode)
             if inventory.get(path) == stamp(status):
                 kept.add(path)
-            elif not (is_folder and path in around):
-                delete(root / path)
+            elif not (is_folder and path in around_caches):
+                root.delete(path)
                 continue
-            waiting += [f"{path}/"] * is_folder
-    for folder in reversed(waiting[1:]):
-        if folder[:-1] not in kept:
-            with suppress(OSError):  # it holds a cache
-                (root / folder).rmdir()
+            if is_folder:
+                folders.append(path)
+    for folder in reversed(folders[1:]):
+        if folder not in kept and not root.entries(folder):
+            root.delete(folder)
     return inventory.keys() - kept
+
+
+def stamp_of(root: UntrustedFolder, path: str) -> str:
+    """Return a path's stamp, or "" if it is missing."""
+    status = root.stat(path)
+    return stamp(status) if status else ""
 
 
 def parents(paths: Iterable[str]) -> set[str]:
@@ -57,13 +65,10 @@ def parents(paths: Iterable[str]) -> set[str]:
     return found
 
 
-def _list(root: Path, folder: str, caches: Collection[str]) -> list[tuple[str, os.stat_result]]:
-    """Leave out the caches, among which is the bytecode of installed packages."""
-    with os.scandir(f"{root}/{folder}") as entries:
-        found = [(folder + each.name, each.stat(follow_symlinks=False)) for each in entries]
-    bytecode = f"{folder}__pycache__" if "/site-packages/" in folder else None
-    return [
-        (path, status)
-        for path, status in found
-        if not (stat.S_ISDIR(status.st_mode) and (path in caches or path == bytecode))
-    ]
+def _list(root: UntrustedFolder, folder: str, caches: Collection[str]) -> dict[str, os.stat_result]:
+    entries = {}
+    for name, status in root.entries(folder).items():
+        path = f"{folder}/{name}" if folder else name
+        if not (stat.S_ISDIR(status.st_mode) and path in caches):
+            entries[path] = status
+    return entries

@@ -100,5 +100,8 @@ class Place(Protocol):
     def end_checks(self, *, keep_edits: bool) -> list[str]:
         """Return the tracked files that have changed. With `keep_edits`, the agent's workspace has them too."""
 
+    def wants_base_check(self, commit: str) -> bool:
+        """Whether checking this commit of the base would fill caches that changes have missed. True only once."""
+
     def renew(self) -> bool:
         """After damage, start again from nothing. Return False if that is not possible."""

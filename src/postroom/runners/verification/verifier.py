@@ -67,6 +67,11 @@ class Verifier:
             self.results.put(self._key(commit, None), found := replace(again, results=results, is_repeated=True))
         return found
 
+    def warm_caches(self, base: str) -> None:
+        """Check the base, even if its result is stored, where that saves later changes a download or a build."""
+        if self.place.wants_base_check(base):
+            self.results.put(self._key(base, None), self.run(base, name="the base"))
+
     def run(
         self,
         commit: str,
