@@ -186,3 +186,18 @@ async def test_a_comment_waits_for_the_agent_and_the_issue_tells_of_unfinished_w
     github.close(talk.issue)
     await seat.take(name, then=f"cannot be taken: {talk.issue} was closed")
     assert (await talk.rest())[-1].reason == "cancelled"
+
+
+@on_sqlite
+async def test_an_edit_that_a_person_makes_while_the_base_is_checked_is_kept(rig, seat):
+    edit_on_the_base = "test -e cart || echo idea > notes"
+    await configure(rig, f"touch cart; {STARTED} hold", check=edit_on_the_base, evidence=True)
+    id = await rig.create()
+    await rig.held()
+    await seat.take(id, then=READY)
+    await seat.enter("exit", then=QUESTION)
+    await seat.finish("Add the cart")
+    _, run = await rig.finish(id, 2)
+    backup = git(rig.shop, "branch", "--list", "*-saved-*")
+    assert run.warnings == [f"Files that changed during the checks are kept on the branch {backup}."]
+    assert git(rig.shop, "show", f"{backup}:notes") == "idea"

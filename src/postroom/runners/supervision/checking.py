@@ -31,7 +31,9 @@ _TOLD = ("old_failures", "new_failures", "gone_tests", "skipped_tests")
 
 
 @contextmanager
-def open_check_workspace(job: Job, own: Verifier, *, base: str, credentials: dict[str, str]) -> Iterator[Verifier]:
+def open_check_workspace(
+    job: Job, own: Verifier, workspace: Workspace, *, base: str, credentials: dict[str, str]
+) -> Iterator[Verifier]:
     """Yield a verifier like `own` in the check workspace of the job's agent. A stranger's code gets one of its own."""
     is_foreign = job.start.has_foreign_code
     with disk.CheckFolder.of(job).in_use() as kept:
@@ -39,7 +41,7 @@ def open_check_workspace(job: Job, own: Verifier, *, base: str, credentials: dic
         delete(kept / "foreign")
         isolation = own.shell.isolation
         isolation = replace(isolation, home=folder / HOME, contacts=Contacts())
-        place = CheckWorkspace(folder, isolation, base=base, credentials=credentials, edits_to=own.place.area.root)
+        place = CheckWorkspace(folder, isolation, base=base, credentials=credentials, apply_edits=workspace.apply_edits)
         try:
             yield replace(own, place=place, shell=replace(own.shell, isolation=isolation))
         finally:

@@ -215,7 +215,9 @@ class Steps:
         )
 
     def _open_check_workspace(self, own: Verifier, prepared: Prepared) -> Verifier:
-        opened = open_check_workspace(self.job, own, base=prepared.base, credentials=self._environment.fetch_variables)
+        opened = open_check_workspace(
+            self.job, own, self.workspace, base=prepared.base, credentials=self._environment.fetch_variables
+        )
         return self._held.enter_context(opened)
 
     def _set_up(self, own: Verifier, place: InPlace) -> list[CheckResult]:
@@ -362,6 +364,7 @@ class Steps:
         assert person
         shell, seen.session, self.has_unsaved_work = stage.own.shell, job.task.session, True
         seen.phase = "person"
+        stage.place.is_attended = True
         stage.checking.begin_turn()
         decision = person.decide(shell, problem) if problem else Decision("open")
         while decision.choice in ("open", "shell"):

@@ -5,9 +5,7 @@ and Postroom's own git works with the user's configuration and an index that com
 """
 
 import json
-import os
-import shutil
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -65,11 +63,12 @@ class CheckWorkspace:
         *,
         base: str,
         credentials: dict[str, str] | None = None,
-        edits_to: Path | None = None,
+        apply_edits: Callable[[UntrustedFolder, list[str]], None] | None = None,
     ) -> None:
-        """Submodules are fetched from the URLs in `base`. A formatter's edits are copied to the folder `edits_to`."""
+        """Submodules are fetched from the URLs in `base`. `apply_edits` gets the files that a formatter has changed."""
         self._folder, self._isolation, self._base = folder, isolation, base
-        self._credentials, self._edits_to = credentials, edits_to
+        self._credentials = credentials
+        self._apply_edits = apply_edits
         self._source = Repository(isolation.config.repository)
         self._root = folder / "checkout" / (self._source.folder.name.lstrip(".") or "project")
         self._files = UntrustedFolder(self._root)
@@ -135,8 +134,8 @@ class CheckWorkspace:
             raise GitError(f"the check workspace {self._folder} was deleted during the check")
         files, paths = self._state.files, set(self.tracked).difference(self._state.written)
         edits = sorted(path for path in paths if self._stamp(path) != files.get(path))
-        for path in edits if keep_edits and self._edits_to else ():
-            _copy_edit(self._root / path, Path(self._edits_to or "", path))
+        if edits and keep_edits and self._apply_edits:
+            self._apply_edits(self._files, edits)
         if self._shows_base() and self._state_file.exists():
             self._save_caches()
             files |= {path: stamp for path, stamp in self._take_inventory().items() if caches.is_bytecode(path)}
@@ -294,11 +293,3 @@ class CheckWorkspace:
 def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
     """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
     return {path for path in inventory.sweep(root, expected, cache_folders) if not caches.is_bytecode(path)}
-
-
-def _copy_edit(source: Path, target: Path) -> None:
-    """Commands have written both folders, so no link may be followed in either."""
-    is_direct = all(os.path.realpath(each) == str(each) for each in (source, target.parent))
-    if is_direct and source.is_file() and target.parent.is_dir():
-        delete(target)
-        shutil.copy(source, target)

@@ -37,6 +37,8 @@ class InPlace:
         self._prepared: set[str] = set()
         """The files that `prepare` has written before a turn."""
         self.is_visiting = False
+        self.is_attended = False
+        """Whether a person has the workspace, and may edit it at any time."""
         self._listings: dict[str, set[str]] = {}
 
     @property
@@ -52,6 +54,8 @@ class InPlace:
         is_visit = commit != self.saved
         if is_visit and _SUBMODULE.search(self._git("diff-tree", "-r", self.saved, commit)):
             raise OSError("the change moves a submodule")
+        if is_visit or self.is_visiting:
+            self._back_up(self._shown if self.is_visiting else self.saved)
         self.is_visiting |= is_visit
         is_set_up = not recipe.setups or self._follows(commit, recipe.setup_script)
         if is_visit:
@@ -111,6 +115,14 @@ class InPlace:
     def _end(self, step: str, *, keep_edits: bool) -> None:
         if self._shown == self.saved and (paths := self._workspace.end_command(keep_edits=keep_edits)):
             self._warn([describe_unsaved(step, paths)])
+            self._back_up(self.saved, include=paths)
+
+    def _back_up(self, shown: str, include: Collection[str] = ()) -> None:
+        """Keep what is about to be undone, since a person's edits cannot be told from a command's."""
+        if not self.is_attended:
+            return
+        if branch := self._workspace.visits.back_up(shown, prefix=self._workspace.branch, include=include):
+            self._warn([f"Files that changed during the checks are kept on the branch {branch}."])
 
     def _follows(self, commit: str, command: str) -> bool:
         """A visit deletes what only the other tree ignores, which may be the work of setup."""

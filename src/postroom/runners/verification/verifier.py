@@ -13,6 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.core.checks import FILES, REPORT, Check
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners import toolchain
 from postroom.runners.job import MIN_FREE_BYTES
 from postroom.runners.recipe import Recipe, needs_of, relies_on
@@ -21,10 +22,10 @@ from postroom.runners.supervision.shell import CommandResult, Shell
 from postroom.runners.testing import reports
 from postroom.runners.testing.commands import is_runner_alone, without_report
 from postroom.runners.testing.model import BadReport, Case, Report
+from postroom.runners.verification import inventory
 from postroom.runners.verification.model import CheckResult, Place, Verification
 from postroom.runners.verification.results import Results, digest
 from postroom.runners.workspaces import copies
-from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import Git
 
 Selection = Mapping[str, Sequence[str]]
@@ -139,8 +140,8 @@ class Verifier:
         script, folder = check.only if files else check.command, self._shell.folder(check.directory)
         has_option, is_conventional = bool(REPORT.search(script)), reports.has_conventional(script)
         is_alone = (has_option or is_conventional) and is_runner_alone(script, folder)
-        for stale in reports.find_conventional(script, folder):
-            delete(stale)
+        self._invalidate_gradle_results(script, folder)
+        earlier_reports = self._stamp_reports(script, folder)
         with TemporaryDirectory(prefix="postroom-report-", ignore_cleanup_errors=True) as scratch:
             file = Path(scratch, "report.xml").resolve()
             filled = REPORT.sub(lambda _: shlex.quote(str(file)), script)
@@ -151,9 +152,14 @@ class Verifier:
             result = CheckResult(step="check", script=without_report(script), command=said, is_runner_alone=is_alone)
             if said.was_cut_off or not (has_option or is_conventional):
                 return result
+            written = [
+                self.place.area.root / path
+                for path, stamp in self._stamp_reports(script, folder).items()
+                if earlier_reports.get(path) != stamp
+            ]
             try:
                 cases, unloaded, is_partial = reports.read(
-                    [file] if has_option else reports.find_conventional(script, folder),
+                    [file] if has_option else written,
                     root=self.place.area.root,
                     directory=check.directory,
                     tracked=self.place.tracked,
@@ -162,6 +168,18 @@ class Verifier:
             except BadReport as error:
                 return replace(result, report_problem=str(error))
         return replace(result, report=Report(self._redact(cases), self._redact(unloaded), is_partial))
+
+    def _stamp_reports(self, script: str, folder: Path) -> inventory.Inventory:
+        """Return the report files of Maven and Gradle. Some may be left from earlier, or be a test's fixtures."""
+        checkout = UntrustedFolder(self.place.area.root)
+        paths = [str(file.relative_to(checkout.root)) for file in reports.find_conventional(script, folder)]
+        return {path: inventory.stamp_of(checkout, path) for path in paths}
+
+    def _invalidate_gradle_results(self, script: str, folder: Path) -> None:
+        """Add an empty line to Gradle's earlier reports. While they are unchanged, it skips the tests."""
+        for path in self._stamp_reports(script, folder):
+            if "/build/test-results/" in f"/{path}" and path not in self.place.tracked:
+                UntrustedFolder(self.place.area.root).append(path, b"\n")
 
     def _run(self, step: str, check: Check, script: str, name: str, *writable: Path) -> CommandResult:
         shell = self._shell

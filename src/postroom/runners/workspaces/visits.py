@@ -1,10 +1,12 @@
 """Show another commit in a saved workspace for a while, with the environment that setup made. Nothing is saved."""
 
 import time
+from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import generated
 from postroom.runners.workspaces.clone import Clone
 from postroom.runners.workspaces.saving import State
@@ -34,6 +36,24 @@ class Visits:
             state.own_head = ""
             state.write(self.state_file)
 
+    def back_up(self, shown: str, *, prefix: str, include: Collection[str] = ()) -> str | None:
+        """Put the files on a new branch if they differ from the commit `shown`, and return its name.
+
+        Of the files that commands have generated, only those in `include` count.
+        """
+        clone = self.clone
+        state = State.read(self.state_file)
+        clone.reclaim()
+        skipped = generated.untouched(clone.folder, state.generated).keys() - set(include)
+        with TemporaryDirectory(dir=self.state_file.parent) as scratch:
+            tree = Snapshot(clone, head=shown, scratch=Path(scratch), omit=state.omitted, skip=skipped).tree()
+        if tree == clone.tree_of(shown):
+            return None
+        commit = clone.commit(tree, [shown], "Keep changes made during the checks", author="postroom")
+        branch = f"{prefix}-saved-{commit[:10]}"
+        clone.source("update-ref", f"refs/heads/{branch}", commit)
+        return branch
+
     def _switch(self, state: State, commit: str, *, head: str) -> None:
         """Move files, index and HEAD, since a check may look at `git status`. What setup made stays."""
         clone = self.clone
@@ -47,7 +67,7 @@ class Visits:
                 is_temporary=True,
             )
             changed = snapshot.git.changes("diff-tree", "-r", snapshot.tree(), commit)
-            _outwait([clone.folder / path for path in changed])
+            _outwait(UntrustedFolder(clone.folder), changed)
             kept = state.generated.keys() - changed.keys()
             snapshot.switch(commit, keep={clone.folder / path for path in kept})
             clone.adopt_index(snapshot.index)
@@ -56,7 +76,7 @@ class Visits:
         state.write(self.state_file)
 
 
-def _outwait(files: list[Path]) -> None:
+def _outwait(folder: UntrustedFolder, paths: Collection[str]) -> None:
     """Let the second of the last edit pass. Python and make take a file from the same second for the same file."""
-    latest = max((file.lstat().st_mtime for file in files if file.is_file()), default=0)
+    latest = max((status.st_mtime for status in map(folder.stat, paths) if status), default=0)
     time.sleep(min(max(int(latest) + 1.02 - time.time(), 0), 1.02))

@@ -10,6 +10,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.job import Inherited
 from postroom.runners.workspaces import (
     generated,
@@ -279,6 +280,15 @@ class Workspace:
         state.in_command = False
         state.write(self._state_file)
         return new
+
+    def apply_edits(self, checkout: UntrustedFolder, paths: Sequence[str]) -> None:
+        """Copy files from another checkout of the last save, except for those that a person has changed since."""
+        changed = self._relative(generated.Unstaged(is_shared=True).search(self._clone).files)
+        changed -= generated.untouched(self.folder, self._load().generated).keys()
+        files = UntrustedFolder(self.folder)
+        for path in paths:
+            if path not in changed and checkout.is_file(path) and files.is_file(path):
+                checkout.copy_to(files, path)
 
     def ignored_files(self, since_ns: int) -> list[str]:
         """Return the ignored files that were modified since a time, without copies, installed packages and caches."""

@@ -1,0 +1,43 @@
+"""Checks and setups lose no file of the project, the agent or a person."""
+
+import pytest
+
+from runners.repositories import files, sh
+from runners.rig import on_sqlite
+
+pytestmark = on_sqlite
+
+
+def report(*names):
+    cases = "".join(f'<testcase classname="Cart" name="{name}"/>' for name in names)
+    return f"<testsuite>{cases}</testsuite>"
+
+
+@pytest.mark.parametrize("clean_check", [False, True])
+async def test_a_fixture_among_the_reports_is_neither_deleted_nor_counted(rig, clean_check):
+    fixture = "target/surefire-reports/TEST-fixture.xml"
+    (rig.shop / "mvnw").write_text(f"echo '{report('total')}' > target/surefire-reports/TEST-Cart.xml")
+    sh(rig.shop, f"git add mvnw; mkdir -p target/surefire-reports; commit {fixture} '{report('one', 'two')}'")
+    await rig.configure("touch fix", check=f"sh mvnw test && test -e {fixture}", clean_check=clean_check)
+    _, run = await rig.finish()
+    assert files(rig.shop, run.commit) == {"fix", "mvnw", fixture}
+    assert [finding.number for finding in run.evidence if finding.kind == "check_passes"] == [1]
+
+
+async def test_tests_that_gradle_has_run_for_the_agent_run_again_for_the_check(rig):
+    file = "build/test-results/test/TEST-Cart.xml"
+    (rig.shop / "result").write_text(report("total"))
+    (rig.shop / "gradlew").write_text(f"mkdir -p build/test-results/test; cmp -s result {file} || cp result {file}")
+    sh(rig.shop, "git add .; commit .gitignore build")
+    await rig.configure("touch fix; sh gradlew test", check="sh gradlew test")
+    _, run = await rig.finish()
+    assert [finding.number for finding in run.evidence if finding.kind == "check_passes"] == [1]
+
+
+async def test_a_formatter_does_not_overwrite_an_edit_made_during_the_check(rig):
+    edit_meanwhile = 'echo newer > "$(cat $RIG/workspace)/cart"'
+    check = f"if grep -q draft cart; then {edit_meanwhile}; sed -i s/draft/formatted/ cart tax; fi"
+    await rig.configure("pwd > $RIG/workspace; echo draft | tee cart tax", check=check, clean_check=True)
+    _, run = await rig.finish()
+    assert sh(rig.shop, f"git show {run.commit}:cart") == "newer"
+    assert sh(rig.shop, f"git show {run.commit}:tax") == "formatted"
