@@ -41,3 +41,36 @@ async def test_a_formatter_does_not_overwrite_an_edit_made_during_the_check(rig)
     _, run = await rig.finish()
     assert sh(rig.shop, f"git show {run.commit}:cart") == "newer"
     assert sh(rig.shop, f"git show {run.commit}:tax") == "formatted"
+
+
+async def test_a_check_that_needs_ignored_files_passes_where_setup_cannot_be_repeated(rig):
+    sh(rig.shop, "commit .gitignore out")
+    await rig.configure("touch requirements.txt out/notes", setup="mkdir out", check="cat out/notes", evidence=True)
+    _, run = await rig.finish()
+    assert run.outcome == "done"
+    assert run.rounds == 1
+    kinds = {finding.kind for finding in run.evidence}
+    assert {"check_passes", "clean_checkout_fails", "ignored_files"} <= kinds
+    assert "clean_checkout" not in kinds
+
+
+async def test_the_files_of_an_outdated_setup_alone_do_not_make_a_check_pass(rig):
+    sh(rig.shop, "commit .gitignore out; commit requirements.txt old")
+    setup = "mkdir out && touch out/$(cat requirements.txt)"
+    await rig.configure("echo new > requirements.txt", setup=setup, check="cat out/old", check_rounds=1)
+    _, run = await rig.finish()
+    assert run.outcome == "failed"
+    assert run.check_exit_code == 1
+
+
+async def test_a_replaced_workspace_keeps_the_ignored_files(rig):
+    sh(rig.shop, "commit .gitignore 'out\nlib'; commit requirements.txt old")
+    settings = {"setup": "mkdir out && cp requirements.txt out", "reuse_workspace": True}
+    await rig.configure("mkdir lib; echo mine | tee lib/notes out/notes; echo new > requirements.txt", **settings)
+    await rig.finish(await rig.create(subject="cart"))
+    await rig.configure("echo newer > requirements.txt", check="cat lib/notes out/*", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert "starting again in a new workspace" in await rig.runners.read_log(run.id)
+    assert run.outcome == "done"
+    assert run.check_output.split() == ["mine", "mine", "new"]
+    assert not list(rig.folder.glob("worktrees/*/*.kept-*"))

@@ -114,7 +114,8 @@ async def test_a_formatter_is_heard_where_setup_cannot_be_repeated(rig, begin):
 
 async def test_the_agent_hears_that_its_check_has_moved_to_a_clean_checkout(rig, begin):
     script = "echo new > requirements.txt; mkdir lib; touch lib/notes"
-    run, _ = await begin(script, setup="mkdir out", check="cat lib/notes", clean_check=False, falls_back=True)
+    check = "test ! -e requirements.txt"
+    run, _ = await begin(script, setup="mkdir out", check=check, clean_check=False, falls_back=True)
     assert run.outcome == "failed"
     assert "ignores these files of yours, so they are not there: lib/notes" in rig.prompts[1]
 

@@ -1,14 +1,12 @@
-"""A run's checks: where they run, what they tell the agent, and the evidence that they leave."""
+"""A run's checks: what they tell the agent, and the evidence that they leave."""
 
-import os
 import threading
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 
 from postroom.runners.evidence.changes import Changes
-from postroom.runners.evidence.comparison import Comparison
+from postroom.runners.evidence.comparison import Comparison, Seen
 from postroom.runners.evidence.model import Finding
 from postroom.runners.evidence.target import Base
 from postroom.runners.evidence.trees import Trees
@@ -16,6 +14,7 @@ from postroom.runners.job import Job
 from postroom.runners.sandbox.isolation import Contacts
 from postroom.runners.supervision.course import Verified
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.placement import Placement
 from postroom.runners.supervision.shell import Interrupted, Log
 from postroom.runners.verification.check_workspace import HOME, CheckWorkspace
 from postroom.runners.verification.model import Verification
@@ -79,46 +78,25 @@ class Lookahead:
 
 
 class Checking:
-    """For one preparation of a run's workspace."""
+    """Turns the results of a run's checks into its verdict and evidence, for one preparation of its workspace."""
 
-    def __init__(
-        self,
-        job: Job,
-        verifier: Verifier,
-        workspace: Workspace,
-        journal: Journal,
-        *,
-        clean: Callable[[], Verifier],
-        base_of: Callable[[str], Base],
-    ) -> None:
-        """`clean` gives the verifier of the check workspace, which takes over if setup fails in the agent's."""
-        self._job, self._verifier, self._workspace, self._journal = job, verifier, workspace, journal
-        self._clean, self._base_of = clean, base_of
+    def __init__(self, job: Job, placement: Placement, journal: Journal, *, base_of: Callable[[str], Base]) -> None:
+        self._job = job
+        self._placement = placement
+        self._journal = journal
+        self._base_of = base_of
+        self._verifier = placement.preferred
         self._git = Git(job.config.repository)
-        self._since_ns: int | None = time.time_ns()
-        """From when on only the agent has written files. None once a check has run among them."""
-        self._ignored: set[str] = set()
         self._trees: dict[str, Trees] = {}
         self._passed: dict[str, Verification] = {}
         self._evidence: dict[str, list[Finding]] = {}
 
-    def begin_turn(self) -> None:
-        """The ignored files that a check has left in the agent's workspace are not the agent's."""
-        if not self._verifier.place.is_clean:
-            self._since_ns = time.time_ns()
-
     def run(self, commit: str, *, keep_edits: bool) -> Verification:
-        """A commit that has passed is not checked again."""
+        """Run the checks, unless the commit has passed already."""
         if commit in self._passed:
             return self._passed[commit]
-        if not self._verifier.place.is_clean:
-            self._find_ignored()
-            self._since_ns = None
         self._trees.pop(commit, None)
-        found = self._verifier.verify_change(commit, keep_edits=keep_edits)
-        if found.has_setup_error and not found.is_clean:
-            return self._run_clean(commit, keep_edits=keep_edits)
-        return found
+        return self._placement.check(commit, keep_edits=keep_edits)
 
     def judge(self, commit: str, found: Verification) -> Verified:
         """Record the verdict. Only a failure needs the base for that."""
@@ -152,11 +130,11 @@ class Checking:
             self._journal.seen.phase = "evidence"
             trees = self._trees_of(commit, Verification({}))
             found = [*trees.judge(), *trees.mix()]
-            if trees.has_setup_error and self._move_to_clean(commit):
+            if trees.has_setup_error and (moved := self._placement.move_evidence(commit, self._passed[commit])):
+                del self._trees[commit]
+                self.judge(commit, moved)
                 return self.gather(commit)
-            if commit in self._passed and not self._passed[commit].is_clean and (ignored := self._find_ignored()):
-                found.append(Finding.about("ignored_files", ignored))
-            self._evidence[commit] = [*found, *trees.describe()]
+            self._evidence[commit] = [*found, *self._describe_place(commit), *trees.describe()]
         return self._record(self._evidence[commit])
 
     def photograph(self, commit: str, paths: Sequence[str]) -> None:
@@ -167,25 +145,24 @@ class Checking:
         seen.phase = "evidence"
         seen.evidence = [*seen.evidence, *pairs.compare(self._verifier, commit, self._base_of(commit), paths, folder)]
 
-    def _run_clean(self, commit: str, *, keep_edits: bool) -> Verification:
-        self._journal.announce("setup: trying again in a clean checkout")
-        return self._clean().verify_change(commit, keep_edits=keep_edits)
-
-    def _move_to_clean(self, commit: str) -> bool:
-        """Let the check workspace take the evidence for a commit that has passed in place, if it passes there too."""
-        with suppress(OSError):  # evidence never blocks
-            if not (self._passed[commit].is_clean or (found := self._run_clean(commit, keep_edits=False)).failures):
-                del self._trees[commit]
-                self.judge(commit, found)
-                return True
-        return False
+    def _describe_place(self, commit: str) -> list[Finding]:
+        """Return the reasons for which a pass in the agent's workspace may not hold in a clone."""
+        if commit not in self._passed or self._passed[commit].is_clean:
+            return []
+        findings = [
+            Finding("clean_checkout_fails", check=name, output=Seen(result, None).output)
+            for name, result in self._placement.clean_failures.get(commit, {}).items()
+        ]
+        if paths := self._placement.ignored.find():
+            findings.append(Finding.about("ignored_files", paths))
+        return findings
 
     def _trees_of(self, commit: str, found: Verification) -> Trees:
         if commit not in self._trees:
             base = self._base_of(commit)
             changes = Changes.read(self._git, base.commit, commit, self._verifier.recipe)
             compares = self._job.policy.evidence and (changes.all or found.failures)
-            verifier = self._clean() if found.is_clean else self._verifier
+            verifier = self._placement.verifier_of(found)
             self._trees[commit] = Trees(verifier, changes, found, base=base if compares else None)
         return self._trees[commit]
 
@@ -206,21 +183,12 @@ class Checking:
 
     def _blame_ignored(self) -> list[str]:
         said = "The check runs in a clean checkout of your commit, after a fresh setup."
-        if not (paths := self._find_ignored()):
+        if not (paths := self._placement.ignored.find()):
             return [said]
         rest = f" and {len(paths) - SHOWN_IGNORED:,} more" * (len(paths) > SHOWN_IGNORED)
         return [
             f"{said} Git ignores these files of yours, so they are not there: {', '.join(paths[:SHOWN_IGNORED])}{rest}."
         ]
-
-    def _find_ignored(self) -> list[str]:
-        """Return those of this run's agent, and those that an earlier run has named."""
-        workspace, told = self._workspace, self._job.task.told
-        if self._since_ns is not None:
-            self._ignored.update(workspace.ignored_files(self._since_ns))
-        if named := {path for kind, *paths in told if kind == "ignored_files" for path in paths} - self._ignored:
-            self._ignored |= named.intersection(workspace.ignored_files(0))
-        return sorted(path for path in self._ignored if os.path.lexists(workspace.folder / path))
 
 
 def _object(comparison: Comparison, verdicts: list[Finding]) -> str:

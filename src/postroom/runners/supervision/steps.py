@@ -2,10 +2,8 @@
 
 import os
 import re
-from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
-from functools import cache
 from pathlib import Path
 
 from postroom.runners.evidence.target import Target
@@ -20,9 +18,11 @@ from postroom.runners.supervision.checking import Checking, Lookahead, open_chec
 from postroom.runners.supervision.conversation import Conversation
 from postroom.runners.supervision.course import Verdict, obstructed
 from postroom.runners.supervision.heartbeat import Heartbeat
+from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.inspection import Inspector
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Decision, Person, Terminal
+from postroom.runners.supervision.placement import Placement
 from postroom.runners.supervision.shell import Shell
 from postroom.runners.supervision.turn import Turn
 from postroom.runners.verification.in_place import InPlace, describe_unsaved
@@ -50,6 +50,7 @@ class _Stage:
     place: InPlace
     own: Verifier
     """In the agent's workspace."""
+    placement: Placement
     checking: Checking
     inspector: Inspector
     lookahead: Lookahead | None
@@ -138,15 +139,16 @@ class Steps:
             case course.Inspect():
                 return self._inspect(step.description)
 
-    def _prepare(self, notice: str = "") -> course.Ready | Verdict:
-        """`notice` is that of an abandoned preparation: a rewritten branch is noticed only once."""
+    def _prepare(self, replaced: Prepared | None = None) -> course.Ready | Verdict:
+        """Prepare the workspace. A preparation that is `replaced` passes on its notice and its ignored files."""
         job, start = self.job, self.job.start
         self._held.close()
         try:
             prepared = self.workspace.prepare(
                 merge=start.merge, inherited=start.inherited, published=start.published, is_merged=start.is_merged
             )
-            prepared = prepared._replace(notice=notice or prepared.notice)
+            if replaced:
+                prepared = prepared._replace(notice=replaced.notice or prepared.notice, is_warm=True)
             self._journal.redactor.learn(self.workspace.secrets(prepared.warnings))
             self._journal.warn(prepared.warnings)
             project, warnings = combine(job.config.commands, Project.read(self._git, prepared.base))
@@ -171,12 +173,18 @@ class Steps:
         place = InPlace(self.workspace, self._git, area=shell.area, commit=prepared.commit, warn=self._journal.warn)
         results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
         own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
-        clean = cache(lambda: self._open_check_workspace(own, prepared))
+        placement = Placement(
+            own,
+            lambda: self._open_check_workspace(own, prepared),
+            prepared=prepared,
+            ignored=IgnoredFiles(self.workspace, job.task.told),
+            clean_check=job.policy.clean_check,
+        )
         failed = self._set_up(own, place)
-        if self._is_spoiled(prepared, failed, clean):
+        if not replaced and placement.needs_new_workspace(failed):
             self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
-            self.workspace.abandon()
-            return self._prepare(prepared.notice)
+            with self.workspace.replacing(self._journal.warn):
+                return self._prepare(replaced=prepared)
         notes = self._report_setup(failed, prepared)
         if isinstance(notes, Verdict):
             return notes
@@ -191,7 +199,7 @@ class Steps:
         prompt, news = (
             self._write_prompt(each or job.task.prompt, rules, prepared, notes) for each in ("", job.task.news)
         )
-        self._stage = self._stage_for(own, clean, place, prepared, prompt=prompt, news=news)
+        self._stage = self._stage_for(placement, place, prepared, prompt=prompt, news=news)
         return course.Ready(has_checks=bool(recipe.checks), is_known_program=self._program.is_known)
 
     def _open_shell(self) -> Shell:
@@ -235,15 +243,6 @@ class Steps:
             self.workspace.note_setup(key, read=place.setup_inputs)
         return failed
 
-    def _is_spoiled(self, prepared: Prepared, failed: list[CheckResult], clean: Callable[[], Verifier]) -> bool:
-        """Whether setup fails only over an earlier run's files. No clean checkout can show an unfinished merge."""
-        if not prepared.is_warm or prepared.conflict or not any(each.is_setup_error for each in failed):
-            return False
-        with suppress(OSError):
-            verifier = clean()
-            return verifier.place.show(prepared.commit, verifier.recipe) or not verifier.set_up("a clean checkout")
-        return False
-
     def _report_setup(self, failed: list[CheckResult], prepared: Prepared) -> str | Verdict:
         """Return what the agent should know about a failure, unless that has nothing to do with its branch."""
         if failed and prepared.commit == prepared.base_commit:
@@ -285,39 +284,38 @@ class Steps:
             prompt += f"\n{prepared.conflict} Resolve them and commit the merge.\n"
         return prompt + notes
 
-    def _stage_for(
-        self,
-        own: Verifier,
-        clean: Callable[[], Verifier],
-        place: InPlace,
-        prepared: Prepared,
-        *,
-        prompt: str,
-        news: str,
-    ) -> _Stage:
-        job, verifier, lookahead = self.job, own, None
-        target = Target(job, self._git, prepared, warn=self._journal.warn)
-        if job.policy.clean_check and (own.recipe.checks or own.recipe.preview):
-            verifier = clean()
-            if own.shell.isolation.keeps_apart and own.recipe.checks:
-                base = target.fork_of(prepared.commit, prepared.base_commit).commit if job.policy.evidence else None
-                lookahead = Lookahead(verifier, base=base, start=prepared)
-                self._held.callback(lookahead.cancel)
-            else:
-                with suppress(OSError):  # the check meets the same trouble, and reports it
-                    verifier.warm_caches(prepared.base_commit)
+    def _stage_for(self, placement: Placement, place: InPlace, prepared: Prepared, *, prompt: str, news: str) -> _Stage:
+        own = placement.in_place
+        target = Target(self.job, self._git, prepared, warn=self._journal.warn)
         checking = Checking(
-            job,
-            verifier,
-            self.workspace,
+            self.job,
+            placement,
             self._journal,
-            clean=clean,
             base_of=lambda commit: target.fork_of(commit, str(self._seen.base_commit)),
         )
-        inspector = Inspector(job, self._journal, consult=self._consult, for_others=own.shell.for_others)
         return _Stage(
-            prompt=prompt, news=news, place=place, own=own, checking=checking, inspector=inspector, lookahead=lookahead
+            prompt=prompt,
+            news=news,
+            place=place,
+            own=own,
+            placement=placement,
+            checking=checking,
+            inspector=Inspector(self.job, self._journal, consult=self._consult, for_others=own.shell.for_others),
+            lookahead=self._look_ahead(placement.preferred, target, prepared),
         )
+
+    def _look_ahead(self, verifier: Verifier, target: Target, prepared: Prepared) -> Lookahead | None:
+        """Get the check workspace ready, in the background if it can run beside the agent."""
+        if not (verifier.place.is_clean and verifier.recipe.checks):
+            return None
+        if not verifier.shell.isolation.keeps_apart:
+            with suppress(OSError):  # the check meets the same trouble, and reports it
+                verifier.warm_caches(prepared.base_commit)
+            return None
+        base = target.fork_of(prepared.commit, prepared.base_commit).commit if self.job.policy.evidence else None
+        lookahead = Lookahead(verifier, base=base, start=prepared)
+        self._held.callback(lookahead.cancel)
+        return lookahead
 
     def _converse(self, feedback: str) -> course.Spoken | Verdict:
         job, seen, stage = self.job, self._seen, self._stage
@@ -325,7 +323,7 @@ class Steps:
         if seen.rounds > 1 or stage.own.recipe.setups:
             self._journal.announce(f"round {seen.rounds}")
         proposals = self._heartbeat.directive.proposals
-        stage.checking.begin_turn()
+        stage.placement.ignored.begin_turn()
         try:
             turn = self._conversation.converse(
                 stage.own.shell,
@@ -365,7 +363,7 @@ class Steps:
         shell, seen.session, self.has_unsaved_work = stage.own.shell, job.task.session, True
         seen.phase = "person"
         stage.place.is_attended = True
-        stage.checking.begin_turn()
+        stage.placement.ignored.begin_turn()
         decision = person.decide(shell, problem) if problem else Decision("open")
         while decision.choice in ("open", "shell"):
             person.work(shell, stage.own.recipe, stage.place, wants_shell=decision.choice == "shell")

@@ -80,6 +80,7 @@ class Verifier:
         name: str = "",
         only: Selection | None = None,
         keep_edits: bool = False,
+        skip_setup: bool = False,
         around: Callable[[], AbstractContextManager[None]] = nullcontext,
     ) -> Verification:
         """Run the recipe, without the store. A damaged place is made again, once. `around` encloses the checks."""
@@ -89,7 +90,8 @@ class Verifier:
             return Verification({each.name: unmet for each in chosen})
 
         def attempt() -> Verification:
-            failed = [] if self.place.show(commit, self.recipe) else self.set_up(name)
+            is_set_up = self.place.show(commit, self.recipe)
+            failed = [] if is_set_up or skip_setup else self.set_up(name)
             self.place.begin_checks()
             with around():
                 results = {

@@ -4,8 +4,8 @@ All calls block, and raise OSError (usually GitError) with a reason for the user
 """
 
 import re
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
@@ -31,6 +31,7 @@ from postroom.runners.workspaces.files import delete, locked
 from postroom.runners.workspaces.git import GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.removal import TRASH, Removal
+from postroom.runners.workspaces.replacement import KeptFiles
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
 from postroom.runners.workspaces.visits import Visits
 from postroom.runners.workspaces.warm import Leftover
@@ -215,9 +216,23 @@ class Workspace:
         warnings = list(dict.fromkeys(warnings))
         return Prepared(start, clone.fork(base, start), conflict, warnings, notice, base, is_warm=bool(leftover))
 
-    def abandon(self) -> None:
-        """Let the next `prepare` delete the folder without saving it. No agent may have worked since the last one."""
+    @contextmanager
+    def replacing(self, warn: Callable[[Sequence[str]], None]) -> Iterator[None]:
+        """Let `prepare` start from an empty folder, and bring the ignored files back afterwards.
+
+        Nothing is saved, so no agent may have worked since the last `prepare`.
+        """
+        kept = KeptFiles.take_from(self._clone)
         self._state_file.unlink()
+        try:
+            yield
+        finally:
+            if self._state_file.exists():
+                self.begin_command()  # what the new git directory does not ignore must not pass for the agent's work
+                kept.restore(UntrustedFolder(self.folder))
+                self.end_command()
+            else:
+                warn([f"The workspace's ignored files are kept in {kept.folder.root}."])
 
     def missing_from(self, commit: str) -> list[str]:
         """Return the branches of predecessors that a saved commit lacks. Call this after `prepare`."""

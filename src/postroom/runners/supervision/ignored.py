@@ -1,0 +1,41 @@
+"""The files that an agent has made and that git ignores, which a clone of its commit lacks."""
+
+import time
+from collections.abc import Sequence
+
+from postroom.core.untrusted import UntrustedFolder
+from postroom.runners.workspaces.workspace import Workspace
+
+
+class IgnoredFiles:
+    """Tells the agent's ignored files from those of setup and checks, by when they were written."""
+
+    def __init__(self, workspace: Workspace, told: Sequence[Sequence[str]]) -> None:
+        """`told` has the topics of the findings of earlier runs."""
+        self._workspace = workspace
+        self._named_earlier = {path for kind, *paths in told if kind == "ignored_files" for path in paths}
+        self._paths: set[str] = set()
+        self._since_ns: int | None = None
+
+    def begin_turn(self) -> None:
+        """Count the files that are written from now on."""
+        if self._since_ns is None:
+            self._since_ns = time.time_ns()
+
+    def begin_check(self) -> None:
+        """Stop counting, since a check is about to write among the agent's files."""
+        self.find()
+        self._since_ns = None
+
+    def find(self) -> list[str]:
+        """Return the files of this run's agent, and those that an earlier run has named."""
+        if self._since_ns is not None:
+            self._paths.update(self._workspace.ignored_files(self._since_ns))
+        if self._named_earlier - self._paths:
+            self._paths |= self._named_earlier.intersection(self.find_all())
+        files = UntrustedFolder(self._workspace.folder)
+        return sorted(path for path in self._paths if files.stat(path))
+
+    def find_all(self) -> list[str]:
+        """Return the ignored files, whoever has written them."""
+        return self._workspace.ignored_files(0)

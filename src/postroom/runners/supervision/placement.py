@@ -1,0 +1,102 @@
+"""Decide where a run's checks take place: in the agent's workspace, or in a clean checkout.
+
+With `clean_check`, that is always the clean checkout. Without it, the clean checkout stands in when setup cannot be
+repeated over its own files, as with `mkdir` or `uv venv`.
+"""
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import cached_property
+
+from postroom.core.untrusted import UntrustedFolder
+from postroom.runners.supervision.ignored import IgnoredFiles
+from postroom.runners.verification.model import CheckResult, Verification
+from postroom.runners.verification.verifier import Verifier
+from postroom.runners.workspaces.workspace import Prepared
+
+
+class Placement:
+    """Chooses between the two verifiers of a prepared workspace."""
+
+    def __init__(
+        self,
+        in_place: Verifier,
+        open_clean: Callable[[], Verifier],
+        *,
+        prepared: Prepared,
+        ignored: IgnoredFiles,
+        clean_check: bool,
+    ) -> None:
+        self.in_place = in_place
+        self.ignored = ignored
+        self._open_clean = open_clean
+        self._prepared = prepared
+        self._clean_check = clean_check and bool(in_place.recipe.checks or in_place.recipe.preview)
+        self.clean_failures: dict[str, dict[str, CheckResult]] = {}
+        """By commit and name, the checks that fail in a clean checkout although they have passed in place."""
+
+    @cached_property
+    def clean(self) -> Verifier:
+        return self._open_clean()
+
+    @property
+    def preferred(self) -> Verifier:
+        """The verifier that the settings ask for."""
+        return self.clean if self._clean_check else self.in_place
+
+    def verifier_of(self, result: Verification) -> Verifier:
+        """Return the verifier for the trees that are compared with a result. They must share its place."""
+        return self.clean if result.is_clean else self.preferred
+
+    def needs_new_workspace(self, failed_setups: Sequence[CheckResult]) -> bool:
+        """Whether setup fails only over an earlier run's files. No clean checkout can show an unfinished merge."""
+        if not self._prepared.is_warm or self._prepared.conflict:
+            return False
+        if not any(result.is_setup_error for result in failed_setups):
+            return False
+        with suppress(OSError):
+            is_set_up = self.clean.place.show(self._prepared.commit, self.clean.recipe)
+            return is_set_up or not self.clean.set_up("a clean checkout")
+        return False
+
+    def check(self, commit: str, *, keep_edits: bool) -> Verification:
+        """Return the result that decides about a commit."""
+        if self._clean_check:
+            return self.clean.verify_change(commit, keep_edits=keep_edits)
+        self.ignored.begin_check()
+        result = self.in_place.verify_change(commit, keep_edits=keep_edits)
+        if not result.has_setup_error:
+            return result
+        clean_result = self._check_clean(commit, keep_edits=keep_edits)
+        if not self._may_lack_ignored_files(clean_result):
+            return clean_result
+        self.in_place.shell.log.announce("trying the checks beside the agent's ignored files, without a new setup")
+        result = self.in_place.run(commit, keep_edits=keep_edits, skip_setup=True)
+        if result.failures:
+            return clean_result
+        self.clean_failures[commit] = clean_result.failures
+        return result
+
+    def move_evidence(self, commit: str, result: Verification) -> Verification | None:
+        """After setup has failed on another tree, return the commit's pass in a clean checkout, if it has one."""
+        if result.is_clean or commit in self.clean_failures:
+            return None
+        with suppress(OSError):  # evidence never blocks
+            clean_result = self._check_clean(commit, keep_edits=False)
+            if not clean_result.failures:
+                return clean_result
+            self.clean_failures[commit] = clean_result.failures
+        return None
+
+    def _check_clean(self, commit: str, *, keep_edits: bool) -> Verification:
+        self.in_place.shell.log.announce("setup: trying again in a clean checkout")
+        return self.clean.verify_change(commit, keep_edits=keep_edits)
+
+    def _may_lack_ignored_files(self, clean_result: Verification) -> bool:
+        """Whether the agent's ignored files could explain a failure in the clean checkout."""
+        if not clean_result.failures or clean_result.has_setup_error:
+            return False
+        if self.ignored.find():
+            return True
+        checkout = UntrustedFolder(self.clean.place.area.root)
+        return self._prepared.is_warm and not all(checkout.stat(path) for path in self.ignored.find_all())
