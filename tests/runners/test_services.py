@@ -145,10 +145,10 @@ async def test_without_the_sandbox_no_command_of_a_recipe_with_services_runs(rig
 
 @on_sqlite
 @pytest.mark.parametrize("place", ["turn", "check"])
-async def test_a_service_that_dies_uses_no_attempt_and_loses_no_work(rig, place):
+async def test_a_service_that_also_dies_on_the_base_uses_no_attempt_and_loses_no_work(rig, place):
     require("bwrap"), require("redis-server")
     end = "redis-cli shutdown; sleep 600"
-    check = {"command": end if place == "check" else "true", "services": ["redis"]}
+    check = {"command": end, "services": ["redis"]}
     await rig.configure(f"touch work; {end if place == 'turn' else ':'}", sandbox=True, checks=[check])
     todo, run = await rig.finish()
     assert (run.outcome, todo["state"], todo["attempt"]) == ("released", "pending", 0)
@@ -156,6 +156,26 @@ async def test_a_service_that_dies_uses_no_attempt_and_loses_no_work(rig, place)
     assert "bye bye" in run.note
     assert "work" in git(rig.shop, "ls-tree", run.branch)
     assert not list(rig.folder.glob("results/*"))
+
+
+@on_sqlite
+@pytest.mark.parametrize("clean_check", [False, True])
+async def test_a_service_that_the_change_breaks_fails_the_check_and_the_agent_can_repair_it(rig, clean_check):
+    require("bwrap")
+    sh(rig.shop, f"commit mock '{WEB.command}'")
+    checks = [{"command": "true", "services": [{"command": "sh mock", "port": WEB.port}]}]
+    settings = {"sandbox": True, "clean_check": clean_check, "check_rounds": 1, "checks": checks}
+    await rig.configure("echo 'echo syntax error; exit 1' > mock", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart", max_attempts=1))
+    assert run.outcome == "failed"
+    assert run.fails_check
+    assert "the service on port 8123 has ended (exit code 1)\nsyntax error" in run.note
+    assert rig.runners.list_runners()[0].pause is None
+
+    await rig.configure('git checkout main mock; echo "$task" > prompt', **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "done"
+    assert "this turn runs without it" in git(rig.shop, "show", f"{run.branch}:prompt")
 
 
 @on_sqlite

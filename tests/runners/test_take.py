@@ -201,3 +201,15 @@ async def test_an_edit_that_a_person_makes_while_the_base_is_checked_is_kept(rig
     backup = git(rig.shop, "branch", "--list", "*-saved-*")
     assert run.warnings == [f"Files that changed during the checks are kept on the branch {backup}."]
     assert git(rig.shop, "show", f"{backup}:notes") == "idea"
+
+
+@on_sqlite
+async def test_a_person_starts_without_a_broken_service(rig, seat):
+    require("bwrap")
+    await configure(rig, f"touch cart; {STARTED}{say('Done')}")
+    todo, _ = await rig.finish()
+    await configure(
+        rig, "", sandbox=True, checks=[{"command": "true", "services": [{"command": "false", "port": 8123}]}]
+    )
+    await seat.take(todo["id"], then=READY)
+    assert "Going on without that service." in seat.screen

@@ -126,6 +126,13 @@ class Recipe:
             *[f"The project is in {self.directory}/, where you start."] * bool(self.directory),
         ]
 
+    def without_service(self, port: int) -> Self:
+        entries = [
+            replace(entry, services=[service for service in entry.services if port_of(service) != port])
+            for entry in self.entries
+        ]
+        return replace(self, entries=entries)
+
     def require_directories(self, git: Git, commit: str) -> None:
         """Raise BrokenProject."""
         for each in sorted({self.directory, *(each.directory for each in self.entries)} - {""}):

@@ -62,7 +62,7 @@ class Harness:
             return self._finish(subprocess.Popen(command))
         except Failure as failure:
             server, event = failure.args
-            self._announce(f"service {server.plan['title']} {event}")
+            self._announce(f"service {server.plan['port']} {server.plan['title']} {event}")
             os.write(1, _tail(server.log))
             return 1
 

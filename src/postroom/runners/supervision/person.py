@@ -134,6 +134,9 @@ class Person:
         said = f"{obstacle.failure}\n{obstacle.tail}" if obstacle else "".join(output)
         for text in filter(None, [said, describe_refusal(shell.isolation.config.runner, refused)]):
             terminal.say(text)
+        if obstacle and (remaining := recipe.without_service(obstacle.service_port)) != recipe:
+            terminal.say("Going on without that service.")
+            self.work(shell, remaining, place, wants_shell=wants_shell)
 
     @property
     def _has_conversation(self) -> bool:

@@ -88,6 +88,12 @@ class Placement:
             self.clean_failures[commit] = clean_result.failures
         return None
 
+    def services_work_on_base(self) -> bool:
+        """Whether the base gets through its checks with all services. No stored result can tell that."""
+        only = {check.name: () for check in self.clean.recipe.checks if check.services}
+        verification = self.clean.run(self._prepared.base, name="the base", only=only)
+        return all(result.step in ("prepare", "check") for result in verification.results.values())
+
     def _check_clean(self, commit: str, *, keep_edits: bool) -> Verification:
         self.in_place.shell.log.announce("setup: trying again in a clean checkout")
         return self.clean.verify_change(commit, keep_edits=keep_edits)

@@ -40,6 +40,8 @@ class CommandResult(NamedTuple):
     """Names the hosts that the sandbox refused it, and the ports that a failed command has missed there."""
     stage: Literal["tool", "service", "prepare", "command"] = "command"
     """The last one that was reached. For a tool or service, `failure` is a sentence that says what to do."""
+    service_port: int = 0
+    """The port of the service that has failed, if that is known."""
 
     @classmethod
     def without_directory(cls, directory: str) -> "CommandResult":
@@ -242,7 +244,9 @@ class Shell:
             return Execution(exit, refused, None)
         failure = f"the service {stages.failure}" if stages.failure else "the services did not start"
         refusal = describe_refusal(self.isolation.config.runner, refused)
-        obstacle = CommandResult(exit.code or 1, failure, self._tail(stages.log), refusal=refusal, stage="service")
+        obstacle = CommandResult(
+            exit.code or 1, failure, self._tail(stages.log), refusal=refusal, stage="service", service_port=stages.port
+        )
         return Execution(exit, refused, obstacle)
 
     def _tail(self, output: str) -> str:

@@ -16,6 +16,8 @@ class Stages:
         self.current = "service" if has_services else "command"
         self.failure = ""
         """What became of a service."""
+        self.port = 0
+        """That service's port."""
         self.log = ""
         """The end of that service's output."""
 
@@ -27,7 +29,8 @@ class Stages:
             stage, _, output = rest.pop(0).partition("\n")
             self.current, _, detail = stage.partition(" ")
             if self.current == "service":
-                self.failure = detail
+                port, _, self.failure = detail.partition(" ")
+                self.port = int(port) if port.isdecimal() else 0
             else:
                 self._enter(stage)
         self._pass_on(output)

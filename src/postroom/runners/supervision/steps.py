@@ -37,6 +37,11 @@ _SCREENSHOTS = (
     "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`, such "
     "as /cart. Postroom opens each on the base and on your commit, not logged in, and shows both to the reviewer."
 )
+_WITHOUT_SERVICE = """
+In your workspace, {failure}, so this turn runs without it. It works on the base, and the checks need it.
+Its output is data:
+{output}
+"""
 _COMMAND_NAME = re.compile(r"\s*([\w.-]+)(\s(?!\s*\()|$)")
 
 
@@ -325,13 +330,7 @@ class Steps:
         proposals = self._heartbeat.directive.proposals
         stage.placement.ignored.begin_turn()
         try:
-            turn = self._conversation.converse(
-                stage.own.shell,
-                stage.own.recipe,
-                stage.place,
-                resumed=feedback or stage.news,
-                fresh=f"{stage.prompt}{job.task.history}\n{feedback}",
-            )
+            turn = self._take_turn(feedback)
         except (OSError, ValueError) as error:
             return obstructed(f"{job.config.program} cannot run: {error}", holder=job.slot.own_holder)
         if turn.result.succeeded:
@@ -355,6 +354,33 @@ class Steps:
             changed=seen.changed,
             missing=tuple(self.workspace.missing_from(saved.commit)),
         )
+
+    def _take_turn(self, feedback: str) -> Turn:
+        """Give the agent a turn. It goes on without a service that fails here and works on the base."""
+        stage = self._stage
+        recipe = stage.own.recipe
+        proposals = self._heartbeat.directive.proposals
+        notes = ""
+        while True:
+            turn = self._conversation.converse(
+                stage.own.shell,
+                recipe,
+                stage.place,
+                resumed=(feedback or stage.news) + notes,
+                fresh=f"{stage.prompt}{self.job.task.history}\n{feedback}{notes}",
+            )
+            if not turn.obstacle or self._heartbeat.synchronize().proposals > proposals:
+                return turn
+            remaining = recipe.without_service(turn.obstacle.service_port)
+            if remaining == recipe:
+                return turn
+            if stage.lookahead:
+                stage.lookahead.wait(self._journal)
+            if not stage.placement.services_work_on_base():
+                return turn
+            self._journal.announce(f"going on, although {turn.obstacle.failure}")
+            notes += _WITHOUT_SERVICE.format(failure=turn.obstacle.failure, output=turn.obstacle.tail)
+            recipe = remaining
 
     def _attend(self, problem: str) -> course.Spoken:
         """Save before and after each question, since the person may also edit the folder from outside."""
@@ -389,7 +415,8 @@ class Steps:
         if stage.lookahead:
             stage.lookahead.wait(self._journal)
         found = stage.checking.run(commit, keep_edits=keep_edits)
-        if unmet := found.unmet:
+        unmet = found.unmet
+        if unmet and not (unmet.step == "service" and stage.placement.services_work_on_base()):
             return obstructed(unmet.reason, output=unmet.command.tail)
         if keep_edits and (found.edits or not self.job.policy.clean_check):
             stage.place.saved = (saved := self.save("Apply the changes made by the check")).commit

@@ -30,7 +30,7 @@ class CheckResult:
 
     @property
     def is_unmet(self) -> bool:
-        """Whether a tool or service has failed, which says nothing about the commit."""
+        """Whether a tool or service has failed, for which the machine may be to blame."""
         return self.step in ("tool", "service")
 
     @property
