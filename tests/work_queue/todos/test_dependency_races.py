@@ -11,6 +11,8 @@ import psycopg
 import pytest
 
 from postroom.errors import Conflict
+from postroom.queue.todos.blocking import Blocking
+from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.requests import Claim, Outcome
 from processes import until
 from work_queue.todos.test_dependencies import ANNA, Graph, graph  # noqa: F401 (a fixture)
@@ -102,3 +104,34 @@ async def test_a_completion_meets_an_uncommitted_change(graph, database_url, rac
     await first(graph)
     await others[0]
     assert await graph.states("c") == ["waiting"]
+
+
+@pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("way", ["cancel", "create", "unblock"])
+async def test_the_order_is_kept_if_an_inherited_predecessor_is_cancelled_meanwhile(graph, way, monkeypatch):  # noqa: F811
+    """In the chain a to e, e goes on without c and d. It finds b, which is cancelled before e has locked it."""
+    await graph.add("a", "b a", "c b", "d c")
+    await graph.todos.cancel(ANNA, "td_c")
+    mark = Dependencies.mark
+
+    async def cancel_before_the_lock(self, ids):
+        if "td_b" in ids:
+            cancellation = Graph(graph.database).todos.cancel(ANNA, "td_b")
+            await asyncio.create_task(cancellation, context=contextvars.Context())
+        await mark(self, ids)
+
+    monkeypatch.setattr(Dependencies, "mark", cancel_before_the_lock)
+    if way == "cancel":
+        await graph.add("e d", on_failure="run")
+        await graph.todos.cancel(ANNA, "td_d")
+    elif way == "create":
+        await graph.todos.cancel(ANNA, "td_d")
+        await graph.add("e d", on_failure="run")
+    else:
+        await graph.add("e d")
+        await graph.todos.cancel(ANNA, "td_d")
+        await Blocking(graph.todos).unblock(ANNA, "td_e")
+
+    assert await graph.states("abe") == ["waiting", "cancelled", "dependency"]
+    await graph.end("a")
+    assert await graph.states("e") == ["waiting"]

@@ -76,11 +76,8 @@ class Dependencies:
         if not settled.affected:
             return settled
         blocked = {id for id, waits in await self.db.run("dependencies.lock", ids=settled.affected) if waits}
-        if blocked and (bridges := await self.db.run("dependencies.bridges", ids=blocked)):
-            await self.mark({id for _, id in bridges})
-            rows = [{"todo_id": id, "after_id": each, "on_failure": "run", "wait_for": "done"} for id, each in bridges]
-            await self.db.run("dependencies.add", rows=rows)
         if blocked:
+            await self._inherit_predecessors(blocked)
             settled.unblocked = await self.db.run("dependencies.unblock", ids=sorted(blocked))
             blocked -= {row[0] for row in settled.unblocked}
         if blocked and (
@@ -89,6 +86,20 @@ class Dependencies:
             rows = [{"id": id, "cause": cause} for id, cause in sorted(doomed)]
             settled.cancelled = await self.db.run("dependencies.cancel", rows=rows)
         return settled
+
+    async def _inherit_predecessors(self, ids: Collection[str]) -> None:
+        """Let todos that go on without a cancelled predecessor wait for the unfinished todos before that one.
+
+        The search takes no locks, so a todo that it finds may be cancelled before `mark` locks it. That cancellation
+        cannot see the new dependency. The search is therefore repeated until it finds nothing new.
+        """
+        while bridges := await self.db.run("dependencies.bridges", ids=ids):
+            await self.mark({after_id for _, after_id in bridges})
+            rows = [
+                {"todo_id": todo_id, "after_id": after_id, "on_failure": "run", "wait_for": "done"}
+                for todo_id, after_id in bridges
+            ]
+            await self.db.run("dependencies.add", rows=rows)
 
     async def add_predecessors(self, todos: Iterable[Todo], *, with_results: bool = True) -> None:
         """Fill in `after`."""
