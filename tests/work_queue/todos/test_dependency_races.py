@@ -24,6 +24,7 @@ class World:
     def __init__(self, database, seed):
         self.database, self.dice = database, random.Random(seed)
         self.after, self.policy, self.done, self.failed = {}, {}, set(), set()
+        self.ever_cancelled = set()
 
     async def add(self, name):
         after = self.dice.sample(list(self.after)[-6:], min(len(self.after), self.dice.randint(0, 3)))
@@ -44,12 +45,35 @@ class World:
         with suppress(Conflict):
             await getattr(Graph(self.database).todos, verb)(ANNA, f"td_{name}")
 
+    def reachable_through_cancelled(self, name):
+        """Return a todo's declared predecessors, and in turn those of each one that has been cancelled."""
+        reachable = set(self.after[name])
+        for predecessor in reachable & self.ever_cancelled:
+            reachable |= self.reachable_through_cancelled(predecessor)
+        return reachable
+
+    async def predecessors(self, name):
+        """Return what a todo waits for. With the policy `run`, it inherits from cancelled predecessors.
+
+        Which todos it inherits depends on the order of concurrent operations, so they are read, and checked here.
+        """
+        declared = set(self.after[name])
+        if self.policy[name] != "run":
+            return declared
+        todo = await Graph(self.database).todos.get(ANNA, f"td_{name}")
+        stored = {predecessor.title for predecessor in todo.after}
+        assert declared <= stored, name
+        assert stored <= self.reachable_through_cancelled(name), name
+        return stored
+
     async def check(self):
         states = dict(zip(self.after, await Graph(self.database).states(self.after), strict=True))
         self.failed = {name for name, state in states.items() if state in ("dead", "cancelled")}
         self.done = {name for name, state in states.items() if state == "done"}
-        for name, after in self.after.items():
-            is_free = set(after) <= (self.done | self.failed if self.policy[name] == "run" else self.done)
+        self.ever_cancelled |= {name for name, state in states.items() if state == "cancelled"}
+        for name in self.after:
+            after = await self.predecessors(name)
+            is_free = after <= (self.done | self.failed if self.policy[name] == "run" else self.done)
             if is_free:
                 assert states[name] != "dependency", name
             elif self.policy[name] != "run":  # which may have been freed by a failure that was retried since
@@ -70,6 +94,23 @@ async def test_random_concurrent_operations(graph, seed):  # noqa: F811
         if len(world.done) == 30:
             break
     assert len(world.done) == 30
+
+
+async def test_the_model_expects_a_todo_to_wait_for_what_precedes_a_cancelled_one(graph):  # noqa: F811
+    """The random test reaches this state only with some timings."""
+    world = World(graph.database, seed=0)
+    world.after = {"a": [], "b": ["a"], "c": ["b"]}
+    world.policy = {"a": "hold", "b": "hold", "c": "run"}
+    await graph.add("a", "b a")
+    await graph.add("c b", on_failure="run")
+
+    await world.operate("cancel", "b")
+    assert await graph.states("c") == ["dependency"]
+    await world.check()
+
+    await graph.end("a")
+    assert await graph.states("c") == ["waiting"]
+    await world.check()
 
 
 RACES = {
