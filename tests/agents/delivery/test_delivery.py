@@ -215,28 +215,39 @@ async def attach(agent: Client, session: str, **more: Any) -> None:
     await agent.request("POST", "/v1/agents", {"place": session, **more})
 
 
-async def test_a_hanging_session_holds_up_nobody(
-    anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.fixture
+def no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a hanging write last as long as the test, however slow that is. This must run before the daemon starts."""
+    monkeypatch.setattr(opencode, "REQUEST_TIMEOUT_S", 3600)
+    monkeypatch.setattr(dispatcher, "CALL_S", 3600)
     monkeypatch.setattr(dispatcher, "END_S", 0.1)
+
+
+async def wait_for_state(agent: Client, id: str, state: str) -> None:
+    async with asyncio.timeout(PATIENCE_S):
+        while (await delivery(agent, id))["state"] != state:
+            await asyncio.sleep(0.02)
+
+
+@pytest.mark.usefixtures("no_timeouts")
+async def test_a_hanging_session_holds_up_nobody(anna: Client, fake: FakeOpencode) -> None:
     for number in range(40):
         fake.session(str(number))
     fake.hanging.add("ses_0")
-    ids = [await send(anna, f"ses_{number}") for number in range(40)]
-    for id in ids[1:]:
-        assert (await delivery(anna, id, "delivered"))["state"] == "delivered"
-    assert (await delivery(anna, ids[0]))["state"] == "sending"
+    hanging_id = await send(anna, "ses_0")
+    await wait_for_state(anna, hanging_id, "sending")
+    ids = [await send(anna, f"ses_{number}") for number in range(1, 40)]
+    for id in ids:
+        await wait_for_state(anna, id, "delivered")
+    assert (await delivery(anna, hanging_id))["state"] == "sending"
 
 
-async def test_a_message_is_written_once_though_the_clock_is_set(
-    post: Post, anna: Client, fake: FakeOpencode, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(dispatcher, "END_S", 0.1)
+@pytest.mark.usefixtures("no_timeouts")
+async def test_a_message_is_written_once_though_the_clock_is_set(post: Post, anna: Client, fake: FakeOpencode) -> None:
     fake.session("a"), fake.session("b")
     fake.hanging.add("ses_a")
     id = await send(anna, "ses_a")
-    while (await delivery(anna, id))["state"] != "sending":
-        await asyncio.sleep(0.02)
+    await wait_for_state(anna, id, "sending")
     post.app.state.database.clock_offset_ms += 3_600_000
     for _ in range(2):  # by then the dispatcher has looked at all agents
         await delivery(anna, await send(anna, "ses_b"), "delivered")

@@ -20,6 +20,8 @@ from postroom.agents.identity.model import Agent
 from postroom.agents.messages.model import PRIORITIES
 from postroom.core.settings import OpencodeServer
 
+REQUEST_TIMEOUT_S = 10.0
+"""How long a server may take to answer."""
 KEEP_S = 300
 """How long the place of a session is remembered."""
 STORED_S = 5.0
@@ -51,7 +53,11 @@ class Opencode:
         limits = httpx2.Limits(max_connections=None)
         self.servers = [
             httpx2.AsyncClient(
-                base_url=server.url, auth=("opencode", server.password), timeout=10, limits=limits, trust_env=False
+                base_url=server.url,
+                auth=("opencode", server.password),
+                timeout=REQUEST_TIMEOUT_S,
+                limits=limits,
+                trust_env=False,
             )
             for server in servers
         ]
