@@ -17,6 +17,7 @@ def open() -> None:
     """Open the web pages.
 
     Prints a single-use sign-in link, valid for one minute. With a remote POSTROOM_URL, the link uses that URL.
+    The browser acts under the name of your token, and is signed out when that token is revoked.
     """
     link = call("POST", "/v1/links", {})
     base, local = find_daemon().url.rstrip("/"), urlsplit(link["other_url"])

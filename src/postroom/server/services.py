@@ -59,8 +59,8 @@ class Services(CoreServices):
         self.port = settings.port
         self.data = settings.data.absolute()
         self.programs = {process: program.title for program in programs for process in program.processes}
-        self.last_status: tuple[int, Status | None] = (0, None)
-        """The status that a page showed last, and how many signals had been published by then."""
+        self.last_status: dict[frozenset[str] | None, tuple[int, Status]] = {}
+        """For each set of allowed queues: the count of published signals, and the status that a page showed then."""
 
         self.admission = Admission()
         self.identify: Callable[[Request], Awaitable[object]] = identify

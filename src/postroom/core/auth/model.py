@@ -45,6 +45,8 @@ class Caller:
     run: RunScope | None = None
     trusted_only: bool = False
     """The caller is unattended, and must not read text that is neither trusted nor approved."""
+    token_id: str = ""
+    """The id of its token. Unlike the name, it is never given to another token."""
 
     def may_use(self, queue: str) -> bool:
         """Say whether the caller may see this queue and work on it."""

@@ -59,7 +59,7 @@ async def list_tokens(auth: Service, caller: Caller) -> list[Token]:
 
 @router.delete("/tokens/{name}", status_code=204)
 async def delete_token(name: str, auth: Service, caller: Caller) -> None:
-    """Revoke a token, and end its long polls and streams."""
+    """Revoke a token, and end its long polls, streams and browser sessions."""
     await auth.remove(caller, name)
 
 

@@ -5,6 +5,7 @@ import hmac
 import secrets
 import time
 from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
 from pathlib import Path
 
 from pydantic_core import from_json
@@ -23,20 +24,30 @@ SESSION_S = 30 * 86_400
 """How long a browser stays signed in."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class _UnusedLink:
+    """A sign-in link that no browser has opened yet."""
+
+    token_id: str
+    expires_at: float
+    """By the monotonic clock."""
+
+
 class Auth:
     """Finds the caller by its token. The admin's token is in a file, and each daemon has its own."""
 
     def __init__(self, db: Database, admin_token: Path) -> None:
         self.db = db
         self.by_digest = Lookup(db, "auth.find")
+        self.by_id = Lookup(db, "auth.find_by_id")
         if not admin_token.exists() or not _read_token(admin_token):
             new = admin_token.with_name(f"{admin_token.name}.new")
             new.touch(mode=0o600)
             new.write_text(new_token())
             new.replace(admin_token)  # so nobody ever reads an empty one
         self.admin = digest_of(_read_token(admin_token))
-        self.codes: dict[str, float] = {}
-        """The codes of links that nobody has used, and when each one ends."""
+        self.codes: dict[str, _UnusedLink] = {}
+        """The unused links, by their codes."""
         self.identify_run: Callable[[str], Awaitable[Caller | None]] | None = None
         """Set by the runners, which find a run by the digest of its token."""
 
@@ -50,29 +61,42 @@ class Auth:
             if self.identify_run and (caller := await self.identify_run(digest)):
                 return caller
             raise Unauthenticated("there is no token, or it is not valid", hint="send Authorization: Bearer TOKEN")
-        [(_, name, role, queues)] = rows
-        return Caller(name, role, queues and frozenset(from_json(queues)), name)
+        [row] = rows
+        return _caller(row[1:])
 
     def create_code(self, caller: Caller) -> str:
-        """Return a code that signs in one browser within a minute."""
+        """Return a code that signs in one browser with the caller's token, within a minute."""
         caller.check_admin()
-        now, code = time.monotonic(), secrets.token_urlsafe(24)
-        self.codes = {known: end for known, end in self.codes.items() if end > now} | {code: now + LINK_S}
+        now = time.monotonic()
+        self.codes = {code: link for code, link in self.codes.items() if link.expires_at > now}
+        code = secrets.token_urlsafe(24)
+        self.codes[code] = _UnusedLink(token_id=caller.token_id, expires_at=now + LINK_S)
         return code
 
-    def sign_in(self, code: str) -> str:
-        """Return a session, which a browser keeps as its cookie."""
-        if self.codes.pop(code, 0) < time.monotonic():
+    async def sign_in(self, code: str) -> str:
+        """Return a session, which a browser keeps as its cookie: `EXPIRY.TOKEN_ID.SIGNATURE`."""
+        link = self.codes.pop(code, None)
+        if link is None or link.expires_at < time.monotonic():
             raise Unauthenticated("this link was used before, or is older than a minute", hint="postroom open")
-        end = str(int(time.time()) + SESSION_S)
-        return f"{end}.{self._sign(end)}"
+        if await self._find_by_id(link.token_id) is None:
+            raise Unauthenticated("the token that created this link was revoked", hint="postroom open")
+        expires_at = int(time.time()) + SESSION_S
+        content = f"{expires_at}.{link.token_id}"
+        return f"{content}.{self._sign(content)}"
 
-    def identify_session(self, session: str) -> Caller:
-        """Return who has signed in. The admin's token signs sessions, so that no table has to keep them."""
-        end, _, proof = session.partition(".")
-        if not hmac.compare_digest(proof.encode(), self._sign(end).encode()) or int(end) < time.time():
-            raise Unauthenticated("this browser is not signed in", hint="postroom open")
-        return _admin()
+    async def identify_session(self, session: str) -> Caller:
+        """Return the caller whose token has signed in this browser, as long as that token exists.
+
+        The admin's token signs sessions, so that no table has to keep them.
+        """
+        content, _, signature = session.rpartition(".")
+        expires_at, _, token_id = content.partition(".")
+        is_signed = hmac.compare_digest(signature.encode(), self._sign(content).encode())
+        if is_signed and int(expires_at) >= time.time():
+            caller = await self._find_by_id(token_id)
+            if caller is not None:
+                return caller
+        raise Unauthenticated("this browser is not signed in", hint="postroom open")
 
     async def add(self, caller: Caller, new: NewToken) -> Token:
         """Make a token. This is the only time that it is shown."""
@@ -98,12 +122,24 @@ class Auth:
         if not await self.db.run("auth.remove", name=name):
             raise NotFound(f"there is no token {name}")
 
-    def _sign(self, end: str) -> str:
-        return hmac.digest(self.admin.encode(), f"session until {end}".encode(), "sha256").hex()
+    async def _find_by_id(self, token_id: str) -> Caller | None:
+        if token_id == ADMIN:
+            return _admin()
+        rows = await self.by_id(token_id)
+        return _caller(rows[0]) if rows else None
+
+    def _sign(self, content: str) -> str:
+        return hmac.digest(self.admin.encode(), f"browser session {content}".encode(), "sha256").hex()
 
 
 def _admin() -> Caller:
-    return Caller(ADMIN, "admin", None, ADMIN)
+    return Caller(name=ADMIN, role="admin", token=ADMIN, token_id=ADMIN)
+
+
+def _caller(row: Row) -> Caller:
+    token_id, name, role, queues_json = row
+    queues = None if queues_json is None else frozenset(from_json(queues_json))
+    return Caller(name=name, role=role, queues=queues, token=name, token_id=token_id)
 
 
 def _read_token(file: Path) -> str:

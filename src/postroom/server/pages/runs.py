@@ -9,7 +9,7 @@ from fastapi.responses import FileResponse, Response, StreamingResponse
 
 from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
-from postroom.errors import NotFound
+from postroom.errors import NotFound, Unauthenticated, Unavailable
 from postroom.issues.publishing.wording import summary_of
 from postroom.runners.logs import LogChunk, RunLog, readable
 from postroom.runners.model import Run, RunnerView
@@ -70,6 +70,11 @@ async def show_log(view: Visit, id: Id) -> Response:
             yield printable(chunk.text.replace("\r\n", "\n").replace("\r", "\n")).encode()
             offset = chunk.next_offset
             del chunk  # hold only one chunk at a time
+            try:
+                await view.check_session()
+            except (Unauthenticated, Unavailable) as error:
+                yield f"\n[The log is incomplete: {error}]\n".encode()
+                return
             chunk = await log.read(offset, raw=True)
 
     return StreamingResponse(stream(await log.read(0, raw=True)), media_type="text/plain", headers=HEADERS)

@@ -18,7 +18,8 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import ValidationError
 from starlette.routing import Match
 
-from postroom.core.auth.service import Auth
+from postroom.core.auth.model import Caller
+from postroom.core.auth.service import SESSION_S, Auth
 from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
@@ -26,7 +27,7 @@ from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.money import dollars
 from postroom.core.text import explain, printable
-from postroom.errors import Forbidden, Invalid
+from postroom.errors import Forbidden, Invalid, Unauthenticated, Unavailable
 from postroom.issues.publishing.model import OwnPull
 from postroom.issues.publishing.pulls import OwnPulls
 from postroom.server.monitoring.model import Status
@@ -112,19 +113,24 @@ def draw(template: str, values: dict[str, Any], code: int = 200) -> Response:
 class View:
     """A request for a page, by somebody who has signed in."""
 
-    def __init__(self, request: Request) -> None:
+    def __init__(self, request: Request, caller: Caller) -> None:
         self.request = request
         self.services: Services = request.app.state.services
-        self.caller = self.services.auth.identify_session(request.cookies.get(_cookie(request), ""))
+        self.caller = caller
+
+    async def check_session(self) -> None:
+        """Raise Unauthenticated if the session has ended since the request began."""
+        await _identify(self.request)
 
     async def status(self) -> Status:
         """Return the state of everything. It may be a second old, if nothing has changed since."""
-        database, (published, status) = self.services.database, self.services.last_status
+        database = self.services.database
+        published, status = self.services.last_status.get(self.caller.queues, (0, None))
         [(now,)] = await database.run("trace.now")
         if status is None or published != database.signals.published or not 0 <= now - status.now < 1000:
             published = database.signals.published
             status = await self.services.monitor.status(self.caller)
-            self.services.last_status = published, status
+            self.services.last_status[self.caller.queues] = published, status
         return status
 
     async def show(self, template: str, title: str, status: Status | None = None, **values: Any) -> Response:
@@ -149,8 +155,13 @@ class View:
         return RedirectResponse(url.replace_query_params(**query) if query else url, 303, HEADERS)
 
 
+async def _identify(request: Request) -> Caller:
+    services: Services = request.app.state.services
+    return await services.auth.identify_session(request.cookies.get(_cookie(request), ""))
+
+
 async def _open(request: Request) -> View:
-    return View(request)
+    return View(request, await _identify(request))
 
 
 async def _check_origin(request: Request) -> None:
@@ -162,7 +173,9 @@ async def _check_origin(request: Request) -> None:
 
 async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
     try:
-        yield await read_form(request)
+        form = await read_form(request)
+        await _identify(request)  # the token may have been revoked while the body arrived
+        yield form
     except (LookupError, ValueError) as error:
         raise Invalid("this form lacks something, or has what cannot be used, so nothing was done") from error
 
@@ -180,23 +193,34 @@ router = APIRouter(route_class=LazyRoute, include_in_schema=False, dependencies=
 async def sign_in(request: Request, code: str) -> Response:
     """Sign in the browser that opens a link for the first time."""
     answer = RedirectResponse("/", 303, HEADERS)
-    session = services_of(request).find(Auth).sign_in(code)
-    answer.set_cookie(_cookie(request), session, max_age=30 * 86_400, httponly=True, samesite="strict")
+    session = await services_of(request).find(Auth).sign_in(code)
+    answer.set_cookie(_cookie(request), session, max_age=SESSION_S, httponly=True, samesite="strict")
     return answer
 
 
 @router.get("/changes", response_class=EventSourceResponse)
 async def changes(view: Visit) -> AsyncIterator[ServerSentEvent]:
-    """Tell a page to refresh itself: now, and after changes, but at most once a second."""
+    """Tell a page to refresh itself: now, and after changes, but at most once a second. Ends with the session."""
     signals = view.services.database.signals
-    with signals.listen(CHANGES) as changed:
+    with signals.listen(CHANGES) as changed, suppress(Unauthenticated, Unavailable):
         while not signals.ending:
             changed.clear()
             yield ServerSentEvent(data="changed")
             await asyncio.sleep(1)
-            with suppress(TimeoutError):
-                async with asyncio.timeout(REFRESH_S):
-                    await changed.wait()
+            await _wait_for_refresh(view, changed)
+
+
+async def _wait_for_refresh(view: View, changed: asyncio.Event) -> None:
+    """Wait for a change, or for the periodic refresh; raise Unauthenticated if the session ends meanwhile."""
+    deadline = time.monotonic() + REFRESH_S
+    while True:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(http.RECHECK_S):
+                await changed.wait()
+        is_due = changed.is_set() or time.monotonic() >= deadline
+        await view.check_session()
+        if is_due:
+            return
 
 
 async def refuse(request: Request, error: Exception) -> Response:
