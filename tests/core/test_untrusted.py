@@ -15,6 +15,8 @@ OPERATIONS: dict[str, Callable[[UntrustedFolder, UntrustedFolder, str], object]]
     "read": lambda folder, _, path: folder.read(path, 100),
     "write": lambda folder, _, path: folder.write(path, b"new"),
     "append": lambda folder, _, path: folder.append(path, b"new"),
+    "rewrite": lambda folder, _, path: folder.rewrite(path, b"new"),
+    "walk": lambda folder, _, path: list(folder.walk(path)),
     "make_folder": lambda folder, _, path: folder.make_folder(f"{path}/new"),
     "delete": lambda folder, _, path: folder.delete(path),
     "copy from": lambda folder, other, path: folder.copy_to(other, path),
@@ -124,3 +126,15 @@ def test_deep_and_read_only_folders_are_deleted(folder: UntrustedFolder) -> None
     (folder.root / "read-only").chmod(0o500)
     folder.delete("")
     assert not folder.root.exists()
+
+
+def test_only_resolve_follows_links_and_only_inside(folder: UntrustedFolder, other: UntrustedFolder) -> None:
+    folder.write("real/sub/file", b"")
+    other.write("file", b"")
+    (folder.root / "in").symlink_to("real")
+    (folder.root / "out").symlink_to(other.root)
+    assert [path for path, _ in folder.walk()] == ["in", "out", "real", "real/sub", "real/sub/file"]
+    assert not UntrustedFolder(folder.root / "in/sub", trusts_parents=False).is_file("file")
+    assert folder.resolve("in/sub/file") == "real/sub/file"
+    with pytest.raises(OSError, match="Not a path inside"):
+        folder.resolve("out/file")

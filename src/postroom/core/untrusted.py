@@ -4,14 +4,19 @@ import errno
 import os
 import shutil
 import stat
-from collections.abc import Iterator
+from collections import deque
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from io import BufferedReader
 from pathlib import Path
 from typing import IO
 
 _SAFE_FLAGS = os.O_NOFOLLOW | os.O_NONBLOCK | os.O_NOCTTY
 _FOLDER_FLAGS = os.O_RDONLY | os.O_DIRECTORY | _SAFE_FLAGS
+_PARENT_FLAGS = _FOLDER_FLAGS | getattr(os, "O_PATH", 0)
+"""Passing through a folder must not need the permission to list it."""
+_MAX_PATH_LENGTH = 4096
 _MISSING = (errno.ENOENT, errno.ENOTDIR, errno.ELOOP)
 
 
@@ -21,10 +26,12 @@ class UntrustedFolder:
 
     The parents of `root` are trusted, but `root` itself is not. Paths are relative to it, and "" is the root.
     Methods that write create missing parents, and raise OSError if a parent is a link or a file.
-    All methods raise OSError for an absolute path, or one with `..`.
+    Except for `resolve`, all methods raise OSError for an absolute path, or one with `..`.
     """
 
     root: Path
+    trusts_parents: bool = True
+    """False if `root` may lie in another untrusted folder. Its path must then be absolute, and without links."""
 
     def stat(self, path: str) -> os.stat_result | None:
         """Return the status of the entry itself, or None if it is missing, inaccessible or behind a link."""
@@ -51,7 +58,7 @@ class UntrustedFolder:
         """Return the status of a folder's entries, sorted by name. What is missing or not a folder has none."""
         entries = {}
         with _ignore_missing(), self._parent(path) as (parent, name):
-            folder = os.open(name, _FOLDER_FLAGS, dir_fd=parent)
+            folder = _open_folder(parent, name)
             try:
                 for child in sorted(os.listdir(folder)):
                     with suppress(FileNotFoundError):
@@ -60,7 +67,35 @@ class UntrustedFolder:
                 os.close(folder)
         return entries
 
-    def open(self, path: str) -> IO[bytes]:
+    def walk(
+        self, path: str = "", *, skip: Callable[[str], bool] | None = None
+    ) -> Iterator[tuple[str, os.stat_result]]:
+        """Yield the path and status of everything below a folder, level by level.
+
+        A subfolder is yielded but not entered if it cannot be read, or if `skip` is true for its path.
+        """
+        waiting = deque([path])
+        while waiting:
+            folder = waiting.popleft()
+            try:
+                entries = self.entries(folder)
+            except PermissionError:
+                continue
+            for name, status in entries.items():
+                child = os.path.join(folder, name)
+                yield child, status
+                if stat.S_ISDIR(status.st_mode) and len(child) < _MAX_PATH_LENGTH and not (skip and skip(child)):
+                    waiting.append(child)
+
+    def resolve(self, path: str) -> str:
+        """Return the path that links and `..` lead to, for the other methods. Raise OSError if it is outside."""
+        root = self.root.parent.resolve() / self.root.name
+        try:
+            return "/".join(Path(os.path.realpath(root / path)).relative_to(root).parts)
+        except (ValueError, RecursionError):
+            raise OSError(errno.EINVAL, "Not a path inside the folder", path) from None
+
+    def open(self, path: str) -> BufferedReader:
         """Open a regular file for reading. Raise OSError for anything else."""
         with self._parent(path) as (parent, name):
             return os.fdopen(_open_regular(parent, name, os.O_RDONLY), "rb")
@@ -74,10 +109,21 @@ class UntrustedFolder:
         with self._parent(path) as (parent, name):
             return os.readlink(name, dir_fd=parent)
 
-    def write(self, path: str, content: bytes, mode: int = 0o666) -> None:
+    def write(self, path: str, content: bytes, mode: int = 0o666, *, mtime_ns: int | None = None) -> None:
         """Replace whatever is at `path` with a new file, which has `mode` less the umask."""
         with self._new_file(path, mode) as file:
             file.write(content)
+            if mtime_ns is not None:
+                file.flush()
+                os.utime(file.fileno(), ns=(mtime_ns, mtime_ns))
+
+    def rewrite(self, path: str, content: bytes) -> None:
+        """Replace a regular file with a new one of the same mode. Do nothing if there is no such file."""
+        status = self.stat(path)
+        if status is not None and stat.S_ISREG(status.st_mode):
+            with self._new_file(path, 0o600) as file:
+                file.write(content)
+                os.fchmod(file.fileno(), status.st_mode & 0o777)
 
     def append(self, path: str, content: bytes) -> None:
         """Append to a regular file, and replace anything else. Other hard links keep the old content."""
@@ -98,7 +144,21 @@ class UntrustedFolder:
     def make_folder(self, path: str) -> None:
         """Create a folder unless it exists. Raise OSError if something else is there."""
         with self._parent(path, create=True) as (parent, name):
-            os.close(_open_folder(parent, name, create=True))
+            os.close(_open_parent(parent, name, create=True))
+
+    def grant_access(self, path: str, permissions: int) -> None:
+        """Add permissions to the mode of a file or folder."""
+        with self._parent(path) as (parent, name):
+            _grant_access(parent, name, permissions)
+
+    def open_fifo(self, path: str, flags: int) -> int:
+        """Return a descriptor of a FIFO, without waiting for its other end. Raise OSError for anything else."""
+        with self._parent(path) as (parent, name):
+            descriptor = os.open(name, flags | _SAFE_FLAGS, dir_fd=parent)
+            if not stat.S_ISFIFO(os.fstat(descriptor).st_mode):
+                os.close(descriptor)
+                raise OSError(errno.EINVAL, "Not a FIFO", name)
+            return descriptor
 
     def delete(self, path: str) -> None:
         """Delete a file, a link or a whole folder. Do nothing if it is missing or behind a link."""
@@ -127,16 +187,23 @@ class UntrustedFolder:
             with other._parent(path, create=True) as (parent, name):
                 _rename(source_parent, source_name, parent, name)
 
+    def _steps_to_root(self) -> tuple[str, ...]:
+        if self.trusts_parents:
+            return (str(self.root),)
+        if not self.root.is_absolute() or ".." in self.root.parts:
+            raise OSError(errno.EINVAL, "Not a real path", str(self.root))
+        return self.root.parts
+
     @contextmanager
     def _parent(self, path: str, *, create: bool = False) -> Iterator[tuple[int | None, str]]:
         """Yield the `dir_fd` and the name with which system calls reach an entry."""
-        *folders, name = [str(self.root), *_split(path)]
-        if create:
+        *folders, name = [*self._steps_to_root(), *_split(path)]
+        if create and self.trusts_parents:
             self.root.parent.mkdir(parents=True, exist_ok=True)
         parent = None
         try:
             for folder in folders:
-                child = _open_folder(parent, folder, create=create)
+                child = _open_parent(parent, folder, create=create)
                 if parent is not None:
                     os.close(parent)
                 parent = child
@@ -180,10 +247,18 @@ def _ignore_missing() -> Iterator[None]:
             raise
 
 
-def _open_folder(parent: int | None, name: str, *, create: bool = False) -> int:
-    if create:
-        with suppress(FileExistsError):
-            os.mkdir(name, dir_fd=parent)
+def _open_parent(parent: int | None, name: str, *, create: bool) -> int:
+    try:
+        return os.open(name, _PARENT_FLAGS, dir_fd=parent)
+    except FileNotFoundError:
+        if not create:
+            raise
+    with suppress(FileExistsError):
+        os.mkdir(name, dir_fd=parent)
+    return os.open(name, _PARENT_FLAGS, dir_fd=parent)
+
+
+def _open_folder(parent: int | None, name: str) -> int:
     return os.open(name, _FOLDER_FLAGS, dir_fd=parent)
 
 
