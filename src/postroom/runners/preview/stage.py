@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.redaction import SECRET_NAME, Redactor
 from postroom.runners.sandbox.isolation import Contacts, Isolation
 from postroom.runners.verification.check_workspace import HOME, CheckWorkspace
@@ -24,8 +25,9 @@ def stage(verifier: Verifier, commit: str, *, name: str) -> tuple[Verifier, Chec
     if config.copy or decrypted:
         verifier = _in_own_checkout(verifier)
     is_set_up = verifier.place.show(commit, verifier.recipe)
+    checkout = UntrustedFolder(verifier.place.area.root)
     for path in decrypted:
-        (verifier.place.area.root / path).write_bytes(b"")
+        checkout.rewrite(path, b"")
     failed = [] if is_set_up else [result for _, result in verifier.set_up(name)]
     shell, recipe = verifier.shell, verifier.recipe
     entries = [replace(each, environment=_public(each.environment, shell.redactor)) for each in recipe.entries]
