@@ -17,4 +17,6 @@ def repository_rules(repository: str, environment: Mapping[str, str]) -> list[st
 
 def find_unstaged(source: Repository, *, folder: Path, git_dir: Path, tracked: bool = True) -> Iterator[Path]:
     """Yield the unignored files that differ from the index."""
-    yield from Unstaged().search(Clone(source=source, folder=folder, git_dir=git_dir), tracked=tracked).files
+    clone = Clone(source=source, folder=folder.resolve(), git_dir=git_dir.resolve())
+    for file in Unstaged().search(clone, tracked=tracked).files:
+        yield folder / file.relative_to(clone.folder)

@@ -114,8 +114,8 @@ def main() -> None:
     data.mkdir(0o700, parents=True, exist_ok=True)
     for each in (trials, data / "trials", shared):
         each.mkdir(exist_ok=True)
-    scratch, outcome = Path(mkdtemp(prefix="trial-", dir=trials)), None
-    cleaner = Thread(target=_clean_up, args=[scratch.resolve()])
+    scratch, outcome = Path(mkdtemp(prefix="trial-", dir=trials)).resolve(), None
+    cleaner = Thread(target=_clean_up, args=[scratch])
     try:
         with suppress(Interrupted), locked(scratch), _ending_processes(caller.has_left):
             outcome = _try(request, Environment(**environment), failed, scratch=scratch, caller=caller)

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Literal
 
 from postroom.core.repository import repository_name
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import conversions, hooks
 from postroom.runners.workspaces.filters import Filters
 from postroom.runners.workspaces.git import DOMAIN, Git, Repository, is_lfs
@@ -37,6 +38,7 @@ class Clone:
     def __init__(self, *, source: Repository, folder: Path, git_dir: Path, indexes: Path | None = None) -> None:
         self.source = source
         self.folder = folder
+        self.work_tree = UntrustedFolder(folder, trusts_parents=False)
         self.git_dir = git_dir
         self.files = GitDirectory(git_dir)
         self.intake = Intake(source, git_dir / "objects")
@@ -91,11 +93,11 @@ class Clone:
         With a `committer`, the agent's commits are provisional, and get their signature when they are published.
         """
         shared, config = self.source.git_dir, self.source.config
-        for folder in (self.git_dir / "refs", self.git_dir / "info", self.index.parent):
-            folder.mkdir(parents=True, exist_ok=True)
+        self.files.folder.make_folder("refs")
+        self.index.parent.mkdir(parents=True, exist_ok=True)
         for name in ("shallow", "info/attributes"):
             if (shared / name).exists():
-                shutil.copyfile(shared / name, self.git_dir / name)
+                self.files.folder.write(name, (shared / name).read_bytes())
         self._write("info/exclude", map(_read_patterns, (_global_ignore_file(self.source), shared / "info/exclude")))
         is_open = settings == "copied"
         defaults = {
@@ -123,9 +125,9 @@ class Clone:
         self._write("packed-refs", (f"{commit} {ref}" for ref, commit in refs.items()))
         self._write("HEAD", [head])
         self._write("objects/info/alternates", [str(shared / "objects")])
-        self.folder.mkdir(parents=True, exist_ok=True)
+        self.work_tree.make_folder("")
         if self.git_dir != self.folder / ".git":
-            (self.folder / ".git").write_text(f"gitdir: {os.path.relpath(self.git_dir, self.folder)}\n")
+            self.work_tree.write(".git", os.fsencode(f"gitdir: {os.path.relpath(self.git_dir, self.folder)}\n"))
 
     def check_out(self, commit: str, *, index: Path | None = None) -> None:
         """Write the files of a commit, unless an `index` says that they are there already."""

@@ -3,18 +3,20 @@
 A file that was committed before its attribute comes back from a checkout as another blob: an LFS pointer, say.
 """
 
-import filecmp
 import os
+import stat
 import time
 from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces.git import Git, GitError
 
 _UNFILTERED = "!filter !ident !working-tree-encoding"
 _LOSSLESS = [f":(exclude,attr:{_UNFILTERED} {text})" for text in ("!text !eol !crlf", "-text", "text=auto")]
+_CHUNK_BYTES = 64 * 1024
 _CLOCK_LAG_S = 0.02
 """File times come from a coarser clock."""
 
@@ -25,7 +27,8 @@ def settle(git: Git, index: Path) -> None:
     Git converts a file again if it is from the same second as the index, so that second has to pass.
     """
     second = int(index.stat().st_mtime)
-    if any(_modified_at(git.folder / path) >= second for path in _converted(git)):
+    statuses = map(UntrustedFolder(git.folder).stat, _converted(git))
+    if any(status and status.st_mtime >= second for status in statuses):
         time.sleep(min(max(second + 1 + _CLOCK_LAG_S - time.time(), 0), 1 + _CLOCK_LAG_S))
         os.utime(index)
 
@@ -37,7 +40,9 @@ def unedited(git: Git, paths: Collection[str]) -> set[str]:
         with TemporaryDirectory() as scratch:
             with suppress(GitError):  # a file that cannot be written counts as edited
                 git("checkout-index", f"--prefix={scratch}/", "-z", "--stdin", stdin="\0".join(candidates))
-            same = {path for path in candidates if _is_same(git.folder / path, Path(scratch, path))}
+            current = UntrustedFolder(git.folder)
+            fresh = UntrustedFolder(Path(scratch))
+            same = {path for path in candidates if _is_same(current, fresh, path)}
     return same
 
 
@@ -45,13 +50,13 @@ def _converted(git: Git) -> set[str]:
     return set(git.using(GIT_LITERAL_PATHSPECS="0").records("ls-files", "--", *_LOSSLESS))
 
 
-def _modified_at(file: Path) -> float:
-    return file.lstat().st_mtime if os.path.lexists(file) else 0
-
-
-def _is_same(one: Path, other: Path) -> bool:
-    return (
-        all(file.is_file() and not file.is_symlink() for file in (one, other))
-        and one.stat().st_mode & 0o100 == other.stat().st_mode & 0o100
-        and filecmp.cmp(one, other, shallow=False)
-    )
+def _is_same(one: UntrustedFolder, other: UntrustedFolder, path: str) -> bool:
+    """Whether both folders have a regular file there, with the same content and executable bit."""
+    with suppress(OSError), one.open(path) as first, other.open(path) as second:
+        if os.fstat(first.fileno()).st_mode & stat.S_IXUSR != os.fstat(second.fileno()).st_mode & stat.S_IXUSR:
+            return False
+        while chunk := first.read(_CHUNK_BYTES):
+            if chunk != second.read(_CHUNK_BYTES):
+                return False
+        return not second.read(1)
+    return False

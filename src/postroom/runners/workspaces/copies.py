@@ -3,10 +3,12 @@
 import hashlib
 import os
 import shutil
+import stat
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.runners.workspaces.generated import stamp
+from postroom.core.untrusted import UntrustedFolder
+from postroom.runners.workspaces.generated import stamp_of
 from postroom.runners.workspaces.git import GitError
 
 
@@ -24,16 +26,16 @@ def check_copy_paths(repository: str | Path, paths: Sequence[str]) -> list[str]:
 
 
 def copy_files(repository: Path, folder: Path, paths: Sequence[str], warnings: list[str]) -> list[str]:
-    """Return the paths that were copied."""
+    """Return the paths that were copied. No command may be running in `folder`."""
+    work_tree = UntrustedFolder(folder)
     copied = []
     for path in paths:
         source, target = repository / path, folder / path
         if not source.exists():
             warnings.append(f"copy: {path} does not exist in {repository}.")
-        elif target.exists() or os.path.realpath(target) != str(target):
+        elif work_tree.stat(path) or not _make_parent(work_tree, path):
             warnings.append(f"copy: {path} is skipped, because the branch tracks it or a link on its path.")
         else:
-            target.parent.mkdir(parents=True, exist_ok=True)
             if source.is_dir():
                 shutil.copytree(source, target, symlinks=True)
             else:
@@ -42,9 +44,25 @@ def copy_files(repository: Path, folder: Path, paths: Sequence[str], warnings: l
     return copied
 
 
+def _make_parent(work_tree: UntrustedFolder, path: str) -> bool:
+    """Create the folder for a path. Return False if a link or a file is in the way."""
+    for parent in map(str, Path(path).parents):
+        if work_tree.stat(parent) and not work_tree.is_dir(parent):
+            return False
+    work_tree.make_folder(os.path.dirname(path))
+    return True
+
+
 def digest(path: Path) -> str:
-    """Return a text that a file or folder shares with its copy until one of them is written."""
-    root = Path(os.path.realpath(path))
-    files = [Path(parent, name) for parent, _, names in os.walk(root) for name in names] if root.is_dir() else [root]
-    stamps = sorted((str(file.relative_to(root)), stamp(file)) for file in files)
+    """Return a text that a file or folder of the user shares with its copy until one of them is written."""
+    return digest_of_copy(Path(os.path.realpath(path)))
+
+
+def digest_of_copy(path: Path) -> str:
+    """Return the `digest` of a file or folder in a workspace, without following links."""
+    copy = UntrustedFolder(path, trusts_parents=False)
+    if copy.is_dir(""):
+        stamps = sorted((name, stamp_of(status)) for name, status in copy.walk() if not stat.S_ISDIR(status.st_mode))
+    else:
+        stamps = [(".", stamp_of(copy.stat("")))]
     return hashlib.sha256(ascii(stamps).encode()).hexdigest()

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces.git import TIMEOUT_S, GitError
 
 
@@ -35,14 +36,9 @@ def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) ->
 
 def delete(path: Path) -> None:
     """Delete a file or folder if it exists. No link is followed, so the path of its parent must be a real one."""
-    if not os.path.lexists(path) or os.path.realpath(path.parent) != str(path.parent):
-        return
-    if path.is_symlink() or not path.is_dir():
-        path.unlink()
-    elif _run("rm", "-rf", path).returncode:
-        _run("chmod", "-R", "u+rwX", path)  # Go's module cache, for one, is read-only
-        if (retry := _run("rm", "-rf", path)).returncode:
-            raise OSError(retry.stderr.partition("\n")[0])
+    entry = UntrustedFolder(path, trusts_parents=False)
+    if entry.stat(""):
+        entry.delete("")
 
 
 def size(*paths: Path) -> int:

@@ -10,6 +10,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import objects
 from postroom.runners.workspaces.git import Git, GitError, Repository, is_lfs
 from postroom.runners.workspaces.limits import some_of
@@ -114,8 +115,7 @@ class Filters:
             if paths:
                 git("checkout-index", "-z", "--stdin", stdin="\0".join(paths))
             for path in paths:
-                with (git.folder / path).open("rb") as file:
-                    plain = file.read(MAX_DECRYPTED_BYTES)
+                plain = UntrustedFolder(git.folder).read(path, MAX_DECRYPTED_BYTES)
                 stored = set(git.read("cat-file", "blob", ids[path], limit=2 * MAX_DECRYPTED_BYTES).splitlines())
                 if lines := [line for line in plain.splitlines() if line not in stored]:
                     yield path, objects.as_text(b"\n".join(lines))
@@ -131,11 +131,12 @@ class Filters:
 
     def _stored_form(self, git: Git, path: str, *, like: str, known: Collection[str]) -> str:
         """Return the id of a file's content if that has been through the filter already, or else ""."""
-        file = git.folder / path
-        if not file.is_file() or os.path.realpath(file) != str(file):
+        work_tree = UntrustedFolder(git.folder)
+        if not work_tree.is_file(path):
             return ""
-        with file.open("rb") as content:
-            header = hashlib.new("sha1" if len(like) == 40 else "sha256", b"blob %d\0" % file.stat().st_size)
+        with work_tree.open(path) as content:
+            size = os.fstat(content.fileno()).st_size
+            header = hashlib.new("sha1" if len(like) == 40 else "sha256", b"blob %d\0" % size)
             id = hashlib.file_digest(content, lambda: header).hexdigest()
         if id in known or (
             _survives(git, path, id) and not _survives(git, path, git("hash-object", "-w", "--stdin", stdin=_PROBE))

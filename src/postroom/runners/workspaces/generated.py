@@ -3,12 +3,14 @@
 import os
 import re
 import shutil
+import stat
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import conversions
 from postroom.runners.workspaces.clone import Clone, exclude_options, ignore
 from postroom.runners.workspaces.git import Git
@@ -21,21 +23,27 @@ _CACHE = re.compile(
 
 
 def stamp(file: Path) -> str:
-    """Return a text that changes whenever the file is written or deleted."""
-    try:
-        status = file.lstat()
-    except OSError:
+    """Return a text that changes whenever the file is written or deleted. Behind a link, it counts as missing."""
+    return stamp_of(UntrustedFolder(file, trusts_parents=False).stat(""))
+
+
+def stamp_of(status: os.stat_result | None) -> str:
+    if status is None:
         return "missing"
     return f"{status.st_mtime_ns} {status.st_size} {status.st_mode}"
 
 
 def untouched(folder: Path, stamps: Mapping[str, str]) -> dict[str, str]:
-    return {path: old for path, old in stamps.items() if stamp(folder / path) == old}
+    work_tree = UntrustedFolder(folder)
+    return {path: old for path, old in stamps.items() if stamp_of(work_tree.stat(path)) == old}
 
 
 def is_environment(folder: Path) -> bool:
-    """Whether a folder holds installed packages."""
-    return (folder.name == "node_modules" and folder.is_dir()) or os.path.isfile(folder / "pyvenv.cfg")
+    """Whether a folder that no link leads to holds installed packages."""
+    files = UntrustedFolder(folder, trusts_parents=False)
+    if folder.name == "node_modules":
+        return files.is_dir("")
+    return files.stat("pyvenv.cfg") is not None
 
 
 @dataclass
@@ -59,7 +67,7 @@ class Unstaged:
             self.files += [folder / path for path in edited - conversions.unedited(git, edited)]
         for inner in (folder / path for path in links):
             found = clone.inner(source=clone.source, folder=inner, git_dir=inner / ".git")
-            if found.index.is_file() and inner.is_dir() and inner.resolve() == inner:
+            if found.index.is_file() and found.work_tree.is_dir(""):
                 self.search(found)
         return self
 
@@ -97,10 +105,14 @@ def list_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[st
         with suppress(OSError):
             if path in omitted or _CACHE.fullmatch(file.name):
                 continue
-            if file.is_symlink() or not file.is_dir():
-                found.update([path] if file.lstat().st_mtime_ns >= since_ns else [])
-            elif not (is_environment(file) or (file / "CACHEDIR.TAG").exists()):
-                pending += [f"{path}/{name}" for name in os.listdir(file)]
+            status = clone.work_tree.stat(path)
+            if status is None:
+                continue
+            if not stat.S_ISDIR(status.st_mode):
+                if status.st_mtime_ns >= since_ns:
+                    found.add(path)
+            elif not (is_environment(file) or clone.work_tree.stat(f"{path}/CACHEDIR.TAG")):
+                pending += [f"{path}/{name}" for name in clone.work_tree.entries(path)]
     return sorted(found)
 
 
@@ -116,15 +128,20 @@ def _list_changes(git: Git, index: Path, submodules: Iterable[str]) -> dict[str,
         return git.changes(*command)
 
 
-def _find_environments(tree: Path) -> Iterator[Path]:
-    for parent, folders, _ in os.walk(tree):
-        if is_environment(Path(parent)):
-            folders.clear()
-            yield Path(parent)
+def _find_environments(tree: Path) -> list[Path]:
+    if is_environment(tree):
+        return [tree]
+    environments: list[Path] = []
+    for path, status in UntrustedFolder(tree, trusts_parents=False).walk(skip=lambda path: tree / path in environments):
+        if stat.S_ISDIR(status.st_mode) and is_environment(tree / path):
+            environments.append(tree / path)
+    return environments
 
 
 def _list_nested(repository: Path, environments: list[Path]) -> Iterator[Path]:
-    for parent, folders, files in os.walk(repository):
-        folders[:] = [name for name in folders if name != ".git" and Path(parent, name) not in environments]
-        links = [name for name in folders if Path(parent, name).is_symlink()]
-        yield from (Path(parent, name) for name in files + links if name != ".git")
+    def is_left_out(path: str) -> bool:
+        return os.path.basename(path) == ".git" or repository / path in environments
+
+    for path, status in UntrustedFolder(repository, trusts_parents=False).walk(skip=is_left_out):
+        if not stat.S_ISDIR(status.st_mode) and not is_left_out(path):
+            yield repository / path

@@ -6,16 +6,15 @@ listed. Whatever is unreadable here counts as missing.
 
 import os
 import re
-import shutil
 import stat
 import time
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import chain
 from pathlib import Path
-from typing import IO
 
-from postroom.runners.workspaces.files import delete
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces.git import DOMAIN
 
 MAX_FILE_BYTES = 1024 * 1024
@@ -56,22 +55,28 @@ class GitDirectory:
     path: Path
     """A real path."""
 
+    @property
+    def folder(self) -> UntrustedFolder:
+        return UntrustedFolder(self.path, trusts_parents=False)
+
     def reclaim(self) -> None:
         """Take it over once the agent's processes have ended: drop stale locks, links and special files."""
-        if self.path.is_symlink() or not self.path.is_dir():
-            delete(self.path)
-            self.path.mkdir()
-        for entry in _walk(self.path):
-            if entry.name.endswith(".lock") or not entry.is_file(follow_symlinks=False):
-                if not Path(entry.path).is_relative_to(self.path / "hooks"):
-                    delete(Path(entry.path))
-            elif not os.access(entry.path, os.R_OK):
-                os.chmod(entry.path, 0o600)
+        folder = self.folder
+        self._restore_folder("")
+        folder.grant_access("", stat.S_IRWXU)
+        for name, status in folder.walk(skip=self._is_too_deep):
+            if stat.S_ISDIR(status.st_mode) and not self._is_too_deep(name):
+                folder.grant_access(name, stat.S_IRWXU)
+            elif name.endswith(".lock") or not stat.S_ISREG(status.st_mode):
+                if name.partition("/")[0] != "hooks":
+                    folder.delete(name)
+            elif not status.st_mode & stat.S_IRUSR:
+                folder.grant_access(name, stat.S_IRUSR | stat.S_IWUSR)
 
     def read(self, name: str, limit: int = MAX_FILE_BYTES) -> str:
         """Return a file's text, or "" if it is missing, too large or no regular file."""
-        with suppress(OSError), open_regular(self.path / name, limit) as file:
-            return os.fsdecode(file.read(limit)).strip()
+        with suppress(OSError):
+            return os.fsdecode(self._read_whole(name, limit)).strip()
         return ""
 
     def ids(self, name: str) -> list[str]:
@@ -84,14 +89,14 @@ class GitDirectory:
         return Path(os.path.realpath(self.path / (target or name)))
 
     def copy_index(self, target: Path) -> None:
-        with open_regular(self.path / "index", MAX_INDEX_BYTES) as file:
-            target.write_bytes(file.read(MAX_INDEX_BYTES))
+        target.write_bytes(self._read_whole("index", MAX_INDEX_BYTES))
 
     def refs(self) -> Refs:
         """Call `reclaim` first."""
         refs, room = Refs(), MAX_REF_BYTES
-        for name in self._ref_files():
-            if (room := room - _BYTES_PER_FILE - (self.path / name).stat().st_size) < 0:
+        for name, size in self._ref_files():
+            room -= _BYTES_PER_FILE + size
+            if room < 0:
                 refs.problem = f"its refs and reflogs are larger than {MAX_REF_BYTES // 2**20} MiB"
                 break
             text = self.read(name, MAX_REF_BYTES)
@@ -110,7 +115,7 @@ class GitDirectory:
             refs.detached = head
         elif _REF.fullmatch(name := head.removeprefix("ref: ")):
             refs.branch = name
-        if (self.path / "reftable").exists():
+        if self.folder.stat("reftable"):
             refs.problem = "its refs are in the reftable format"
         return refs
 
@@ -132,52 +137,43 @@ class GitDirectory:
             refs.named[name] = commit
 
     def write(self, name: str, text: str) -> None:
-        draft = self._make_way(f"{name}.lock")
-        draft.write_bytes(os.fsencode(text))
-        draft.replace(self._make_way(name))
+        self._restore_folder(os.path.dirname(name))
+        self.folder.write(name, os.fsencode(text))
 
     def append(self, name: str, text: str) -> None:
-        with self._make_way(name).open("ab") as file:
-            file.write(os.fsencode(text))
+        self._restore_folder(os.path.dirname(name))
+        try:
+            self.folder.append(name, os.fsencode(text))
+        except PermissionError:
+            self.write(name, text)
 
     def replace_index(self, index: Path) -> None:
-        shutil.copy2(index, draft := self._make_way("index.lock"))  # git compares its mtime with those of the files
-        draft.replace(self._make_way("index"))
+        """Copy an index with its modification time, which git compares with those of the files."""
+        self._restore_folder("")
+        self.folder.write("index", index.read_bytes(), mtime_ns=index.stat().st_mtime_ns)
 
-    def _ref_files(self) -> Iterator[str]:
-        yield from ["packed-refs"] if (self.path / "packed-refs").is_file() else []
-        for folder in filter(Path.is_dir, (self.path / "refs", self.path / "logs")):
-            yield from (os.path.relpath(entry.path, self.path) for entry in _walk(folder))
+    def _read_whole(self, name: str, limit: int) -> bytes:
+        with self.folder.open(name) as file:
+            size = os.fstat(file.fileno()).st_size
+            if size > limit:
+                raise OSError(f"{self.path / name} is too large")
+            return file.read(size)
 
-    def _make_way(self, name: str) -> Path:
-        """Return a path that can be written, and that leads nowhere else."""
-        target = self.path / name
-        for folder in (self.path / each for each in reversed(Path(name).parents)):
-            if folder.is_symlink() or not folder.is_dir():
-                delete(folder)
-                folder.mkdir()
-        if target.is_symlink() or not (target.is_file() and os.access(target, os.W_OK)):
-            delete(target)
-        return target
+    def _ref_files(self) -> Iterator[tuple[str, int]]:
+        """Yield the names and sizes of the files with refs and reflogs. Later ones override earlier ones."""
+        packed = ("packed-refs", self.folder.stat("packed-refs"))
+        for name, status in chain([packed], self.folder.walk("refs"), self.folder.walk("logs")):
+            if status and stat.S_ISREG(status.st_mode):
+                yield name, status.st_size
 
+    def _restore_folder(self, name: str) -> None:
+        """Create a folder and its parents, in place of whatever else has their names."""
+        if self.folder.is_dir(name):
+            return
+        if name:
+            self._restore_folder(os.path.dirname(name))
+        self.folder.delete(name)
+        self.folder.make_folder(name)
 
-def open_regular(file: Path, limit: int) -> IO[bytes]:
-    """Open a regular file of at most `limit` bytes that no link leads to, or raise OSError."""
-    if os.path.realpath(file) == str(file):
-        descriptor = os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
-        if stat.S_ISREG((status := os.fstat(descriptor)).st_mode) and status.st_size <= limit:
-            return os.fdopen(descriptor, "rb")
-        os.close(descriptor)
-    raise OSError(f"{file} is too large, or no regular file")
-
-
-def _walk(folder: Path, depth: int = 0) -> Iterator[os.DirEntry[str]]:
-    """Yield all but folders, which are made accessible. A folder that lies too deep is yielded and not entered."""
-    if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
-        folder.chmod(0o700)
-    with os.scandir(folder) as entries:
-        for entry in entries:
-            if entry.is_dir(follow_symlinks=False) and depth < MAX_DEPTH and len(os.fsencode(entry.path)) < 2048:
-                yield from _walk(Path(entry.path), depth + 1)
-            else:
-                yield entry
+    def _is_too_deep(self, name: str) -> bool:
+        return name.count("/") >= MAX_DEPTH or len(os.fsencode(self.path / name)) >= 2048

@@ -27,12 +27,14 @@ def adopt(clone: Clone, linked: Path, *, branch: str, base: str, state_file: Pat
     skipped = shutil.ignore_patterns("commondir", "gitdir", "hooks")
     shutil.copytree(linked, clone.git_dir, ignore=skipped, dirs_exist_ok=True)
     clone.create(head=clone.files.read("HEAD"), refs=refs)
-    for folder in (Path(parent) for parent, _, names in os.walk(clone.folder) if ".git" in names):
-        files = GitDirectory(folder)
+    for path, _ in clone.work_tree.walk():
+        if os.path.basename(path) != ".git":
+            continue
+        files = GitDirectory(clone.folder / os.path.dirname(path))
         if (old := files.follow(".git")).is_relative_to(linked):  # a submodule
             files.write(".git", f"gitdir: {clone.git_dir / old.relative_to(linked)}\n")
     if had_vanished:
-        shutil.rmtree(clone.folder)
+        clone.work_tree.delete("")
     tip = refs.get(f"refs/heads/{branch}", base)
     start = source.query("merge-base", base, tip)
     State(base=base, start=start, tip=tip, refs=refs).write(state_file)

@@ -10,7 +10,6 @@ from tempfile import mkdtemp
 from typing import NamedTuple
 
 from postroom.runners.workspaces.clone import Clone
-from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.generated import untouched
 from postroom.runners.workspaces.git import GitError
 from postroom.runners.workspaces.gitdir import GitDirectory, Refs
@@ -139,7 +138,7 @@ class Saver:
         clone, state = self.clone, self.state
         clone.intake.trust(state.tip, state.base)
         work = self._record(clone, omit=state.omitted, since=[state.tip, state.base])
-        if (clone.folder / ".git").is_dir():  # the agent ran `git init` again
+        if clone.work_tree.is_dir(".git"):  # the agent ran `git init` again
             self._save_inner(clone, ".", pinned=None)
         own = work.refs.named.get(f"refs/heads/{self.branch}", "")
         own = own if self._take(clone, [own]) else ""
@@ -197,7 +196,7 @@ class Saver:
         if paths := snapshot.conflicts(since=since):
             self._conflicts.append(f"Unresolved conflicts in {', '.join(str(place / path) for path in paths)}.")
         self._conflicts += [
-            f"A {kind} is unfinished." for name, kind in _UNFINISHED.items() if (clone.git_dir / name).is_dir()
+            f"A {kind} is unfinished." for name, kind in _UNFINISHED.items() if clone.files.folder.is_dir(name)
         ]
         self._conflicts += [f"In {prefix}: {each}" if prefix else each for each in snapshot.refusals]
         self.complete &= not snapshot.refusals
@@ -237,11 +236,12 @@ class Saver:
         for path in snapshot.worktrees:
             self._keep_folder(f"Uncommitted files in the worktree {path} are not saved.")
         for path in snapshot.links.keys() - {*snapshot.submodules, *snapshot.nested}:
-            index, folder = clone.index_of(clone.folder / path), clone.folder / path
-            if index and index.exists() and folder.is_dir() and not folder.is_symlink() and any(folder.iterdir()):
+            index = clone.index_of(clone.folder / path)
+            if index and index.exists() and clone.work_tree.entries(path):
                 self._keep_folder(f"The submodule {path} has lost its git directory, so its files are not saved.")
-        for reflog in clone.git_dir.glob("modules/**/logs/HEAD"):
-            if reflog.parents[1] not in self._recorded:
+        for path, _ in clone.files.folder.walk("modules"):
+            reflog = clone.git_dir / path
+            if path.endswith("/logs/HEAD") and reflog.parents[1] not in self._recorded:
                 self._keep_folder(f"Commits in the removed submodule {reflog.parents[1].name} are not saved.")
 
     def _save_inner(self, parent: Clone, path: str, *, pinned: str | None) -> str | None:
@@ -373,4 +373,4 @@ class Saver:
             files.move(refs, own, commit)
         files.move(refs, refs.branch or "HEAD", commit)
         for name in ("MERGE_HEAD", "MERGE_MODE", "MERGE_MSG", "CHERRY_PICK_HEAD", "REVERT_HEAD"):
-            delete(clone.git_dir / name)
+            files.folder.delete(name)

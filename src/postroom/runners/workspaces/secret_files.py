@@ -41,7 +41,7 @@ def _list_files(path: Path) -> Iterator[Path]:
     if path.is_file():
         yield path
     for parent, folders, names in os.walk(path):
-        if is_environment(Path(parent)):
+        if is_environment(Path(parent).resolve()):
             folders.clear()
             continue
         folders.sort()

@@ -5,7 +5,6 @@ records a nested repository as a pointer to a commit that is about to be deleted
 """
 
 import filecmp
-import os
 import shutil
 import stat
 from collections.abc import Container, Iterable, Sequence
@@ -13,6 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import conversions, limits
 from postroom.runners.workspaces.clone import Clone, exclude_options
 from postroom.runners.workspaces.git import Confined, GitError
@@ -187,15 +187,15 @@ class Snapshot:
 
     def _add_tracked(self, unknown: set[str]) -> None:
         self._skip -= self._unmerged.keys()  # setup may have resolved a lock file's conflict
-        folder = self.git.folder
-        replaced = {path for path in self.links if (folder / path).is_symlink() or not (folder / path).is_dir()}
+        folder = self._clone.work_tree
+        replaced = {path for path in self.links if not folder.is_dir(path)}
         changed = (self._list_changed() | replaced) - self._skip | unknown
         edited = {path for path in changed if _size(folder, path) is not None}
         self._update(["--force-remove", "--stdin"], changed - edited)
         if unedited := conversions.unedited(self.git, edited - unknown):
             self._refresh()
         self._add(edited - unedited, new=unknown)
-        if links := {path for path in self.links.keys() - replaced if os.path.lexists(folder / path / ".git")}:
+        if links := {path for path in self.links.keys() - replaced if folder.stat(f"{path}/.git")}:
             self.submodules = sorted(links & declared_urls(self.git, self.tree()).keys())
             self._update(["--force-remove", "--stdin"], links - set(self.submodules))
 
@@ -215,7 +215,7 @@ class Snapshot:
             # Git descends into a nested repository once the index has an entry below it.
             empty = self.git("hash-object", "-w", "--stdin")
             for path in sorted(repositories):
-                if (self.git.folder / path / ".git").is_file():
+                if self._clone.work_tree.is_file(f"{path}/.git"):
                     self.worktrees.append(path)
                 else:
                     self.nested.append(path)
@@ -227,7 +227,7 @@ class Snapshot:
 
     def _add(self, paths: set[str], *, new: set[str]) -> None:
         """Read files into the index, as far as the limits allow. Those that are not `new` may be unchanged."""
-        sizes = {path: _size(self.git.folder, path) or 0 for path in paths}
+        sizes = {path: _size(self._clone.work_tree, path) or 0 for path in paths}
         if limits.excess(self._sizes | sizes)[0]:
             self._refresh()
             paths &= new | self._list_changed()
@@ -253,13 +253,9 @@ class Snapshot:
             self._tree = ""
 
 
-def _size(folder: Path, path: str) -> int | None:
+def _size(folder: UntrustedFolder, path: str) -> int | None:
     """Return the size of a file or link that is really in the folder, or else None."""
-    file = folder / path
-    with suppress(OSError):
-        status = file.lstat()
-        if (stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)) and os.path.realpath(file.parent) == str(
-            file.parent
-        ):
-            return status.st_size
+    status = folder.stat(path)
+    if status and (stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)):
+        return status.st_size
     return None

@@ -8,7 +8,6 @@ from tempfile import TemporaryDirectory
 from urllib.parse import quote
 
 from postroom.runners.workspaces.clone import Clone
-from postroom.runners.workspaces.files import delete
 from postroom.runners.workspaces.git import Git, Repository
 from postroom.runners.workspaces.remotes import default_remote, fetch
 
@@ -25,7 +24,7 @@ def declared_urls(git: Git, tree: str) -> dict[str, str]:
 
 def list_submodules(clone: Clone) -> dict[str, str]:
     """Map the paths of the submodules in a clone's index to their commits. Of a conflict, our side counts."""
-    records = clone.indexed.records("ls-files", "--stage") if (clone.folder / ".gitmodules").exists() else []
+    records = clone.indexed.records("ls-files", "--stage") if clone.work_tree.stat(".gitmodules") else []
     entries = (record.split("\t", 1) for record in records if record.startswith(GITLINK))
     return {path: entry.split()[1] for entry, path in entries if entry[-1] in "02"}
 
@@ -54,14 +53,16 @@ def populate(
     `credentials` are git's variables for a forge's token. They turn the user's helpers off, which get a second try.
     `reuse` may bring an earlier run's files to a commit, and then returns their index.
     """
-    if not (parent.folder / ".gitmodules").exists():
+    if not parent.work_tree.stat(".gitmodules"):
         return []
     urls = declared_urls(parent.source, base) if base else {}
     parent_url = parent.source.config.get(f"remote.{default_remote(parent.source)}.url", parent_url)
     clones = []
     for path, commit in list_submodules(parent).items():
         folder = parent.folder / path
-        if folder.resolve() != folder:
+        try:
+            parent.work_tree.make_folder(path)
+        except OSError:  # a merge has left a link or a file in its way
             continue
         source = source_of(parent.source, path)
         url = _absolute(urls.get(path, ""), parent_url or str(parent.source.folder))
@@ -79,7 +80,7 @@ def populate(
             continue
         clone = parent.inner(source=source, folder=folder, git_dir=folder / ".git")
         index = reuse(clone, commit) if reuse else None
-        delete(clone.git_dir)
+        clone.work_tree.delete(".git")
         clone.create(head=commit, refs=source.refs("refs/heads", "refs/remotes", "refs/tags"))
         clone.check_out(commit, index=index)
         clone.ignore_byproducts()

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces import setups
 from postroom.runners.workspaces.clone import Clone, ignore
 from postroom.runners.workspaces.files import delete
@@ -28,7 +29,7 @@ class Leftover:
     generated: dict[str, str] = field(default_factory=dict)
     """The stamps of setup's files that stay."""
     has_lost_files: bool = False
-    _aside: dict[Path, Path] = field(default_factory=dict)
+    _aside: dict[Path, UntrustedFolder] = field(default_factory=dict)
 
     def make_way(self, commits: Iterable[str], *, copy: list[str], is_rewritten: bool) -> None:
         """Give up setup's files if these commits are in their way, and delete the copies that are made again."""
@@ -66,13 +67,13 @@ class Leftover:
         index: Path | None = snapshot.index
         try:
             if aside := self._aside.get(clone.folder):
-                aside.rename(clone.folder)
+                aside.move_to(clone.work_tree, "")
             self._clear_inner(clone.folder, snapshot)
             snapshot.switch(commit, keep=self._kept)
         except OSError:
             delete(clone.folder)
             index, self.has_lost_files = None, True
-            self.copied = [path for path in self.copied if (self.clone.folder / path).exists()]
+            self.copied = [path for path in self.copied if self.clone.work_tree.stat(path)]
             self.snapshots = {key: each for key, each in self.snapshots.items() if not key.is_relative_to(clone.folder)}
         delete(clone.folder / ".git")
         delete(clone.git_dir)
@@ -97,7 +98,10 @@ class Leftover:
             if not any(file.is_relative_to(path) for file in self._kept):
                 delete(path / ".git")
         for path in (folder / name for name in snapshot.submodules):
-            if path.resolve() != path:
-                raise GitError(f"{path} is a link")
-            self._aside[path] = path.rename(self.scratch / f"submodule-{len(self._aside)}")
-            path.mkdir()
+            submodule = UntrustedFolder(path, trusts_parents=False)
+            if not submodule.is_dir(""):
+                raise GitError(f"{path} is not a folder")
+            aside = UntrustedFolder(self.scratch / f"submodule-{len(self._aside)}")
+            submodule.move_to(aside, "")
+            self._aside[path] = aside
+            submodule.make_folder("")
