@@ -16,6 +16,7 @@ from postroom.runners.workspaces.filters import Filters
 from postroom.runners.workspaces.git import DOMAIN, Git, Repository, is_lfs
 from postroom.runners.workspaces.gitdir import GitDirectory
 from postroom.runners.workspaces.intake import Intake
+from postroom.runners.workspaces.work_tree import WorkTreeGit
 
 SHARED_REFS = ("refs/heads", "refs/remotes", "refs/tags")
 _NOT_COPIED = (
@@ -45,7 +46,7 @@ class Clone:
         self.filters = Filters(source)
         self._indexes = indexes
         self.index = self.index_of(folder) or git_dir / "index"
-        self.git = source.working_on(folder)
+        self.git = WorkTreeGit.of(source.working_on(folder))
         """The clone's files under the source's configuration, refs and objects."""
         self.indexed = self.git.using(GIT_INDEX_FILE=str(self.index))
         self._trees: dict[str, str] = {}
