@@ -42,4 +42,4 @@ class Checkout:
 def _project_around(folder: Path, root: Path) -> str:
     """Return the nearest subfolder that can be tested by itself. In `src`, a person means the whole repository."""
     inner = (each for each in (folder, *folder.parents) if root in each.parents)
-    return next((str(each.relative_to(root)) for each in inner if candidates.is_project(each)), "")
+    return next((str(each.relative_to(root)) for each in inner if candidates.is_project(each, root=root)), "")

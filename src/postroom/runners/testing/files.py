@@ -2,37 +2,28 @@
 
 import json
 import os
-import stat
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
+
+from postroom.core.untrusted import UntrustedFolder
 
 MAX_SETTINGS_BYTES = 256 * 1024
 
 
-def read_regular(file: Path, most: int) -> bytes:
-    """Return up to `most` bytes. Raise OSError for a link, a FIFO, a device or a folder."""
-    descriptor = os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
-    try:
-        if not stat.S_ISREG(os.fstat(descriptor).st_mode):
-            raise OSError(f"{file} is not a regular file")
-        with open(descriptor, "rb", closefd=False) as stream:
-            return stream.read(most)
-    finally:
-        os.close(descriptor)
-
-
 def read_settings(folder: Path, name: str) -> str:
-    """Return a project's file, or "" if there is none. Raise ValueError if it is too large or a link to outside."""
-    if not os.path.lexists(folder / name):
-        return ""
-    file = Path(os.path.realpath(folder / name))
-    try:
-        if file.is_relative_to(os.path.realpath(folder)):
-            data = read_regular(file, MAX_SETTINGS_BYTES + 1)
-            if len(data) <= MAX_SETTINGS_BYTES:
-                return data.decode("utf-8-sig", "replace").replace("\r\n", "\n")
-    except OSError:
-        pass
+    """Return a project's file, or "" if there is none. Raise ValueError if it is too large or a link to outside.
+
+    The caller must have checked that `folder` itself does not lead out of the checkout.
+    """
+    project = UntrustedFolder(Path(os.path.realpath(folder)))
+    with suppress(OSError):
+        path = project.resolve(name)
+        if project.stat(path) is None and not project.is_link(name):
+            return ""
+        data = project.read(path, MAX_SETTINGS_BYTES + 1)
+        if len(data) <= MAX_SETTINGS_BYTES:
+            return data.decode("utf-8-sig", "replace").replace("\r\n", "\n")
     raise ValueError(f"{name} cannot be read")
 
 

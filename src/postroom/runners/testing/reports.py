@@ -3,11 +3,12 @@
 import codecs
 import os
 import re
+import stat
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.testing import dialects, jest, text
-from postroom.runners.testing.files import read_regular
 from postroom.runners.testing.junit import MAX_TESTS, Document
 from postroom.runners.testing.model import BadReport, Report
 from postroom.runners.testing.paths import Paths
@@ -21,6 +22,8 @@ MAX_MB = 32
 _JAVA_TOOL = re.compile(r"""(?:^|[\s;&|(/"'])(?:mvn[wd]?|gradlew?)(?=$|[\s;&|)"'])""")
 _JAVA_REPORTS = re.compile(r"/(target/(surefire|failsafe)-reports|build/test-results)(/|$)")
 _JAVA_BUILD = re.compile(r"(^|/)(pom\.xml|build\.gradle(\.kts)?)$")
+_NOT_SEARCHED = (".git", "node_modules", "junitreports")
+"""The last has TestNG's duplicates."""
 _NOT_LOADED = re.compile(
     r"Exception during run:|\bat .*\bloadFiles(Async)? \("  # Mocha
     r"|ImportError while loading conftest"
@@ -35,11 +38,12 @@ def read(files: Sequence[Path], *, root: Path, directory: str, tracked: Collecti
     `directory` is the check's folder in the checkout `root`, and `output` the end of what the check printed.
     """
     paths, output = Paths(root, directory, tracked), plain(output)
-    if not any(map(os.path.lexists, files)):
+    entries = [_locate(file, root) for file in files]
+    if not any(folder.stat(path) for folder, path in entries):
         return _without_files(dialects.Builder(paths, output))
     whole, room = Report([], [], False), MAX_MB * 1024 * 1024
-    for file in files:
-        data = _load(file, room)
+    for folder, path in entries:
+        data = _load(folder, path, room)
         room -= len(data)
         part = _interpret(data, dialects.Builder(paths, output))
         whole.cases.extend(part.cases)
@@ -57,28 +61,37 @@ def has_conventional(command: str) -> bool:
     return bool(_JAVA_TOOL.search(command))
 
 
-def find_conventional(command: str, folder: Path) -> list[Path]:
-    """Return the report files of Maven and Gradle under a folder. Links are not followed."""
-    found: list[Path] = []
-    waiting = [""] if has_conventional(command) else []
-    while waiting:
-        place = waiting.pop()
+def find_conventional(command: str, folder: Path, *, root: Path | None = None) -> list[Path]:
+    """Return the report files of Maven and Gradle under a folder. No link below it is followed.
+
+    `folder` must be a real path, or else lead to another folder of the checkout `root`.
+    """
+    if not has_conventional(command):
+        return []
+    if root:
         try:
-            entries = list(os.scandir(f"{folder}{place}"))
+            folder = root / UntrustedFolder(root).resolve(str(folder))
         except OSError:
-            continue
-        for each in entries:
-            if each.is_dir(follow_symlinks=False):
-                if each.name not in (".git", "node_modules", "junitreports"):  # the last are TestNG's duplicates
-                    waiting.append(f"{place}/{each.name}")
-            elif each.name.startswith("TEST-") and each.name.endswith(".xml") and _JAVA_REPORTS.search(place):
-                found.append(Path(each.path))
-    return sorted(found)
+            return []
+    searched = UntrustedFolder(folder, trusts_parents=False)
+    files = []
+    for path, status in searched.walk(skip=lambda path: os.path.basename(path) in _NOT_SEARCHED):
+        parent, name = os.path.split(path)
+        is_report = name.startswith("TEST-") and name.endswith(".xml") and _JAVA_REPORTS.search(f"/{parent}")
+        if is_report and not stat.S_ISDIR(status.st_mode):
+            files.append(folder / path)
+    return sorted(files)
 
 
-def _load(file: Path, room: int) -> bytes:
+def _locate(file: Path, root: Path) -> tuple[UntrustedFolder, str]:
+    """Split a report's path at the folder that the check could write: the checkout, or one for the report alone."""
+    folder = root if file.is_relative_to(root) else file.parent
+    return UntrustedFolder(folder), str(file.relative_to(folder))
+
+
+def _load(folder: UntrustedFolder, path: str, room: int) -> bytes:
     try:
-        data = read_regular(file, room + 1)
+        data = folder.read(path, room + 1)
     except FileNotFoundError:
         raise BadReport("it is missing") from None
     except PermissionError:

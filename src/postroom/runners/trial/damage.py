@@ -6,6 +6,8 @@ from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
+from postroom.core.untrusted import UntrustedFolder
+
 TREE = "broken code"
 """Its name in the progress."""
 _PRODUCT = "9973 * 9967"
@@ -52,17 +54,16 @@ def can_show_sign(sources: Sequence[str]) -> bool:
 @contextmanager
 def broken(folder: Path, sources: Sequence[str]) -> Iterator[None]:
     """Break all of them, since no single file is sure to be tested. Commands may have left links, which are skipped."""
-
-    def is_plain(file: Path) -> bool:
-        return file.resolve() == file and file.is_file()
-
-    originals = {file: file.read_bytes() for file in (folder / each for each in sources) if is_plain(file)}
-    for file, content in originals.items():
-        _replace(file, _with_last_line(content, _LINES[file.suffix]))
+    checkout = UntrustedFolder(folder)
+    originals = {}
+    for path in filter(checkout.is_file, sources):
+        with checkout.open(path) as file:
+            originals[path] = file.read()
+    for path, content in originals.items():
+        checkout.rewrite(path, _with_last_line(content, _LINES[PurePosixPath(path).suffix]))
     yield
-    for file, content in originals.items():
-        if is_plain(file):
-            _replace(file, content)
+    for path, content in originals.items():
+        checkout.rewrite(path, content)
 
 
 def _with_last_line(content: bytes, line: str) -> bytes:
@@ -72,11 +73,3 @@ def _with_last_line(content: bytes, line: str) -> bytes:
     has_semicolons = line.startswith("throw") and re.search(rb"(?m);\r?$", code)
     gap = b"\n" * (3 if is_after_block else 2) if code else b""
     return code + gap + line.encode() + (b";\n" if has_semicolons else b"\n")
-
-
-def _replace(file: Path, content: bytes) -> None:
-    """Make a new file: an installer may have hard-linked the old one."""
-    mode = file.stat().st_mode
-    file.unlink()
-    file.write_bytes(content)
-    file.chmod(mode)

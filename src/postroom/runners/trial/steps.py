@@ -1,5 +1,6 @@
 """Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
 
+import os
 import shutil
 import time
 from collections.abc import Callable, Sequence
@@ -8,9 +9,10 @@ from pathlib import Path
 
 import tomlkit
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.job import Environment
 from postroom.runners.programs import Program, program_for
-from postroom.runners.project import FILE, BrokenProject, Project
+from postroom.runners.project import FILE, MAX_BYTES, BrokenProject, Project
 from postroom.runners.recipe import Recipe, combine
 from postroom.runners.redaction import Redactor
 from postroom.runners.sandbox import isolation_for
@@ -143,7 +145,9 @@ class TrialSteps:
 
     def ask_agent(self, failed: Outcome) -> Project:
         """Return what the agent program proposes; raise BrokenProject if that is nothing."""
-        config, file = self.request.config, self.check_out() / FILE
+        config = self.request.config
+        folder = self.check_out()
+        checkout = UntrustedFolder(self.place.area.root)
         self.progress.tell("step", f"asking {config.program}")
         turn = take_turn(
             replace(self._shell, area=self.place.area, log=Log()),
@@ -164,10 +168,11 @@ class TrialSteps:
             time_limit_s=config.command_limit_s,
         )
         try:
-            if file.is_symlink() or not file.is_file():
+            path = os.path.join(checkout.resolve(str(folder)), FILE)
+            if not checkout.is_file(path):
                 raise ValueError(turn.result.note[-500:])
-            proposed = Project.parse(file.read_bytes())
-        except ValueError as error:
+            proposed = Project.parse(checkout.read(path, MAX_BYTES + 1))
+        except (OSError, ValueError) as error:
             raise BrokenProject(f"{config.program} proposed no commands: {error}") from None
         self.progress.tell("result", "done")
         self.place.renew()  # what the agent has installed is no proof of its setup

@@ -41,7 +41,8 @@ def language_of(path: str) -> str:
     return next((name for name, each in ECOSYSTEMS.items() if path.endswith(each.SUFFIXES)), "")
 
 
-def is_project(folder: Path) -> bool:
-    """Return whether a folder has a project's own manifest or test target."""
-    has_manifest = Folder(folder, folder, shutil.which).first(*_MANIFESTS)
-    return bool(has_manifest and folder.name not in python.TEST_FOLDERS and find(folder, root=folder))
+def is_project(folder: Path, *, root: Path | None = None) -> bool:
+    """Return whether a folder has a project's own manifest or test target. `root` is that of its repository."""
+    root = root or folder
+    has_manifest = Folder(folder, root, shutil.which).first(*_MANIFESTS)
+    return bool(has_manifest and folder.name not in python.TEST_FOLDERS and find(folder, root=root))

@@ -3,6 +3,7 @@
 import configparser
 import json
 import os
+import stat
 import tomllib
 from collections.abc import Callable
 from contextlib import suppress
@@ -12,6 +13,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from postroom.core.files import EncodingError, decode, normalize_newlines
+from postroom.core.untrusted import UntrustedFolder
 
 MAX_BYTES = 1024 * 1024
 MAX_FILES = 20_000
@@ -35,26 +37,33 @@ class Folder:
     def files(self) -> list[PurePosixPath]:
         """The project's own files, from the top down. Of a huge project, a sample is enough."""
         found: list[PurePosixPath] = []
-        waiting = [PurePosixPath()]
-        for folder in waiting:
-            with suppress(OSError), os.scandir(self.path / folder) as entries:
-                for each in sorted(entries, key=lambda each: each.name):
-                    if each.name.isprintable() and not (each.name.startswith(".") or each.name in _NOT_OWN):
-                        (waiting if each.is_dir(follow_symlinks=False) else found).append(folder / each.name)
-            if len(found) > MAX_FILES:
-                break
+        with suppress(OSError):
+            start = self._resolve("")
+            for path, status in self._checkout.walk(start, skip=_is_foreign):
+                if not stat.S_ISDIR(status.st_mode) and not _is_foreign(path):
+                    found.append(PurePosixPath(path).relative_to(start))
+                if len(found) > MAX_FILES:
+                    break
         return found
+
+    def real_path(self) -> Path:
+        """Return `path` without links. Raise OSError if they lead out of the repository."""
+        return self.root / self._resolve("")
+
+    def exists(self, name: str = "") -> bool:
+        """Whether this folder, or a name in it, leads to something inside the repository."""
+        try:
+            return self._checkout.stat(self._resolve(name)) is not None
+        except OSError:
+            return False
 
     def first(self, *names: str) -> str:
         """Return the first name that exists."""
-        return next((name for name in names if os.path.exists(self.path / name)), "")
+        return next(filter(self.exists, names), "")
 
     def text(self, name: str | PurePosixPath) -> str:
-        if not os.path.isfile(self.path / name):  # a link to a device would never end
-            return ""
         try:
-            with open(self.path / name, "rb") as file:
-                content = file.read(MAX_BYTES)
+            content = self._checkout.read(self._resolve(name), MAX_BYTES)
             return normalize_newlines(decode(content))
         except EncodingError:  # such as an author's name in Latin-1
             return normalize_newlines(content.decode(errors="replace"))
@@ -70,6 +79,14 @@ class Folder:
     def ini(self, name: str) -> dict[str, Any]:
         """Every value is a list of lines."""
         return self._parse(name, _load_ini)
+
+    @property
+    def _checkout(self) -> UntrustedFolder:
+        return UntrustedFolder(self.root)
+
+    def _resolve(self, name: str | PurePosixPath) -> str:
+        """Return a path relative to the root. Raise OSError if a link leads out of the repository."""
+        return self._checkout.resolve(str(self.path.absolute() / name))
 
     def _parse(self, name: str, load: Callable[[str], Any]) -> dict[str, Any]:
         try:
@@ -88,6 +105,11 @@ def table(value: Any, *keys: str) -> dict[str, Any]:
 def strings(value: Any) -> list[str]:
     """Return the texts in a list, or the keys of a table."""
     return [each for each in value if isinstance(each, str)] if isinstance(value, list | dict) else []
+
+
+def _is_foreign(path: str) -> bool:
+    name = os.path.basename(path)
+    return not name.isprintable() or name.startswith(".") or name in _NOT_OWN
 
 
 def _load_ini(text: str) -> dict[str, Any]:

@@ -101,8 +101,8 @@ def _without_names(text: str) -> str:
 def _expand(command: str, folder: Folder) -> str:
     """Return one line for each program that runs. One that calls a known script begins with a form feed."""
     lines = [command]
-    with suppress(ValueError):
-        found = steps.walk(steps.parse(command, folder.path))
+    with suppress(ValueError, OSError):
+        found = steps.walk(steps.parse(command, folder.real_path()))
         lines = [
             "\f" * bool(each.inner) + each.text.rpartition("run env -- ")[2].rpartition(" exec env ")[2]
             for each in found
