@@ -11,6 +11,7 @@ from postroom.cli.serve import load_settings
 from postroom.cli.terminal import Terminal
 from postroom.core.hosts import Host
 from postroom.core.settings import Runner, Settings
+from postroom.core.untrusted import UntrustedFolder
 from postroom.errors import Invalid, NotFound
 from postroom.onboarding import document, proof, summary
 from postroom.onboarding.workplace import recipe_of
@@ -100,7 +101,7 @@ def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> 
         if not files[0].is_file():
             raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {program.key}")
         for file in filter(Path.exists, files):
-            file.replace(logins / login.folder / file.name)
+            UntrustedFolder(file.parent).move_to(UntrustedFolder(logins / login.folder), file.name)
     Terminal().say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")
     return 0
 

@@ -1,6 +1,7 @@
 """The nouns of agents: who receives messages and claims todos, and where."""
 
 import os
+import re
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Annotated, Any, NamedTuple
@@ -9,6 +10,9 @@ from pydantic import Field
 
 from postroom.core.fields import AgentName, Channel, Input, Key, QueueName, StoredJson, Time
 from postroom.core.machine import machine_id
+from postroom.core.untrusted import UntrustedFolder
+
+_MAX_GIT_FILE_BYTES = 8192
 
 Place = Annotated[str, Field(pattern=r"^(ses_[A-Za-z0-9]+|tmux:/[^,]+:\d+:%\d+|inbox)$")]
 """A session of opencode, a pane as `tmux:<socket>:<server pid>:<%pane>`, or `inbox` for who fetches its messages."""
@@ -132,10 +136,13 @@ def find_branch(directory: str) -> str | None:
     """Return the git branch of a folder on this machine, or the beginning of its commit."""
     folder = Path(directory)
     try:
-        git = next(place / ".git" for place in (folder, *folder.parents) if (place / ".git").exists())
-        if git.is_file():  # a worktree
-            git = git.parent / git.read_text().partition("gitdir: ")[2].strip()
-        head = (git / "HEAD").read_text().strip()
+        git = next(place / ".git" for place in (folder, *folder.parents) if os.path.lexists(place / ".git"))
+        checkout = UntrustedFolder(Path(os.path.realpath(git.parent)))
+        if checkout.is_file(".git"):  # a worktree
+            git = git.parent / checkout.read(".git", _MAX_GIT_FILE_BYTES).decode().partition("gitdir: ")[2].strip()
+        head = UntrustedFolder(Path(os.path.realpath(git))).read("HEAD", _MAX_GIT_FILE_BYTES).decode().strip()
     except (OSError, StopIteration, ValueError):
         return None
-    return head.removeprefix("ref: refs/heads/") if head.startswith("ref:") else head[:8]
+    if head.startswith("ref:"):
+        return head.removeprefix("ref: refs/heads/")
+    return head[:8] if re.fullmatch("[0-9a-f]+", head) else None

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import ClassVar
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.programs.events import Event
 from postroom.runners.programs.model import (
     NO_USAGE,
@@ -206,7 +207,9 @@ class Program(ABC):
         return outfit
 
     def _is_logged_in(self, logins: Path) -> bool:
-        return bool(self.login and (logins / self.login.folder / self.login.files[0]).is_file())
+        if not self.login:
+            return False
+        return UntrustedFolder(logins / self.login.folder).is_file(self.login.files[0])
 
     def account(self, variables: Mapping[str, str], logins: Path) -> Account:
         """Return who pays if the program gets these variables. `logins` counts only in the sandbox."""

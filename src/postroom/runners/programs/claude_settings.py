@@ -8,10 +8,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.programs.events import Event, read_json
 from postroom.runners.programs.model import Account
 from postroom.runners.programs.outfit import ANTHROPIC_KEYS, ANTHROPIC_URL, Outfit, parse_headers
 
+MAX_SETTINGS_BYTES = 2 * 1024 * 1024
 REJECTED = "disabledMcpjsonServers"
 SUBSCRIPTION = "CLAUDE_CODE_OAUTH_TOKEN"
 SANDBOXED = "CLAUDE_CODE_SANDBOXED"
@@ -72,16 +74,26 @@ def of_argument(value: str, places: Places) -> dict[str, Any]:
     """Return the settings of a `--settings` argument, which is JSON or a file."""
     file, is_inline = places.folder / value, value.lstrip().startswith("{")
     try:
-        is_foreign = not is_inline and not file.resolve().is_relative_to(places.workspace)
-        if is_foreign and not Path(value).is_absolute():
-            raise ValueError("it leads out of the workspace")
-        settings = Event(json.loads(value if is_inline else file.read_bytes()))
+        settings = Event(json.loads(value if is_inline else _read_argument(value, places)))
     except (OSError, ValueError) as error:
         raise ValueError(f"--settings cannot be read: {error}") from None
     anchor = places.folder if is_inline else file.parent
     rules = {kind: _rules(settings, kind, anchor, places) for kind in ("allow", "deny", "ask")}
     own = settings.pick(*settings.members)
     return own | {"permissions": settings["permissions"].pick(*settings["permissions"].members) | rules}
+
+
+def _read_argument(name: str, places: Places) -> bytes:
+    """Read the file that `--settings` names: one of the user's by its absolute path, or else one in the workspace."""
+    file = places.folder / name
+    if not file.is_relative_to(places.workspace) and Path(name).is_absolute():
+        return file.read_bytes()
+    workspace = UntrustedFolder(places.workspace)
+    try:
+        path = workspace.resolve(str(file))
+    except OSError:
+        raise ValueError("it leads out of the workspace") from None
+    return workspace.read(path, MAX_SETTINGS_BYTES)
 
 
 def combine(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:

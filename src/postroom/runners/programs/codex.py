@@ -10,6 +10,7 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.programs import codex_settings, mail
 from postroom.runners.programs.base import MCP_COMMAND, MCP_VARIABLES, Parser, Program, option_value, without_options
 from postroom.runners.programs.events import Event, describe_arguments, describe_content
@@ -26,6 +27,7 @@ DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its ow
 UNCONFINED = ("--dangerously-bypass-approvals-and-sandbox", "--yolo")
 EXEC_OPTIONS = ("--color", "--output-schema", "--output-last-message", "-o")
 EXEC_FLAGS = ("--skip-git-repo-check", "--ignore-user-config", "--ignore-rules", "--ephemeral", "--full-auto")
+_MAX_GIT_FILE_BYTES = 8192
 GIT_DIR = "{git_dir}"
 """As an argument, the workspace's git directory. Codex commits only if exactly that folder is writable."""
 MAIL_ROOM = 200_000
@@ -138,7 +140,7 @@ class Codex(Program):
 
     def _permitted(self, folder: Path) -> list[str]:
         """Return the arguments. In Postroom's sandbox, Codex's own would only keep it from git and the proxy."""
-        arguments = [str(_find_git_dir(folder)) if each == GIT_DIR else each for each in self.arguments]
+        arguments = [str(_find_git_dir(folder, self.workspace)) if each == GIT_DIR else each for each in self.arguments]
         if not self.is_sandboxed:
             return arguments
         flags = (*UNCONFINED, "--full-auto", "--approve-for-me", "--ignore-user-config")
@@ -178,10 +180,18 @@ class Codex(Program):
         return None
 
 
-def _find_git_dir(folder: Path) -> Path:
+def _find_git_dir(folder: Path, workspace: str | None) -> Path:
     """Follow the workspace's `.git` file, which Codex's sandbox keeps the agent from changing."""
-    link = next((each / ".git" for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
-    return (link.parent / link.read_text().removeprefix("gitdir:").strip()).resolve() if link.is_file() else link
+    for parent in (folder, *folder.parents):
+        if workspace and not parent.is_relative_to(workspace):
+            break
+        checkout = UntrustedFolder(parent)
+        if checkout.is_dir(".git"):
+            return parent / ".git"
+        if checkout.is_file(".git"):
+            target = os.fsdecode(checkout.read(".git", _MAX_GIT_FILE_BYTES))
+            return (parent / target.removeprefix("gitdir:").strip()).resolve()
+    return folder
 
 
 def _mail_hook_options() -> list[str]:
