@@ -9,6 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import ClassVar, NamedTuple
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners import toolchain
 from postroom.runners.job import RunnerConfig
 from postroom.runners.programs import Program
@@ -41,8 +42,11 @@ class Area(NamedTuple):
 
     def has_folder(self, directory: str) -> bool:
         """Whether a command can start there. A branch may have removed the folder, or linked it to outside."""
-        folder = Path(os.path.realpath(self.root / directory))
-        return folder.is_relative_to(os.path.realpath(self.root)) and os.path.isdir(folder)
+        files = UntrustedFolder(self.root)
+        try:
+            return files.is_dir(files.resolve(directory))
+        except OSError:
+            return False
 
     def folder(self, directory: str) -> Path:
         """Return where an agent or a person starts: in the root, if the directory is missing."""
@@ -159,6 +163,6 @@ def activate(variables: dict[str, str], area: Area, folder: Path) -> dict[str, s
     """Return the variables with the workspace's virtual environment active."""
     found = {"PWD": str(folder)}
     for venv in (area.root / ".venv", folder / ".venv"):
-        if os.path.lexists(venv / "pyvenv.cfg"):
+        if os.path.lexists(venv / "pyvenv.cfg"):  # `.venv` may be a link into the home
             found |= {"VIRTUAL_ENV": str(venv), "PATH": f"{venv}/bin:{variables.get('PATH', '')}"}
     return variables | found

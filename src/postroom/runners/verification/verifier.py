@@ -174,7 +174,10 @@ class Verifier:
     def _stamp_reports(self, script: str, folder: Path) -> inventory.Inventory:
         """Return the report files of Maven and Gradle. Some may be left from earlier, or be a test's fixtures."""
         checkout = UntrustedFolder(self.place.area.root)
-        paths = [str(file.relative_to(checkout.root)) for file in reports.find_conventional(script, folder)]
+        paths = [
+            str(file.relative_to(checkout.root))
+            for file in reports.find_conventional(script, folder, root=checkout.root)
+        ]
         return {path: inventory.stamp_of(checkout, path) for path in paths}
 
     def _invalidate_gradle_results(self, script: str, folder: Path) -> None:

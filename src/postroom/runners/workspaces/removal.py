@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import mkdtemp
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces.files import delete, locked
 from postroom.runners.workspaces.saving import Saved, Saver, State
 from postroom.runners.workspaces.warm import Leftover
@@ -73,7 +74,10 @@ class Removal:
             )
         if self.metadata.exists():  # `prepare` was interrupted, so no agent has worked here
             return self._discard(keep=False), None
-        return self._discard(keep=any(self.folder.iterdir())) if self.folder.exists() else [], None
+        files = UntrustedFolder(self.folder)
+        if not files.stat(""):
+            return [], None
+        return self._discard(keep=bool(files.entries(""))), None
 
     def _discard(self, *, keep: bool) -> list[str]:
         return _dispose(self._move_aside(), keep=keep)

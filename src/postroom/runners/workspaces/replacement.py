@@ -19,7 +19,7 @@ class KeptFiles:
 
     @classmethod
     def take_from(cls, clone: Clone) -> Self:
-        workspace = UntrustedFolder(clone.folder)
+        workspace = clone.work_tree
         folder = UntrustedFolder(Path(mkdtemp(dir=clone.folder.parent, prefix=f"{clone.folder.name}.kept-")))
         for path in sorted(_list_ignored(clone)):
             if workspace.stat(path):  # git also lists what is in a folder that has only ignored files
@@ -44,6 +44,6 @@ def _list_ignored(clone: Clone) -> list[str]:
     for submodule in list_submodules(clone):
         folder = clone.folder / submodule
         inner = clone.inner(source=clone.source, folder=folder, git_dir=folder / ".git")
-        if inner.index.is_file() and UntrustedFolder(clone.folder).is_dir(submodule):
+        if inner.index.is_file() and clone.work_tree.is_dir(submodule):
             paths += [f"{submodule}/{path}" for path in _list_ignored(inner)]
     return paths

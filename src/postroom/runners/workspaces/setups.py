@@ -56,7 +56,9 @@ def describe(
         commit=commit,
         files=files,
         environments=[path for path in environments if is_environment(clone.folder / path)],
-        copies={path: digest for path, digest in originals.items() if copies.digest(clone.folder / path) != digest},
+        copies={
+            path: digest for path, digest in originals.items() if copies.digest_of_copy(clone.folder / path) != digest
+        },
     )
 
 
@@ -66,7 +68,7 @@ def is_intact(clone: Clone, setup: Setup) -> bool:
         untouched(clone.folder, setup["files"]) == setup["files"]
         and all(is_environment(clone.folder / path) for path in setup["environments"])
         and all(
-            copies.digest(clone.source.folder / path) == digest and (clone.folder / path).exists()
+            copies.digest(clone.source.folder / path) == digest and clone.work_tree.stat(path)
             for path, digest in setup["copies"].items()
         )
     )

@@ -67,7 +67,7 @@ class Visits:
                 is_temporary=True,
             )
             changed = snapshot.git.changes("diff-tree", "-r", snapshot.tree(), commit)
-            _outwait(UntrustedFolder(clone.folder), changed)
+            _outwait(clone.work_tree, changed)
             kept = state.generated.keys() - changed.keys()
             snapshot.switch(commit, keep={clone.folder / path for path in kept})
             clone.adopt_index(snapshot.index)

@@ -229,7 +229,7 @@ class Workspace:
         finally:
             if self._state_file.exists():
                 self.begin_command()  # what the new git directory does not ignore must not pass for the agent's work
-                kept.restore(UntrustedFolder(self.folder))
+                kept.restore(self._clone.work_tree)
                 self.end_command()
             else:
                 warn([f"The workspace's ignored files are kept in {kept.folder.root}."])
@@ -300,7 +300,7 @@ class Workspace:
         """Copy files from another checkout of the last save, except for those that a person has changed since."""
         changed = self._relative(generated.Unstaged(is_shared=True).search(self._clone).files)
         changed -= generated.untouched(self.folder, self._load().generated).keys()
-        files = UntrustedFolder(self.folder)
+        files = self._clone.work_tree
         for path in paths:
             if path not in changed and checkout.is_file(path) and files.is_file(path):
                 checkout.copy_to(files, path)
@@ -354,9 +354,10 @@ class Workspace:
         state, clone = self._load(), self._clone
         if not clone.index.exists():
             self._take_over(state)
-        if not self.folder.exists() or not any(self.folder.iterdir()):
+        if not clone.work_tree.entries(""):
             state.warnings.append(f"{self.folder} had vanished; only committed work is saved.")
-            self.folder.mkdir(exist_ok=True)
+            clone.work_tree.delete("")
+            clone.work_tree.make_folder("")
             clone.reclaim()
             if state.own_head:
                 clone.files.write("HEAD", f"{state.own_head}\n")
