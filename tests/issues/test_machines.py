@@ -1,7 +1,9 @@
 """Several processes on one database."""
 
 import asyncio
+from contextlib import contextmanager, suppress
 
+import psutil
 import psycopg
 import pytest
 import tomlkit
@@ -52,6 +54,63 @@ async def test_a_second_machine_handles_the_review_after_the_first_is_killed(hos
         hosted.merge(pull.ref)
         await until(lambda: list(hosted.branches()) == ["main"])
     assert "postroom" not in git(second / "shop", "branch")
+
+
+@contextmanager
+def suspended(pid):
+    """Stop a daemon with its supervisors and agents, as closing a laptop does."""
+    daemon = psutil.Process(pid)
+    processes = [daemon, *daemon.children(recursive=True)]
+    try:
+        for process in processes:
+            with suppress(psutil.NoSuchProcess):
+                process.suspend()
+        yield
+    finally:
+        for process in processes:
+            with suppress(psutil.NoSuchProcess):
+                process.resume()
+
+
+def end_leases(database_url):
+    """Spare the time until the connections and leases of an absent machine end."""
+    with psycopg.connect(database_url, autocommit=True) as connection:
+        connection.execute(
+            "select pg_terminate_backend(pid) from pg_stat_activity"
+            " where datname = current_database() and pid <> pg_backend_pid()"
+        )
+        connection.execute("update poll_leases set expires_at = 0")
+
+
+@on_postgres
+@on("github")
+async def test_the_attempt_of_a_suspended_machine_stays_out_of_the_pull_request(hosted, database_url, tmp_path):
+    first, second = (machine(tmp_path / name, hosted, respond_to="comments") for name in ("first", "second"))
+    begun = tmp_path / "begun"
+    (first / "agent").write_text(f"test -e {begun} || {{ touch half_done {begun}; sleep 600; }}; echo first >> cart")
+    issue = hosted.open_issue()
+    hosted.label(issue)
+    with serve(first, POSTROOM_DATABASE=database_url) as daemon:
+        await until(begun.exists)
+        await until(shows(hosted, issue, "working on it"))
+        with suspended(daemon.pid):
+            end_leases(database_url)
+            with serve(second, POSTROOM_DATABASE=database_url):
+                with psycopg.connect(database_url) as connection:
+                    connection.execute(
+                        "update todos set lease_expires_at = 0 where state = 'claimed'"
+                        " and (queue = '_outbox' or id in (select todo_id from runs))"
+                    )
+                await until(shows(hosted, issue, "ready for review"))
+            end_leases(database_url)
+            [pull] = hosted.pulls()
+            hosted.review(pull.ref, "One more line")
+        await until(lambda: "first" in hosted.read(pull.head, "cart"))
+    pushed = git(first / "shop", "ls-tree", "--name-only", hosted.branches()[pull.head])
+    assert "half_done" not in pushed
+    assert hosted.read(pull.head, "cart").split() == ["second", "first"]
+    backup = git(first / "shop", "branch", "--list", "*-abandoned-*").strip()
+    assert "half_done" in git(first / "shop", "ls-tree", "--name-only", backup)
 
 
 @on_postgres

@@ -150,7 +150,9 @@ class Checkout:
         Unmerged work gets another name, so that the subject's next todo starts from the base.
         """
         git, kept = self._git, []
-        pattern = re.compile(rf"refs/heads/({re.escape(branch)}(?:({CONTINUATION})*|-(saved|reflog|replaced)-\w+))")
+        pattern = re.compile(
+            rf"refs/heads/({re.escape(branch)}(?:({CONTINUATION})*|-(saved|reflog|replaced|abandoned)-\w+))"
+        )
         found = [(match, tip) for ref, tip in git.refs("refs/heads").items() if (match := pattern.fullmatch(ref))]
         if found and not git.resolve(commit):
             remotes.fetch(git, url, "--end-of-options", commit)

@@ -68,7 +68,7 @@ class Policy:
 
 @dataclass(frozen=True, kw_only=True)
 class Start:
-    """What the run starts from, and what becomes of its work. `StartDecision` describes the fields."""
+    """What the run starts from, and what becomes of its work. `StartDecision` describes most fields."""
 
     merge: list[str] = field(default_factory=list)
     inherited: list[Inherited] = field(default_factory=list)
@@ -80,6 +80,10 @@ class Start:
     target: str = ""
     target_name: str = ""
     has_foreign_code: bool = False
+    superseded_runs: list[str] = field(default_factory=list)
+    """The subject's unfinished attempts that a later run has made up for."""
+    expired_runs: list[str] = field(default_factory=list)
+    """Its runs that were given up without a report. Their supervisors may still be alive."""
 
 
 @dataclass(frozen=True, kw_only=True)

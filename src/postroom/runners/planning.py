@@ -55,7 +55,9 @@ def build_job(
         policy=Policy(**{each.name: getattr(runner, each.name) for each in fields(Policy)}),
         start=Start(
             inherited=list(inherited),
-            **{each.name: getattr(start, each.name) for each in fields(Start) if each.name != "inherited"},
+            superseded_runs=_find_superseded(earlier),
+            expired_runs=[run.id for run in earlier if run.outcome == "expired"],
+            **{each.name: getattr(start, each.name) for each in fields(Start) if hasattr(start, each.name)},
         ),
         task=Task(
             prompt=write_prompt(todo, runner, start, branch=branch, images=images),
@@ -88,6 +90,19 @@ def without_postponements(todo: Todo, runner: Runner, runs: Sequence[Run]) -> To
         or any(each.claimed_at <= run.started_at <= each.ended_at for run in runs)
     ]
     return replace(todo, attempts=tuple(attempts))
+
+
+def _find_superseded(earlier: Sequence[Run]) -> list[str]:
+    """Return the ids of the runs that did not finish, and after which another run did."""
+    superseded = []
+    unfinished: list[str] = []
+    for run in sorted(earlier, key=lambda run: run.started_at):  # ids follow the clocks of different machines
+        if run.outcome == "done":
+            superseded += unfinished
+            unfinished = []
+        else:
+            unfinished.append(run.id)
+    return superseded
 
 
 def _choose_workspace(data: Path, name: Path, earlier: Sequence[Run]) -> Path:

@@ -25,6 +25,7 @@ from postroom.runners.supervision.shell import Interrupted
 from postroom.runners.supervision.steps import Steps
 from postroom.runners.verification.verifier import FULL_DISK
 from postroom.runners.workspaces import disk
+from postroom.runners.workspaces.files import locked
 
 
 def main(run_id: str, *, was_killed: bool) -> None:
@@ -71,10 +72,18 @@ def _execute(steps: Steps, journal: Journal) -> Verdict:
     try:
         config = steps.job.config
         steps.job.files.started.touch()
+        _await_expired_runs(steps.job)
         with disk.Caches(Path(config.data), config.runner).in_use() if config.sandbox else nullcontext():
             return steps.work()
     except Exception as error:
         return _failure(error, journal)
+
+
+def _await_expired_runs(job: Job) -> None:
+    """Wait for the subject's earlier supervisors. On a machine that was suspended, one may still use the workspace."""
+    for run_id in job.start.expired_runs:
+        with suppress(FileNotFoundError), locked(RunFiles(Path(job.config.data), run_id).job):
+            end_processes(run_id)
 
 
 def _recover(steps: Steps) -> Verdict:

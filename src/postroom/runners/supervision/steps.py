@@ -150,7 +150,12 @@ class Steps:
         self._held.close()
         try:
             prepared = self.workspace.prepare(
-                merge=start.merge, inherited=start.inherited, published=start.published, is_merged=start.is_merged
+                merge=start.merge,
+                inherited=start.inherited,
+                published=start.published,
+                is_merged=start.is_merged,
+                run_id=job.id,
+                superseded_runs=start.superseded_runs,
             )
             if replaced:
                 prepared = prepared._replace(notice=replaced.notice or prepared.notice, is_warm=True)

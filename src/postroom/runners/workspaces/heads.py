@@ -60,6 +60,16 @@ class Heads:
         self._touch(name := f"{commit}.rewritten")
         (self._folder / name).write_text(json.dumps(result))
 
+    def last_run(self) -> str:
+        """Return the id of the last run that has worked on the branch in this clone, or ""."""
+        with suppress(FileNotFoundError):
+            return (self._folder / "last.run").read_text()
+        return ""
+
+    def note_run(self, run_id: str) -> None:
+        self._touch("last.run")
+        (self._folder / "last.run").write_text(run_id)
+
     def forget(self) -> None:
         shutil.rmtree(self._folder, ignore_errors=True)
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.job import Inherited
 from postroom.runners.workspaces import (
+    attempts,
     generated,
     inheritance,
     lfs,
@@ -145,6 +146,8 @@ class Workspace:
         inherited: Sequence[Inherited] = (),
         published: Sequence[str] = (),
         is_merged: bool = False,
+        run_id: str = "",
+        superseded_runs: Sequence[str] = (),
     ) -> Prepared:
         """Check the branch out, after saving what an earlier run left behind. With `reuse`, its ignored files stay.
 
@@ -153,6 +156,8 @@ class Workspace:
 
         `published` are former heads of the counterpart: a local branch with one that it has lost since is not merged,
         but replayed. If `is_merged`, the base stands for a counterpart that was deleted.
+
+        If the branch's last run in this clone is among the `superseded_runs`, its unpublished work is set aside.
         """
         source, clone = self._source, self._clone
         copy = check_copy_paths(source.folder, self._copy)
@@ -176,8 +181,22 @@ class Workspace:
         if self._counterpart:  # only the clone gets this ref
             refs[counterpart] = remotes.fetch_counterpart(self._fetcher, self._counterpart, branch=self.branch)
         pattern = re.compile(f"{re.escape(ref)}({CONTINUATION})*|{re.escape(counterpart)}")
-        lines = {name.split("/", 2)[2]: commit for name, commit in refs.items() if pattern.fullmatch(name)}
-        stale, heads = [], Heads(source, self.branch)
+        heads = Heads(source, self.branch)
+        tips = {name: commit for name, commit in refs.items() if pattern.fullmatch(name)}
+        notices = []
+        if heads.last_run() in superseded_runs and (counterpart in refs or self._committer):
+            for backup in attempts.set_aside(source, self.branch, tips, published=[base, refs.get(counterpart, base)]):
+                warnings.append(f"An abandoned attempt is left out of this run, and kept on {backup}.")
+                notices.append(attempts.NOTICE)
+            refs |= source.refs("refs/heads")
+        if run_id:
+            heads.note_run(run_id)
+        lines = {
+            name.split("/", 2)[2]: commit
+            for name, commit in tips.items()
+            if name == counterpart or f"refs/heads/{attempts.backup_of(self.branch, commit)}" not in refs
+        }
+        stale = []
         if counterpart in refs:
             heads.add(refs[counterpart])
         published = [*published, *heads.known()]
@@ -199,7 +218,7 @@ class Workspace:
         index = leftover.switch(clone, start) if leftover else None
         clone.create(head=f"ref: {ref}", refs=refs | {ref: start}, settings=self._settings, committer=self._committer)
         clone.check_out(start, index=index)
-        notices = [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
+        notices += [rewrites.replay(clone, each, author=_AUTHOR) for each in stale]
         if stale:
             clone.settle()
             start, refs = clone.files.refs().head, refs | source.refs("refs/heads")
