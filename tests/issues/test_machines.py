@@ -72,14 +72,20 @@ def suspended(pid):
                 process.resume()
 
 
-def end_leases(database_url):
-    """Spare the time until the connections and leases of an absent machine end."""
+def disconnect(database_url):
+    """End the connections and the polling of an absent machine, and return its leases on todos."""
     with psycopg.connect(database_url, autocommit=True) as connection:
         connection.execute(
             "select pg_terminate_backend(pid) from pg_stat_activity"
             " where datname = current_database() and pid <> pg_backend_pid()"
         )
         connection.execute("update poll_leases set expires_at = 0")
+        return [lease for (lease,) in connection.execute("select lease_id from todos where state = 'claimed'")]
+
+
+def is_idle(database_url):
+    with psycopg.connect(database_url) as connection:
+        return not connection.execute("select 1 from todos where state in ('pending', 'claimed')").fetchone()
 
 
 @on_postgres
@@ -94,18 +100,16 @@ async def test_the_attempt_of_a_suspended_machine_stays_out_of_the_pull_request(
         await until(begun.exists)
         await until(shows(hosted, issue, "working on it"))
         with suspended(daemon.pid):
-            end_leases(database_url)
+            leases = disconnect(database_url)
             with serve(second, POSTROOM_DATABASE=database_url):
-                with psycopg.connect(database_url) as connection:
-                    connection.execute(
-                        "update todos set lease_expires_at = 0 where state = 'claimed'"
-                        " and (queue = '_outbox' or id in (select todo_id from runs))"
-                    )
+                with psycopg.connect(database_url) as connection:  # a daemon renews all leases when it starts
+                    connection.execute("update todos set renewed_at = 0 where lease_id = any(%s)", [leases])
                 await until(shows(hosted, issue, "ready for review"))
-            end_leases(database_url)
+                await until(lambda: is_idle(database_url))
+            disconnect(database_url)
             [pull] = hosted.pulls()
             hosted.review(pull.ref, "One more line")
-        await until(lambda: "first" in hosted.read(pull.head, "cart"))
+        await until(lambda: any("Pushed an update" in comment.body for comment in hosted.comments(pull.ref)))
     pushed = git(first / "shop", "ls-tree", "--name-only", hosted.branches()[pull.head])
     assert "half_done" not in pushed
     assert hosted.read(pull.head, "cart").split() == ["second", "first"]

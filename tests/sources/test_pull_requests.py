@@ -3,6 +3,9 @@
 import pytest
 
 from issues.test_lifecycle import Issue, configure, sqlite_only
+from postroom.core.auth.model import Caller
+from postroom.core.settings import Runner
+from runners.repositories import make_repository, sh
 from sources.test_trust import by
 
 SHA = "a" * 40
@@ -110,3 +113,19 @@ async def test_a_failed_forgejo_run_makes_a_todo(forge, anna, event, ref, is_for
     assert todo["payload"]["number" if is_fork else "branch"] == ref
     await send("action_run_success", "", action="success", run=run | {"status": "success"}, repository=None)
     assert (await anna.get(id))["reason"] == "cancelled"
+
+
+@sqlite_only
+@pytest.mark.parametrize(("owner", "is_foreign"), [("acme", False), ("stranger", True)])
+async def test_without_a_token_the_event_tells_whether_the_code_is_foreign(forge, post, tmp_path, owner, is_foreign):
+    shop = make_repository(tmp_path)
+    head = {"ref": "fix", "sha": sh(shop, "git rev-parse release"), "repo": {"full_name": f"{owner}/shop"}}
+    send = await forge("gitea")
+    review = {"pull_request": PULL | {"head": head}, "review": {"content": "@bot fix it"}}
+    [id] = await send("pull_request_rejected", "ann", action="reviewed", **review)
+    services = post.app.state.services
+    todo = await services.todos.get(Caller("admin", "admin"), id)
+    runner = Runner(name="fixer", queues=["fixes"], program="sh", repository=shop, fetch=False)
+    decision = await services.runners.before_start(runner, todo)
+    assert decision.merge == [head["sha"]]
+    assert decision.has_foreign_code == is_foreign

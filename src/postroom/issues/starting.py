@@ -31,6 +31,7 @@ from postroom.runners.checkout import Checkout
 from postroom.runners.model import TAKE, StartDecision
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
+from postroom.sources.service import proves_own_code
 from postroom.sources.settings import Source
 
 RETRY_START_S = 60
@@ -85,9 +86,9 @@ class Starter:
             commit, checkout = str(facts_of(todo).get("ref")), Checkout(runner.repository, credentials)
             remote = await asyncio.to_thread(fetching.remote_of, runner, source, origin)
             if await asyncio.to_thread(checkout.obtain, commit, online=runner.fetch, remote=remote):
-                decision = replace(
-                    decision, merge=[commit], has_foreign_code=decision.has_foreign_code or not source.token
-                )
+                decision = replace(decision, merge=[commit])
+                if not source.token and not await proves_own_code(self.todos.db, source, todo.event_id):
+                    decision = replace(decision, has_foreign_code=True)
         return replace(decision, fetch_variables=credentials)
 
     async def _confirm(self, runner: Runner, source: Source, origin: Origin, todo: Todo) -> StartDecision:

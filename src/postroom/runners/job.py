@@ -24,6 +24,7 @@ class Inherited(TypedDict):
     base_commit: str
     repository: str
     is_merged: bool
+    has_foreign_code: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,6 +49,10 @@ class RunnerConfig:
     allow_hosts: list[str] = field(default_factory=list)
     private: list[str] = field(default_factory=list)
     """Files with the daemon's secrets, which the sandbox must not show."""
+
+    @property
+    def is_isolated(self) -> bool:
+        return self.sandbox or bool(self.wrapper)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -163,6 +168,11 @@ class Job:
             values |= dict.fromkeys(_PARTS, values | {"commands": written})
         values["take"] = Take(**values["take"]) if values.get("take") else None
         return cls(**_known(cls, values) | {name: part(**_known(part, values[name])) for name, part in _PARTS.items()})
+
+    @property
+    def is_quarantined(self) -> bool:
+        """Whether the run has a fork's code, and an isolation that can keep secrets from it."""
+        return self.start.has_foreign_code and self.config.is_isolated
 
     @property
     def files(self) -> "RunFiles":

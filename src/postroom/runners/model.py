@@ -89,11 +89,14 @@ class Run:
     """`acp` or `stdin`, unless the program has an adapter of its own."""
     taken_by: str | None = None
     """The person who has worked in the agent's place, with `postroom take`."""
+    has_foreign_code: bool = False
+    """Whether the branch has code from a fork."""
     title: str = ""
     """Not a column: the title of its todo."""
 
     def __post_init__(self) -> None:
         self.changed = bool(self.changed)  # SQLite returns a number
+        self.has_foreign_code = bool(self.has_foreign_code)
         self.other_branches, self.warnings, self.refusals = (
             json.loads(stored) if isinstance(stored, str) else stored
             for stored in (self.other_branches, self.warnings, self.refusals)
@@ -259,7 +262,7 @@ class StartDecision:
     target_name: str = ""
     """Its branch on the forge."""
     has_foreign_code: bool = False
-    """Whether the branch has commits from a fork, so that no other run may use what its checks leave behind."""
+    """Whether the branch has commits from a fork, which must get no secrets and leave nothing for other runs."""
 
 
 class Progress(Input):

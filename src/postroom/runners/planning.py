@@ -43,6 +43,11 @@ def build_job(
     assert todo.lease_s
     id, branch = new_id("run"), start.branch or f"postroom/{name}"
     images = RunFiles(data, id).images
+    config = config_of(runner, data, private=private)
+    if _builds_on_foreign_code(earlier, inherited):
+        start = replace(start, has_foreign_code=True)
+    if start.has_foreign_code and config.is_isolated:
+        config = replace(config, copy=[])
     return Job(
         id=id,
         title=todo.title,
@@ -51,7 +56,7 @@ def build_job(
         token=new_token(),
         workspace=str(workspace),
         branch=branch,
-        config=config_of(runner, data, private=private),
+        config=config,
         policy=Policy(**{each.name: getattr(runner, each.name) for each in fields(Policy)}),
         start=Start(
             inherited=list(inherited),
@@ -90,6 +95,13 @@ def without_postponements(todo: Todo, runner: Runner, runs: Sequence[Run]) -> To
         or any(each.claimed_at <= run.started_at <= each.ended_at for run in runs)
     ]
     return replace(todo, attempts=tuple(attempts))
+
+
+def _builds_on_foreign_code(earlier: Sequence[Run], inherited: Sequence[Inherited]) -> bool:
+    """Whether a fork's code comes in through the subject's branch, or through an unmerged predecessor."""
+    if any(run.has_foreign_code for run in earlier):
+        return True
+    return any(work["has_foreign_code"] and not work["is_merged"] for work in inherited)
 
 
 def _find_superseded(earlier: Sequence[Run]) -> list[str]:

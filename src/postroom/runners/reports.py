@@ -33,7 +33,7 @@ class Reports:
         """Return the agent of the unfinished run with this token."""
         for run in await self.store.find("by_token", digest=digest):
             member = self.scheduler.fleet.members.get(run.runner)
-            delegate_to = frozenset(member.settings.delegate_to if member else ())
+            delegate_to = frozenset(member.settings.delegate_to if member and not run.has_foreign_code else ())
             scope = RunScope(
                 id=run.id,
                 runner=run.runner,

@@ -1,9 +1,9 @@
 -- name: start
 -- Unique indexes allow one unfinished run for each agent, todo and subject.
 insert into runs (id, runner, agent, todo_id, lease_id, started_at, subject, program, repository, workspace, base,
-                  check_command, protocol, taken_by, phase)
+                  check_command, protocol, taken_by, has_foreign_code, phase)
 values (:id, :runner, :agent, :todo_id, :lease_id, {now}, :subject, :program, :repository, :workspace, :base,
-        :check_command, :protocol, :taken_by, 'prepare')
+        :check_command, :protocol, :taken_by, :has_foreign_code, 'prepare')
 on conflict do nothing
 returning id;
 
@@ -238,6 +238,7 @@ group by repository;
 -- name: inherited
 -- The predecessors of some todos, each with the last successful run on its branch, and whether a run has done the todo itself.
 select todos.id, coalesce(merge_state, '') = 'merged', runs.repository, runs.branch, runs.head_commit, runs.base_commit,
+       runs.has_foreign_code,
        (select 1 from runs as own where own.todo_id = todos.id and own.lease_id = todos.lease_id limit 1)
 from todos
 left join runs on todos.state = 'done' and runs.id = (

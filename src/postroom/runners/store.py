@@ -54,6 +54,7 @@ class RunStore:
                 check_command=Recipe.of(Project.of(job.config.commands)).summary or None,
                 protocol=job.config.protocol,
                 taken_by=job.take.person if job.take else None,
+                has_foreign_code=job.start.has_foreign_code,
             )
             if not started:
                 return "another run has not ended yet"
@@ -118,7 +119,7 @@ class RunStore:
         found, seen, ids = list[Inherited](), set[str](), [todo.id] if todo.after else []
         while ids:
             rows, ids = [row for row in await self.db.run("runners.inherited", ids=ids) if row[0] not in seen], []
-            for id, is_merged, folder, branch, commit, base_commit, has_own_run in rows:
+            for id, is_merged, folder, branch, commit, base_commit, has_foreign_code, has_own_run in rows:
                 seen.add(id)
                 if folder != repository or not has_own_run:
                     ids.append(id)
@@ -130,6 +131,7 @@ class RunStore:
                             base_commit=base_commit,
                             repository=folder,
                             is_merged=bool(is_merged),
+                            has_foreign_code=bool(has_foreign_code),
                         )
                     )
         return found

@@ -14,7 +14,7 @@ import tomlkit
 from tomlkit.items import AoT
 
 from postroom.core.auth.model import Caller
-from postroom.core.db import Batch, Change
+from postroom.core.db import Batch, Change, Database
 from postroom.core.ids import new_id
 from postroom.core.text import clean
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
@@ -326,6 +326,15 @@ class Webhooks:
             polls=source.poll,
             accepts_webhooks=bool(source.secrets),
         )
+
+
+async def proves_own_code(db: Database, source: Source, event_id: str | None) -> bool:
+    """Whether a stored event shows that the commit it names is from the repository itself, and not from a fork."""
+    store = WebhookStore(db)
+    if not event_id or not await store.get(event_id):
+        return False
+    _, facts = await asyncio.to_thread(source.read, await store.request(event_id))
+    return facts.provenance.code == "own"
 
 
 async def _read(source: Source, request: WebhookRequest, key: str) -> tuple[Facts, Decision]:

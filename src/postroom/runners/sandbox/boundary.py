@@ -20,7 +20,7 @@ from postroom.runners.job import folders_of
 from postroom.runners.programs import Program
 from postroom.runners.programs.outfit import CREDENTIALS, PROXY_PORT, Outfit
 from postroom.runners.recipe import Needs
-from postroom.runners.sandbox import bubblewrap, services, toolchains
+from postroom.runners.sandbox import bubblewrap, quarantine, services, toolchains
 from postroom.runners.sandbox.isolation import MARK, NO_NEEDS, Area, Isolation, Launch, Probe, activate
 from postroom.runners.sandbox.network import Network
 from postroom.runners.sandbox.proxy import Proxy
@@ -62,8 +62,15 @@ class Sandbox(Isolation):
     def __post_init__(self) -> None:
         config, self.data = self.config, Path(self.config.data)
         home, self.login = folders_of(self.data, config.runner)
-        self._home = self.home or home
+        self._shown_login = self.login
         self._tools = toolchains.find(self.variables, private=self.private)
+        if self.quarantine:
+            home = self.quarantine / "home"
+            self._shown_login = self.quarantine / "login"
+            self._tools.settings = {
+                name: quarantine.without_logins(text) for name, text in self._tools.settings.items()
+            }
+        self._home = self.home or home
         self._tools.copy_from_caches(self._home)
 
     @property
@@ -101,18 +108,19 @@ class Sandbox(Isolation):
         local = [each for each in allowed if each.is_loopback and (each.port or 0) >= _FIRST_UNPRIVILEGED_PORT]
         forwarded = list({each.port: each for each in local}.values())
         servers = self._servers(needs)
-        common = self._variables(program or self.agent) | _proxy_variables(self.variables, self._home, _hosts(needs))
-        common["PATH"] = services.with_clients(common["PATH"], servers)
+        common = self._variables(program, needs, servers)
         variables, read_only = self.with_tools(common, needs.tools)
         read_only += [folder for each in servers for folder in each.read_only]
         read_only += [folder for each in needs.prepare for folder in self.with_tools(common, each.tools)[1]]
         variables = activate(variables, area, folder) | outfit.variables
+        if program and self.quarantine:
+            quarantine.lend_login(program, source=self.login, target=self._shown_login)
         links = {}
         if program and (login := program.login):
-            links[login.folder] = str(self.login / login.folder)
+            links[login.folder] = str(self._shown_login / login.folder)
             variables |= {} if login.subfolder else {login.variable: str(self._home / login.folder)}
         elif program and program.conversations:
-            links[program.conversations] = str(self.login / program.conversations)
+            links[program.conversations] = str(self._shown_login / program.conversations)
         read_only += [*self._files_of(program), *outfit.read_only, *area.read_only]
         for each in (self._home, *map(Path, links.values())):
             each.mkdir(0o700, parents=True, exist_ok=True)
@@ -138,7 +146,7 @@ class Sandbox(Isolation):
         with inside, ExitStack() as stack:
             command = [*_ENTRY, str(inside.fileno())]
             if servers:
-                shown = {_PLAN: json.dumps(self._plan(area, needs, servers, common, patience_s)).encode()}
+                shown = {_PLAN: json.dumps(self._plan(area, needs, servers, patience_s)).encode()}
                 if hosts := " ".join(_hosts(needs)):
                     shown[str(_HOSTS.resolve())] = f"127.0.0.1 localhost {hosts}\n".encode() + _HOSTS.read_bytes()
                 command = [*stack.enter_context(bubblewrap.showing(shown)), *command, *_HARNESS, _PLAN]
@@ -156,10 +164,9 @@ class Sandbox(Isolation):
     def _servers(self, needs: Needs) -> list[services.Server]:
         return [services.Servers(self.data, self.variables, self.private).plan(each) for each in needs.services]
 
-    def _plan(
-        self, area: Area, needs: Needs, servers: Sequence[services.Server], common: dict[str, str], patience_s: float
-    ) -> dict[str, Any]:
+    def _plan(self, area: Area, needs: Needs, servers: Sequence[services.Server], patience_s: float) -> dict[str, Any]:
         """Return the harness's orders. A service's own command starts in the root."""
+        common = self._variables(None, needs, servers)
 
         def place(directory: str, tools: Mapping[str, str], environment: Mapping[str, str]) -> dict[str, Any]:
             folder = area.folder(directory)
@@ -196,10 +203,13 @@ class Sandbox(Isolation):
         files = dict.fromkeys([*named, *map(Path.resolve, named)])
         return [each for each in files if each not in self.private and not any(map(each.is_relative_to, shown))]
 
-    def _variables(self, agent: Program | None) -> dict[str, str]:
-        given, keys = self.variables, set[str]()
+    def _variables(self, program: Program | None, needs: Needs, servers: Sequence[services.Server]) -> dict[str, str]:
+        """Return the variables of an agent program or of a project's command, without the model's keys."""
+        agent = program or self.agent
+        given = self.variables_for(program)
+        keys: set[str] = set()
         with suppress(ValueError):  # the agent's start reports this
-            for relay in agent.outfit(given, self.login).relays.values() if agent else ():
+            for relay in agent.outfit(self.variables, self.login).relays.values() if agent else ():
                 keys.update(relay.keys.values(), relay.headers.values())
         variables = {
             name: value
@@ -207,7 +217,9 @@ class Sandbox(Isolation):
             if name in self.configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name))
             if name not in CREDENTIALS and not (len(value) >= _SHORTEST_KEY and value.strip() in keys)
         }
-        return variables | self._tools.variables
+        variables |= self._tools.variables | _proxy_variables(given, self._home, _hosts(needs))
+        variables["PATH"] = services.with_clients(variables["PATH"], servers)
+        return variables
 
 
 def _hosts(needs: Needs) -> list[str]:

@@ -11,10 +11,10 @@ from typing import ClassVar, NamedTuple
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.runners import toolchain
-from postroom.runners.job import RunnerConfig
+from postroom.runners.job import RunnerConfig, folders_of
 from postroom.runners.programs import Program
 from postroom.runners.recipe import Needs
-from postroom.runners.sandbox import toolchains
+from postroom.runners.sandbox import quarantine, toolchains
 from postroom.runners.workspaces import places
 from postroom.runners.workspaces.clone import Settings
 
@@ -80,6 +80,8 @@ class Isolation(ABC):
     """The runner's program, whose model keys are withheld from setup and check too."""
     home: Path | None = None
     """Where to keep the home folder, if not with that of the runner's agents."""
+    quarantine: Path | None = None
+    """For a fork's code, a disposable folder that stands in for the runner's home and login."""
     is_learning: bool = False
     """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
     contacts: Contacts = field(default_factory=Contacts)
@@ -125,6 +127,15 @@ class Isolation(ABC):
     def runtimes(self) -> list[str]:
         """Identifies the machine's default Python, Node and other runtimes."""
         return toolchain.identify_defaults(self.variables)
+
+    def variables_for(self, program: Program | None) -> dict[str, str]:
+        """Return the variables that an agent program may get or, without one, a command of the project."""
+        if not self.quarantine:
+            return self.variables
+        if not program:
+            return quarantine.for_project(self.variables, self.configured)
+        logins = folders_of(Path(self.config.data), self.config.runner).login
+        return quarantine.for_agent(self.variables, self.configured, program, logins)
 
     def with_tools(self, variables: dict[str, str], tools: Mapping[str, str]) -> tuple[dict[str, str], list[Path]]:
         """Return the variables with the tools first on the PATH, and the folders to mount for them."""

@@ -44,9 +44,9 @@ class Wrapper(Isolation):
         self, area: Area, folder: Path, program: Program | None = None, needs: Needs = NO_NEEDS, patience_s: float = 0
     ) -> Iterator[Launch]:
         """The wrapper runs outside and may be a script, so the workspace's environment is not on its PATH."""
-        state = self.home or Path(self.config.data, "homes", self.config.runner)
+        state = self.home or self.quarantine or Path(self.config.data, "homes", self.config.runner)
         state.mkdir(parents=True, exist_ok=True)
-        variables, folders = self.with_tools(self.variables, needs.tools)
+        variables, folders = self.with_tools(self.variables_for(program), needs.tools)
         area = area._replace(read_only=[*area.read_only, *folders])
         first, *rest = expand(self.config.wrapper, area=area, data=Path(self.config.data), state=state)
         move = ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(folder)] if folder != area.root else []

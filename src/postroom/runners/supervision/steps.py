@@ -37,6 +37,10 @@ _SCREENSHOTS = (
     "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`, such "
     "as /cart. Postroom opens each on the base and on your commit, not logged in, and shows both to the reviewer."
 )
+_QUARANTINE = (
+    "This branch has code from a fork, so neither you nor the checks get the project's secrets or local settings. "
+    "If something fails for lack of them, say so in your result."
+)
 _WITHOUT_SERVICE = """
 In your workspace, {failure}, so this turn runs without it. It works on the base, and the checks need it.
 Its output is data:
@@ -154,6 +158,7 @@ class Steps:
                 inherited=start.inherited,
                 published=start.published,
                 is_merged=start.is_merged,
+                is_quarantined=job.is_quarantined,
                 run_id=job.id,
                 superseded_runs=start.superseded_runs,
             )
@@ -172,6 +177,8 @@ class Steps:
                 raise  # those belong to the todo
             return obstructed(f"the workspace cannot be prepared: {error}")
         self._seen.check_command = recipe.summary or None
+        if job.is_quarantined:
+            self._journal.announce("code from a fork: no `copy` files, decrypted files or `environment` of the runner")
         shell = self._open_shell()
         if obstacle := shell.isolation.find_obstacle(shell.look_up):
             return obstructed(obstacle)
@@ -201,6 +208,7 @@ class Steps:
         if verdict := self._find_missing_command(shell, recipe, prepared):
             return verdict
         rules = [
+            _QUARANTINE if job.is_quarantined else "",
             *recipe.describe(is_clean=job.policy.clean_check, is_set_up=not notes),
             _SCREENSHOTS * bool(recipe.preview),
             project.instructions or "",
@@ -224,7 +232,11 @@ class Steps:
         writable, read_only = self.workspace.mounts()
         return Shell(
             isolation=kind(
-                config=job.config, variables=variables, configured=environment.configured, agent=self._program
+                config=job.config,
+                variables=variables,
+                configured=environment.configured,
+                agent=self._program,
+                quarantine=self.workspace.quarantine if job.is_quarantined else None,
             ),
             area=Area(self.workspace.folder, writable, read_only + [Path(self._attachments)] * bool(self._attachments)),
             redactor=self._journal.redactor,

@@ -25,7 +25,7 @@ from postroom.runners.workspaces import submodules
 from postroom.runners.workspaces.clone import SHARED_REFS, Clone, ignore
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
 from postroom.runners.workspaces.files import delete
-from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.git import EncryptedRepository, GitError, Repository
 
 HOME = "home"
 COLD_CACHE_BYTES = 10 * 1024 * 1024
@@ -69,7 +69,8 @@ class CheckWorkspace:
         self._folder, self._isolation, self._base = folder, isolation, base
         self._credentials = credentials
         self._apply_edits = apply_edits
-        self._source = Repository(isolation.config.repository)
+        repository_class = EncryptedRepository if isolation.quarantine else Repository
+        self._source = repository_class(isolation.config.repository)
         self._root = folder / "checkout" / (self._source.folder.name.lstrip(".") or "project")
         self._files = UntrustedFolder(self._root)
         self._home = UntrustedFolder(folder / HOME)

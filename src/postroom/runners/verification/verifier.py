@@ -222,7 +222,14 @@ def conditions_of(isolation: Isolation) -> str:
     copied = {path: copies.digest(Path(config.repository, path)) for path in config.copy}
     variables = {name: isolation.variables.get(name) for name in isolation.configured}
     return digest(
-        config.runner, config.repository, config.sandbox, config.wrapper, copied, variables, isolation.runtimes
+        config.runner,
+        config.repository,
+        config.sandbox,
+        config.wrapper,
+        copied,
+        variables,
+        isolation.runtimes,
+        bool(isolation.quarantine),
     )
 
 

@@ -259,6 +259,23 @@ class Repository(Git):
         return True
 
 
+class EncryptedRepository(Repository):
+    """A repository whose filtered files are checked out as they are stored. Only Git LFS still applies."""
+
+    def working_on(self, folder: Path) -> Git:
+        settings = {}
+        for key in self.filters:
+            section, _, kind = key.rpartition(".")
+            if kind == "clean" or is_lfs(self.config[key]):
+                continue
+            if kind == "smudge":
+                settings[key] = "cat"
+            else:  # one process serves both directions
+                settings[key] = ""
+                settings[f"{section}.required"] = "false"
+        return super().working_on(folder).configured(settings)
+
+
 def is_lfs(command: str) -> bool:
     """Whether a filter's command is that of Git LFS."""
     return command.startswith(("git-lfs ", "git lfs "))

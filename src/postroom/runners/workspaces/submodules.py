@@ -34,9 +34,9 @@ def source_of(parent: Repository, path: str) -> Repository:
     bare = parent.git_dir / "postroom" / f"{quote(path, safe='', errors='surrogateescape')}.git"
     if not bare.exists():
         if (parent.folder / path / ".git").exists() and path in declared_urls(parent, "HEAD"):
-            return Repository(parent.folder / path)
+            return type(parent)(parent.folder / path)
         _create_bare(parent, bare)
-    return Repository(bare, GIT_DIR=str(bare))
+    return type(parent)(bare, GIT_DIR=str(bare))
 
 
 def populate(

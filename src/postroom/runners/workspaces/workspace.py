@@ -29,7 +29,7 @@ from postroom.runners.workspaces.clone import SHARED_REFS, Clone, Settings, igno
 from postroom.runners.workspaces.copies import check_copy_paths, copy_files
 from postroom.runners.workspaces.diffs import DIFF_TIMEOUT_S, MAX_DIFF_BYTES, Diff, compare, diff, present
 from postroom.runners.workspaces.files import delete, locked
-from postroom.runners.workspaces.git import GitError, Repository
+from postroom.runners.workspaces.git import EncryptedRepository, GitError, Repository
 from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.removal import TRASH, Removal
 from postroom.runners.workspaces.replacement import KeptFiles
@@ -109,6 +109,8 @@ class Workspace:
         self._required: dict[str, str] = {}
         self._metadata = self.folder.with_name(f"{self.folder.name}{METADATA}")
         self.git_dir = self._metadata / "git"
+        self.quarantine = self._metadata / "quarantine"
+        """Exists if the workspace has a fork's code, and holds what stands in for the runner's home."""
         self._reuse = reuse
         self._committer = committer
         self._settings: Settings = settings
@@ -116,11 +118,23 @@ class Workspace:
         self.idle_file = self._metadata / IDLE
         self._state_file = self._metadata / "state.json"
 
-    @cached_property
+    @property
     def _clone(self) -> Clone:
-        return Clone(source=self._source, folder=self.folder, git_dir=self.git_dir, indexes=self._metadata / "indexes")
+        """The clone. Every process can tell from the disk whether its files are decrypted."""
+        return self._encrypted_clone if self.quarantine.exists() else self._decrypted_clone
 
     @cached_property
+    def _decrypted_clone(self) -> Clone:
+        return self._clone_of(self._source)
+
+    @cached_property
+    def _encrypted_clone(self) -> Clone:
+        return self._clone_of(EncryptedRepository(self._source.folder))
+
+    def _clone_of(self, source: Repository) -> Clone:
+        return Clone(source=source, folder=self.folder, git_dir=self.git_dir, indexes=self._metadata / "indexes")
+
+    @property
     def visits(self) -> Visits:
         return Visits(self._clone, self._state_file)
 
@@ -146,6 +160,7 @@ class Workspace:
         inherited: Sequence[Inherited] = (),
         published: Sequence[str] = (),
         is_merged: bool = False,
+        is_quarantined: bool = False,
         run_id: str = "",
         superseded_runs: Sequence[str] = (),
     ) -> Prepared:
@@ -158,13 +173,17 @@ class Workspace:
         but replayed. If `is_merged`, the base stands for a counterpart that was deleted.
 
         If the branch's last run in this clone is among the `superseded_runs`, its unpublished work is set aside.
+        A workspace that `is_quarantined` gets neither decrypted files nor the files of a trusted run.
         """
-        source, clone = self._source, self._clone
+        source = self._source
         copy = check_copy_paths(source.folder, self._copy)
         self.folder.parent.mkdir(parents=True, exist_ok=True)
         with locked(self.folder.parent):
             self.idle_file.unlink(missing_ok=True)
-        warnings, leftover = self._removal.clear(reuse=self._reuse)
+        warnings, leftover = self._removal.clear(reuse=self._reuse and is_quarantined == self.quarantine.exists())
+        if is_quarantined:
+            self.quarantine.mkdir(0o700, parents=True, exist_ok=True)
+        clone = self._clone
         commits = {
             name: remotes.current_commit(self._fetcher, name, online=self._fetch, warnings=warnings)
             for name in dict.fromkeys([self._base, *merge])
@@ -332,7 +351,7 @@ class Workspace:
         """Return the secrets in the copied and decrypted files, each with its source. Call this after `prepare`."""
         state = State.read(self._state_file)
         return secret_files.read(
-            self._source, copied=state.copied, commits=[state.start, *state.merged], warnings=warnings
+            self._clone.source, copied=state.copied, commits=[state.start, *state.merged], warnings=warnings
         )
 
     def save(self, message: str, author: str) -> Saved:
