@@ -57,7 +57,7 @@ class Reports:
         if await self._holds_lease(run):
             return "lost" if run.stopped_by else "claimed"
         todo = await self.todos.get(_agent(run), run.todo_id)
-        return "done" if todo.state == "done" else "lost"
+        return "done" if todo.state == "done" and todo.lease_id == run.lease_id else "lost"
 
     async def progress(self, run: Run, progress: Progress) -> Directive:
         claim = await self.renew(run)
