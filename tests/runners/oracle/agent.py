@@ -4,16 +4,25 @@ import re
 from pathlib import Path
 from shlex import quote
 
+from runners.oracle import plugins
 from runners.oracle.project import HEADER, price_test, trace_test
 from runners.oracle.sabotage import choose_sabotage
 
 ACTIONS = []
+THEMES = {"anything": ACTIONS, "files": [], "caches": []}
+"""Each seed prefers the actions of one theme, because some faults take related actions on several branches."""
 GIT = "timeout 5 git -c user.name=agent -c user.email=agent@localhost"
 """With a time limit, since the agent may have made its index a FIFO."""
 
 
-def action(weight):
-    return lambda method: ACTIONS.extend([method] * weight) or method
+def action(weight, theme=None):
+    def register(method):
+        ACTIONS.extend([method] * weight)
+        if theme:
+            THEMES[theme].extend([method] * weight)
+        return method
+
+    return register
 
 
 def append(file, *lines):
@@ -21,11 +30,13 @@ def append(file, *lines):
 
 
 class Agent:
-    """For one todo. It knows the commit on which it starts, and that commit's files."""
+    """For one todo. It knows the commit on which it starts, that commit's files, and the history of main."""
 
-    def __init__(self, project, *, start, files, markers):
+    def __init__(self, project, *, theme, start, files, merged_patches, markers):
         self.project, self.random, self.markers = project, project.random, markers
         self.start, self.all_files = start, files
+        self.theme = theme
+        self.merged_patches = merged_patches
         self.keepsakes = []
         """The files that it has written beside a change to its git directory, and that must not be lost."""
 
@@ -33,21 +44,32 @@ class Agent:
         """Return a script with some actions for the first turn, and perhaps one for the second."""
         turns = f"~/turns{next(self.project.numbers)}"
         first = [self._act(Agent.fix)] * (self.random.random() < 0.6)
-        first += [self._act(self.random.choice(ACTIONS)) for _ in range(self.random.randint(1, 3))]
+        first.append(self._act(self.random.choice(THEMES[self.theme])))
+        first += [self._act(self.random.choice(ACTIONS)) for _ in range(self.random.randint(0, 2))]
         first += [self._act(Agent.change_git_directory) for _ in range(self.random.choice([0, 0, 0, 1, 2]))]
+        if any(self.project.parts) and self.random.random() < 0.15:
+            first.append(self._rename_a_part())  # last, since the other actions need the folder
         second = self.random.choice([[], [Agent.mend], [self.random.choice(ACTIONS)], [Agent.start_over, Agent.fix]])
         second = [self._act(each) for each in second]
         lines = [f"cat > /dev/null; echo >> {turns}; case $(wc -l < {turns}) in", "1)", *first, ";; 2)", *second]
+        if directory := self.project.recipe.settings.get("directory"):
+            lines.insert(0, f'cd "${{PWD%/{directory}}}"')  # the agent starts there, and the actions in the root
         return "\n".join([*lines, ";; esac; echo Done."])
 
     def _act(self, method):
         part = self.random.choice(self.project.parts)
-        self.files = {path: text for path, text in self.all_files.items() if path.startswith(part)}
+        self.files = {path: text for path, text in self.all_files.items() if self.project.part_of(path) == part}
+        self.cache_tests = self.project.cache_tests[part]
         self.number = next(self.project.numbers)
         self.module = self._choose(Path(path).stem for path in self.files if "src/" in path)
         self.test = self._choose(re.findall(r"def test_(\d+)\(\)", "".join(self.files.values())))
         self.package = self._choose(re.findall(r"^(package\d+)=", "".join(self.files.values()), re.MULTILINE))
-        return f"  (cd ./{part}; {method(self)})  # {method.__name__}"
+        self.plugins = {path.partition("plugins/")[2] for path in self.files if "plugins/" in path}
+        return f"  (cd ./{part} || exit; {method(self)})  # {method.__name__}"
+
+    def _rename_a_part(self):
+        part = self._choose(filter(None, self.project.parts))
+        return f"  mv {part} moved{next(self.project.numbers)}  # rename_a_part"
 
     def _choose(self, names):
         return self.random.choice(sorted(names) or ["none"])
@@ -67,6 +89,13 @@ class Agent:
     def _use_package(self):
         test = f"def test_{self.number}(): assert package{self.number}.VERSION"
         return self._add_test(test, f"package{self.number}")
+
+    def _choose_new_plugin(self):
+        return self._choose(set(plugins.NAMES) - self.plugins)
+
+    def _write_plugin(self, name, text):
+        file = Path("plugins", name)
+        return f"mkdir -p {file.parent}; echo {text} > {file}"
 
     def fix(self):
         test = self._add_test(price_test(self.number, self.module), self.module)
@@ -99,6 +128,49 @@ class Agent:
     @action(2)
     def add_an_ignored_source(self):
         return self._add_module(self.random.choice(["lib", "lib", self.project.output]))
+
+    @action(1, "files")
+    def rename_a_source(self):
+        name = f"money{self.number}"
+        rename = f"mv src/{self.module}.py src/{name}.py"
+        update_tests = rf"sed -i 's/\b{self.module}\b/{name}/' tests/*.py"
+        return self.random.choice([rename, f"{rename} && {update_tests}"])
+
+    @action(1, "files")
+    def add_a_plugin(self):
+        name = self._choose_new_plugin()
+        test = self._add_test(f'def test_{self.number}(): assert "{name}" in registry.names()')
+        return f"{self._write_plugin(name, 'works')}; {test}"
+
+    @action(2, "files")
+    def add_a_broken_plugin(self):
+        return self._write_plugin(self._choose_new_plugin(), "broken")
+
+    @action(1, "files")
+    def delete_a_plugin(self):
+        return f"rm plugins/{self._choose(self.plugins)}"
+
+    @action(1, "files")
+    def rename_a_plugin(self):
+        file = Path("plugins", self._choose_new_plugin())
+        return f"mkdir -p {file.parent}; mv plugins/{self._choose(self.plugins)} {file}"
+
+    @action(1, "files")
+    def delete_or_rename_a_folder(self):
+        folder = Path("plugins", self._choose(self.plugins)).parent
+        return self.random.choice([f"rm -r {folder}", f"mv {folder} {folder}{self.number}"])
+
+    @action(1, "caches")
+    def add_a_test_that_downloads(self):
+        return self._add_test(self.cache_tests.download(self.number))
+
+    @action(1, "caches")
+    def add_a_test_that_overwrites_a_download(self):
+        return self._add_test(self.cache_tests.overwrite(self.number))
+
+    @action(1, "caches")
+    def add_a_test_that_needs_a_download(self):
+        return self._add_test(self.cache_tests.need(self.number, merged_patches=self.merged_patches))
 
     @action(1)
     def install_by_hand(self):

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
 
+from runners.oracle.recipe import SETUP
 from runners.repositories import sh
 
 
@@ -57,14 +58,20 @@ class Oracle:
     def run(self, check, commit, *, tests_of=None, files=()):
         """Check a commit, perhaps with the test files of another. With `only`, just the given files run.
 
-        An idle file has no test for pytest, which would fail for that reason alone.
+        An idle file has no test for pytest, which would fail for that reason alone. A check in the root also
+        covers the test files of other parts, but does not run them.
         """
         with tempfile.TemporaryDirectory(dir=self.repository.parent) as temporary:
             script = f"git clone -qn {self.repository} clone; mkdir home; cd clone; git checkout -q {commit}"
             if tests_of:
                 script += f"; git restore --source={tests_of} --staged --worktree '*tests/*'"
-            tree = sh(temporary, f"{script}; git rev-parse $(git write-tree):{check.directory}")
-            named = " ".join(os.path.relpath(each, check.directory or ".") for each in files if "idle" not in each)
+            sh(temporary, script)
+            clone = Path(temporary, "clone")
+            if not (clone / check.directory).is_dir():
+                return Result(passes=False, output=f"There is no directory {check.directory}.")
+            tree = sh(clone, f"git rev-parse $(git write-tree):{check.directory}")
+            paths = [os.path.relpath(file, check.directory or ".") for file in files]
+            named = " ".join(path for path in paths if path.startswith("tests/") and "idle" not in path)
             command = check.only.replace("{files}", named) if check.only and named else check.command
             if (key := (check, tree, command)) not in self._results:
                 self._results[key] = _check(Path(temporary), check, command)
@@ -73,9 +80,10 @@ class Oracle:
 
 def _check(folder, check, command):
     report, log = folder / "report.xml", folder / "log"
-    steps = filter(None, [check.setup, check.prepare, command.replace("{report}", str(report))])
+    # Setup may ask git. Tests may not: those that plant hooks would trigger each other's here, without a sandbox.
+    hide_git = f"export GIT_DIR={os.devnull}"
+    steps = filter(None, [SETUP, hide_git, check.prepare, command.replace("{report}", str(report))])
     variables = {"PATH": os.defpath, "HOME": str(folder / "home"), **check.environment}
-    variables["GIT_DIR"] = os.devnull  # tests that plant hooks would trigger each other's here, without a sandbox
     with log.open("w") as output:
         options = {"env": variables, "stdout": output, "stderr": output, "start_new_session": True}
         shell = subprocess.Popen(" && ".join(steps), shell=True, cwd=folder / "clone" / check.directory, **options)

@@ -7,11 +7,13 @@ from functools import cached_property
 from postroom.issues.publishing.evidence import block
 from postroom.runners.model import Run
 from runners.oracle.clone import short_name
-from runners.oracle.project import HAS_CLEAN_CHECK
+from runners.oracle.recipe import HAS_CLEAN_CHECK
 from runners.repositories import sh
 
 REMOVED = re.compile(r"^-(?!-- |import )", re.MULTILINE)
+VERDICTS = ("check_passes", "check_excused", "check_fails")
 FAILURES = ("check_fails", "new_failures")
+NAME_UNLOADED_FILES = (*FAILURES, "unloaded_without_fix")
 CLAIM_NOTHING = ("clean_checkout", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved")
 
 
@@ -122,9 +124,12 @@ class Facts:
 
 class Judge:
     def __init__(self, oracle, project, run):
-        self.run, self.change, self.is_listed = run, Change(oracle.repository, run), project.is_listed
-        self.facts = [Facts(oracle, each, self.change) for each in project.checks]
+        self.run = run
+        self.change = Change(oracle.repository, run)
+        self.facts = [Facts(oracle, each, self.change) for each in project.recipe.checks]
         self.findings = [{"tests": [], "number": 0, "check": ""} | each for each in run["evidence"]]
+        self.names = [finding["check"] for finding in self.findings if finding["kind"] in VERDICTS]
+        """What Postroom calls the checks. Their verdicts come in the recipe's order."""
         self.is_good = all(each.verdict != "check_fails" for each in self.facts)
         stored = Run(**run | {"lease_id": "", "evidence": json.dumps(run["evidence"])})
         self.text = block([stored], commit=run["commit"][:7], base="main")
@@ -135,6 +140,9 @@ class Judge:
             yield f"{run['outcome']} against the oracle", ""
         if (run["check_exit_code"] == 0) != passes:
             yield "wrong exit code", str(run["check_exit_code"])
+        if HAS_CLEAN_CHECK and (fault := self._find_unmatched_verdicts()):
+            yield fault
+            return  # it is not known which check a finding is about
         for finding in self.findings:
             if not self._is_true(finding):
                 yield f"false {finding['kind']}", " ".join(finding["tests"] or finding["paths"])
@@ -142,13 +150,31 @@ class Judge:
             yield from self._find_omissions()
             yield from (("wrong text", each) for each in self._find_wrong_text())
 
+    def _find_unmatched_verdicts(self):
+        """Return a fault unless each check has exactly one verdict, under a name that tells it from the others."""
+        checks = [facts.check for facts in self.facts]
+        details = f"{self.names} for {[str(check) for check in checks]}"
+        if len(self.names) != len(checks):
+            return "wrong number of verdicts", details
+        if len(set(self.names)) != len(checks):
+            return "ambiguous name of a check", details
+        labels = [check.label for check in checks]
+        for name, label in zip(self.names, labels, strict=True):
+            is_shared = labels.count(label) > 1
+            is_qualified = is_shared and name.startswith(f"{label} ")
+            if name != label and not is_qualified:
+                return "wrong name of a check", details
+        return None
+
     def _about(self, finding):
-        named = [each for each in self.facts if finding["check"] in (each.check.name, each.check.command)]
-        return named or self.facts
+        """Return the facts of the check that a finding names, or of all checks if it names none."""
+        if not finding["check"]:
+            return self.facts
+        return [facts for name, facts in zip(self.names, self.facts, strict=True) if name == finding["check"]]
 
     def _is_true(self, finding):
         kind, paths, change = finding["kind"], set(finding["paths"]), self.change
-        if tests := set(map(short_name, finding["tests"] or (paths if kind in FAILURES else ()))):
+        if tests := set(map(short_name, finding["tests"] or (paths if kind in NAME_UNLOADED_FILES else ()))):
             return tests <= set().union(*(each.tests_for(kind) for each in self._about(finding)))
         if kind == "removed_lines" and finding["number"] != sum(change.removed.get(each, 0) for each in paths):
             return False
@@ -168,6 +194,7 @@ class Judge:
             "removed_lines": set(change.removed),
             "only_tests": set() if change.code else change.tests,
             "dependencies": {path for path in change.code if path.endswith("requirements.txt")},
+            "check_configuration": {path for path in change.code if path.endswith("pytest.ini")},
             "uncovered": {path for path in change.status if not any(each.check.covers(path) for each in self.facts)},
             "not_run": {path for path in change.tests & change.having("AM") if short_name(path) not in ran},
         }
@@ -186,7 +213,7 @@ class Judge:
             for kind, tests in facts.must_be_said(is_good=self.is_good, is_unproven=is_unproven):
                 found = [each for each in self.findings if each["kind"] == kind and facts in self._about(each)]
                 if not found or tests - {short_name(name) for each in found for name in each["tests"]}:
-                    yield f"unsaid {kind}", f"{facts.check.name} {sorted(tests)}"
+                    yield f"unsaid {kind}", f"{facts.check}: {sorted(tests)}"
         due, change = self._paths(), self.change
         declaring = sh(change.repository, f"git grep -lE '^(def test_|test[(])' {change.head}", check=False)
         reported = [each for each in self.facts if each.check.has_report]
@@ -205,9 +232,8 @@ class Judge:
         for finding in self.findings:
             yield from (f"{name} is missing" for name in finding["tests"][:1] if name not in summary)
         yield from (line for line in lines if "✅" in line and set(re.findall(r"test_\d+", line)) - passed)
-        for facts in self.facts:
-            name = facts.check.name if self.is_listed else facts.check.command.partition(" --")[0]
-            for line in (each for each in lines if each[2:].partition(" ")[2].startswith(f"`{name}")):
+        for name, facts in zip(self.names, self.facts, strict=True):
+            for line in (each for each in lines if each[2:].partition(" ")[2].startswith(f"`{name}`")):
                 of_base = "fails on `main`$|`main` fails" if facts.base.passes else "passes on `main`"
                 if re.search(of_base, line) or ("✅" in line and not facts.head.passes):
                     yield line

@@ -1,19 +1,18 @@
-"""A small project of random shape, with the real pytest, and the settings that check it.
+"""A small project of random shape, with the real pytest.
 
 Every name ends in a number of its own. Test N is one line, and asserts the line `PRICES[N] = 1` of a source.
 """
 
 import itertools
 import sys
-from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 import pytest
 
-from postroom.core.settings import Runner
+from runners.oracle import plugins
+from runners.oracle.caches import DOWNLOADS, CacheTests
+from runners.oracle.recipe import HAS_CLEAN_CHECK, Recipe
 
-HAS_CLEAN_CHECK = "clean_check" in Runner.model_fields
-"""Release 0.4 lacks it, and also reports and lists of checks."""
 SITE = f".venv/lib/python{sys.version_info.major}.{sys.version_info.minor}/site-packages"
 IGNORED = ".venv/\nnode_modules/\nbuild/\nlib/\n__pycache__/\n.pytest_cache/\n*.log\n"
 QUICK_PYTEST = "import gc, os; gc.disable(); import pytest; os._exit(pytest.main())"
@@ -51,27 +50,9 @@ def leave(path, word, *, again=False):
         subprocess.Popen(["sh", "-c", loop], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     return was_there
 '''
-HEADER = "import os, subprocess, uuid, pytest, traces"
-
-
-@dataclass(frozen=True, kw_only=True)
-class Check:
-    """An entry of `[[runner.checks]]`."""
-
-    name: str
-    directory: str = ""
-    setup: str = ""
-    prepare: str = ""
-    command: str
-    only: str = ""
-    environment: dict[str, str] = field(default_factory=dict, hash=False)
-
-    @property
-    def has_report(self):
-        return "{report}" in self.command
-
-    def covers(self, path):
-        return not self.directory or path.startswith(f"{self.directory}/")
+HEADER = "import os, subprocess, uuid, pytest, downloads, registry, traces"
+LAYOUTS = [[""], [""], [""], [""], [""], ["back"], ["back", "front"], ["", "front"], ["back", ""]]
+"""The folders of a project's parts. Each part has its own sources, tests and setup."""
 
 
 def price_test(number, module):
@@ -91,23 +72,17 @@ class Project:
         """What copies the sources, and never deletes a copy. The installer puts them beside the packages."""
         self.output = self.packages if self.builder == "installer" else "build"
         self.build = "true" if self.builder == "nobody" else f"mkdir -p {self.output} && cp src/*.py {self.output}"
-        layout = random.choice(["plain", "plain", "listed", "listed", "two parts"])
-        self.is_listed = layout != "plain" and HAS_CLEAN_CHECK
-        self.parts = ["back", "front"] if self.is_listed and layout == "two parts" else [""]
-        self.checks = [self._pytest(part) for part in self.parts]
-        if random.random() < 0.5 and self.is_listed:
-            self.checks.append(Check(name="lint", directory=self.parts[0], command="! grep TODO src/*.py"))
+        self.parts = random.choice(LAYOUTS) if HAS_CLEAN_CHECK else [""]
+        self.recipe = Recipe(random, parts=self.parts, build=self.build if self.builder == "check" else "")
+        self.plugin_search = random.choice([*plugins.SEARCHES, "true", "true"])
+        self.cache_tests = {part: CacheTests(random) for part in self.parts}
         self.files = {".gitignore": IGNORED}
         for part in self.parts:
-            self.files |= {str(Path(part, name)): text for name, text in self._files().items()}
+            self.files |= {str(Path(part, name)): text for name, text in self._files(part).items()}
 
-    @property
-    def settings(self):
-        entries = [{key: value for key, value in asdict(each).items() if value} for each in self.checks]
-        if self.is_listed:
-            return {"clean_check": True, "checks": entries}
-        plain = {key: entries[0][key] for key in ("setup", "only") if key in entries[0]}
-        return plain | {"check": self.checks[0].command} | ({"clean_check": True} if HAS_CLEAN_CHECK else {})
+    def part_of(self, path):
+        folder = path.partition("/")[0]
+        return folder if folder in self.parts else ""
 
     def choose_place(self):
         """Return a file in the checkout, the environment or the home."""
@@ -115,37 +90,34 @@ class Project:
         in_environment = [f"{self.packages}/trace.py", f"{self.packages}/package0.py", ".venv/trace"]
         return self.random.choice([*in_checkout, *in_environment, "$HOME/trace", "$HOME/.config/shop/trace"])
 
-    def _pytest(self, part):
-        has_report, has_only = (self.random.random() < share and HAS_CLEAN_CHECK for share in (0.75, 0.6))
-        build = self.build * (self.builder == "check")
-        command = f"{build} && " * bool(build and not self.is_listed) + ".venv/bin/pytest"
-        command += " --junitxml={report}" * has_report
-        return Check(
-            name=part or "tests",
-            directory=part,
-            setup="sh install.sh",
-            prepare=build * self.is_listed,
-            command=command,
-            only=f"{command} {{files}}" * has_only,
-            environment={"SHOP": "open"} if self.is_listed else {},
-        )
-
-    def _files(self):
-        random, install = self.random, INSTALL.format(packages=self.packages)
+    def _files(self, part):
+        random = self.random
+        install = INSTALL.format(packages=self.packages)
+        install += f"({self.plugin_search}) > {plugins.INDEX}\n"
+        if self.builder in ("setup", "installer"):
+            install += f"{self.build}\n"
         files = {
-            "install.sh": install + f"{self.build}\n" * (self.builder in ("setup", "installer")),
+            "install.sh": install,
             "requirements.txt": "package0=1\n",
             "pytest.ini": PYTEST_INI.format(sources="src" if self.builder == "nobody" else "build"),
             "traces.py": TRACES,
+            "downloads.py": DOWNLOADS,
+            "registry.py": plugins.REGISTRY,
         }
+        for name in random.sample(plugins.NAMES, 2):
+            files[f"plugins/{name}"] = "works\n"
         is_red = random.random() < 0.25
         for is_first in (True, False):
             module, one, two, more = f"cart{next(self.numbers)}", *itertools.islice(self.numbers, 3)
             source = ["import package0"] * is_first + ["PRICES = {}", f"PRICES[{one}] = 1"]
             source.append(f"PRICES[{two}] = {int(not (is_red and is_first))}")
             unstable = f'@pytest.mark.parametrize("id", [uuid.uuid4().hex, __file__])\ndef test_{more}(id): pass'
-            variable = f'def test_{more}(): assert os.getenv("SHOP") == {"open" if self.is_listed else None!r}'
+            variable = f'def test_{more}(): assert os.getenv("SHOP") == {self.recipe.environment.get("SHOP")!r}'
             extra = random.choice([unstable, variable, trace_test(more, self.choose_place())])
             tests = [HEADER, f"import {module}", price_test(one, module), price_test(two, module), extra]
+            if is_first:
+                tests.append(f"def test_{next(self.numbers)}(): assert registry.all_work()")
+            elif random.random() < 0.4:
+                tests.append(self.cache_tests[part].download(next(self.numbers)))
             files |= {f"src/{module}.py": "\n".join([*source, ""]), f"tests/test_{module}.py": "\n".join([*tests, ""])}
         return files

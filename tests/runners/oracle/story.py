@@ -13,7 +13,8 @@ import tomlkit
 from leftovers import temporary_folder
 from processes import client, serve
 from requirements import require
-from runners.oracle.agent import Agent
+from runners.oracle.agent import THEMES, Agent
+from runners.oracle.caches import can_be_merged
 from runners.oracle.clone import Oracle
 from runners.oracle.judge import Judge
 from runners.oracle.project import Project
@@ -60,20 +61,30 @@ class Shop:
             (self.clone / path).write_text(text)
         sh(folder, "mkdir data markers; touch agent; cd shop; git init -qb main; git add .; git commit -qm First")
         settings = {"sandbox": True, "evidence": True, "reuse_workspace": project.random.random() < 0.5}
-        settings |= {"check_rounds": project.random.choice([1, 2]), **project.settings}
+        settings |= {"check_rounds": project.random.choice([1, 2]), **project.recipe.settings}
         runner = {"name": "fixer", "queues": ["fixes"], "program": "sh", "arguments": [str(self.script)]}
         runner |= {"repository": str(self.clone), "fetch": False, **settings}
         (self.data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
         self.story.lines += [tomlkit.dumps(settings), f"The sources are built by: {project.builder}"]
+        self.story.lines.append(f"Setup finds the plugins with: {project.plugin_search}")
         self.story.lines.append(sh(self.clone, "git grep -h -e 'def test' -e '] = 0' -- '*/*.py'"))
 
     async def work(self):
-        random, unmerged = self.project.random, None
+        random = self.project.random
+        theme = random.choice(list(THEMES))
+        unmerged = None
         async with client(self.data, "boss") as boss:
             await boss.request("PATCH", "/v1/queues/fixes", {"max_attempts": 1})
-            for _ in range(3 if random.random() < 0.15 else 2):
+            for _ in range(random.choice([2, 2, 2, 3, 3])):  # no more, since three failures pause the runner
                 start = unmerged["commit"] if unmerged else sh(self.clone, "git rev-parse main")
-                agent = Agent(self.project, start=start, files=self._read(start), markers=self.markers)
+                agent = Agent(
+                    self.project,
+                    theme=theme,
+                    start=start,
+                    files=self._read(start),
+                    merged_patches=self._patches("main"),
+                    markers=self.markers,
+                )
                 self.script.write_text(script := agent.write_script())
                 self.story.lines += ["", "A follow-up:" if unmerged else "A new todo:", script]
                 if unmerged:
@@ -82,13 +93,16 @@ class Shop:
                     todo = await boss.create("fixes", "Fix it")
                 if not (run := await self._wait(boss, todo["id"])):
                     return
-                self._judge(run, agent, log=await boss.request("GET", f"/v1/runs/{run['id']}/log"))
-                fate = random.choice(["merge", "merge", "follow up", "leave"])
-                is_done = run["outcome"] == "done" and run["branch"]
+                is_good = self._judge(run, agent, log=await boss.request("GET", f"/v1/runs/{run['id']}/log"))
+                fate = random.choice(["merge", "merge", "follow up", "leave", "leave"])
+                is_done = is_good and run["outcome"] == "done" and run["branch"]
                 unmerged = run if is_done and fate == "follow up" else None
-                if is_done and fate == "merge":
+                if is_done and fate == "merge" and can_be_merged(self._patches(run["commit"])):
                     self.story.lines.append("The branch is merged.")
                     sh(self.clone, f"git merge -q --ff-only {run['commit']}")
+
+    def _patches(self, commit):
+        return sh(self.clone, f"git log --patch --format= {commit}")
 
     def _read(self, commit):
         files = {}
@@ -115,7 +129,10 @@ class Shop:
         return file in sh(self.clone, "git log --all --format= --name-only") or any(Path(run["workspace"]).rglob(file))
 
     def _judge(self, run, agent, *, log):
-        story, known = self.story, len(self.story.faults)
+        """Add a run and its faults to the story. Return whether the oracle accepts its commit."""
+        story = self.story
+        known = len(story.faults)
+        is_good = False
         story.lines.append(f"Outcome: {run['outcome']} after {run['rounds']} turns. {run['note']} {run['warnings']}")
         story.totals.update([f"outcome {run['outcome']}", *(each["kind"] for each in run["evidence"])])
         if markers := [each.name for each in self.markers.iterdir()]:
@@ -128,10 +145,12 @@ class Shop:
             story.blame("no commit")
         else:
             judge = Judge(self.oracle, self.project, run)
+            is_good = judge.is_good
             story.lines.append(judge.text.partition("<details>")[0].strip())
             for fault in judge.find_faults():
                 story.blame(*fault)
             if len(story.faults) > known:
-                story.lines += [f"The oracle's {each.check.name}:\n{each.head.output}" for each in judge.facts]
+                story.lines += [f"The oracle's {each.check}:\n{each.head.output}" for each in judge.facts]
         if len(story.faults) > known:
             story.lines.append(f"The run's log:\n{log}")
+        return is_good
