@@ -92,6 +92,7 @@ def is_idle(database_url):
 @on("github")
 async def test_the_attempt_of_a_suspended_machine_stays_out_of_the_pull_request(hosted, database_url, tmp_path):
     first, second = (machine(tmp_path / name, hosted, respond_to="comments") for name in ("first", "second"))
+    hosted.server.failing_push = None  # a retry would only cost time
     begun = tmp_path / "begun"
     (first / "agent").write_text(f"test -e {begun} || {{ touch half_done {begun}; sleep 600; }}; echo first >> cart")
     issue = hosted.open_issue()
