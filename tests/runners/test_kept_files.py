@@ -54,10 +54,12 @@ async def test_a_check_that_needs_ignored_files_passes_where_setup_cannot_be_rep
     assert "clean_checkout" not in kinds
 
 
-async def test_the_files_of_an_outdated_setup_alone_do_not_make_a_check_pass(rig):
+async def test_the_files_of_an_outdated_setup_do_not_make_a_check_pass(rig):
     sh(rig.shop, "commit .gitignore out; commit requirements.txt old")
     setup = "mkdir out && touch out/$(cat requirements.txt)"
-    await rig.configure("echo new > requirements.txt", setup=setup, check="cat out/old", check_rounds=1)
+    await rig.configure(
+        "echo new > requirements.txt; touch out/notes", setup=setup, check="cat out/old", check_rounds=1
+    )
     _, run = await rig.finish()
     assert run.outcome == "failed"
     assert run.check_exit_code == 1
@@ -72,5 +74,15 @@ async def test_a_replaced_workspace_keeps_the_ignored_files(rig):
     _, run = await rig.finish(await rig.create(subject="cart"))
     assert "starting again in a new workspace" in await rig.runners.read_log(run.id)
     assert run.outcome == "done"
-    assert run.check_output.split() == ["mine", "mine", "new"]
+    assert run.check_output.split() == ["mine", "mine", "newer"]
     assert not list(rig.folder.glob("worktrees/*/*.kept-*"))
+
+
+async def test_a_replaced_workspace_has_the_agents_edits_but_not_the_files_of_the_old_setup(rig):
+    sh(rig.shop, "commit .gitignore out; commit requirements.txt old")
+    setup = "mkdir out && touch out/$(cat requirements.txt) && echo default > out/local.ini"
+    await rig.configure("echo mine > out/local.ini; echo new > requirements.txt", setup=setup, reuse_workspace=True)
+    await rig.finish(await rig.create(subject="cart"))
+    await rig.configure("", setup=setup, reuse_workspace=True)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert sh(run.workspace, "ls out; cat out/local.ini").split() == ["local.ini", "new", "mine"]

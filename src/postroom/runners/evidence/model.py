@@ -59,7 +59,10 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "no_tests": ("note", "No test file has changed (tests inside source files are not recognized)"),
     "only_tests": ("warning", "Only tests have changed ({paths})"),
     "ignored_files": ("warning", "The check ran beside ignored files of the agent, which a clone lacks ({paths})"),
-    "clean_checkout_fails": ("warning", "{check} fails in a clean checkout, and passes only in the agent's workspace"),
+    "clean_checkout_fails": (
+        "warning",
+        "{check} fails in a clean checkout, and passes only with the agent's own files",
+    ),
     "report_unread": ("note", "Only the exit code of {check} counts, and not its test report: {reason}"),
     "base_unobserved": ("note", "{check} has no result on {base}: {reason}"),
     "new_tests_unobserved": ("note", "It is not known whether the new tests fail without the fix: {reason}"),

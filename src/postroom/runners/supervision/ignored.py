@@ -1,7 +1,8 @@
 """The files that an agent has made and that git ignores, which a clone of its commit lacks."""
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.workspaces.workspace import Workspace
@@ -32,10 +33,25 @@ class IgnoredFiles:
         if self._since_ns is not None:
             self._paths.update(self._workspace.ignored_files(self._since_ns))
         if self._named_earlier - self._paths:
-            self._paths |= self._named_earlier.intersection(self.find_all())
+            self._paths |= self._named_earlier.intersection(self._workspace.ignored_files(0))
         files = UntrustedFolder(self._workspace.folder)
         return sorted(path for path in self._paths if files.stat(path))
 
     def find_all(self) -> list[str]:
-        """Return the ignored files, whoever has written them."""
-        return self._workspace.ignored_files(0)
+        """Return the ignored files that setup has not written, also those of earlier runs."""
+        files = UntrustedFolder(self._workspace.folder)
+        times = self._workspace.setup_times
+        statuses = {path: files.stat(path) for path in self._workspace.ignored_files(0)}
+        return [path for path, status in statuses.items() if status and not times.is_by_setup(status)]
+
+    @contextmanager
+    def copied_to(self, checkout: UntrustedFolder, paths: Sequence[str]) -> Iterator[None]:
+        """Add files to a check workspace, which removes them before its next tree."""
+        files = UntrustedFolder(self._workspace.folder)
+        times = self._workspace.setup_times
+        for path in paths:
+            status = files.stat(path)
+            if status and not (times.is_older(status) and checkout.stat(path)):
+                with suppress(OSError):  # such as a socket
+                    files.copy_to(checkout, path)
+        yield

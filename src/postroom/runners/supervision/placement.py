@@ -6,6 +6,7 @@ repeated over its own files, as with `mkdir` or `uv venv`.
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
 
 from postroom.core.untrusted import UntrustedFolder
@@ -33,7 +34,7 @@ class Placement:
         self._prepared = prepared
         self._clean_check = clean_check and bool(in_place.recipe.checks or in_place.recipe.preview)
         self.clean_failures: dict[str, dict[str, CheckResult]] = {}
-        """By commit and name, the checks that fail in a clean checkout although they have passed in place."""
+        """By commit and name, the checks that fail in a clean checkout but pass with the agent's ignored files."""
 
     @cached_property
     def clean(self) -> Verifier:
@@ -68,14 +69,18 @@ class Placement:
         if not result.has_setup_error:
             return result
         clean_result = self._check_clean(commit, keep_edits=keep_edits)
-        if not self._may_lack_ignored_files(clean_result):
+        if not clean_result.failures or clean_result.has_setup_error:
             return clean_result
-        self.in_place.shell.log.announce("trying the checks beside the agent's ignored files, without a new setup")
-        result = self.in_place.run(commit, keep_edits=keep_edits, skip_setup=True)
+        paths = self.ignored.find_all()
+        if not paths:
+            return clean_result
+        self.in_place.shell.log.announce("trying the checks again, with the agent's ignored files")
+        checkout = UntrustedFolder(self.clean.place.area.root)
+        result = self.clean.run(commit, keep_edits=keep_edits, around=lambda: self.ignored.copied_to(checkout, paths))
         if result.failures:
             return clean_result
         self.clean_failures[commit] = clean_result.failures
-        return result
+        return replace(result, is_clean=False)
 
     def move_evidence(self, commit: str, result: Verification) -> Verification | None:
         """After setup has failed on another tree, return the commit's pass in a clean checkout, if it has one."""
@@ -97,12 +102,3 @@ class Placement:
     def _check_clean(self, commit: str, *, keep_edits: bool) -> Verification:
         self.in_place.shell.log.announce("setup: trying again in a clean checkout")
         return self.clean.verify_change(commit, keep_edits=keep_edits)
-
-    def _may_lack_ignored_files(self, clean_result: Verification) -> bool:
-        """Whether the agent's ignored files could explain a failure in the clean checkout."""
-        if not clean_result.failures or clean_result.has_setup_error:
-            return False
-        if self.ignored.find():
-            return True
-        checkout = UntrustedFolder(self.clean.place.area.root)
-        return self._prepared.is_warm and not all(checkout.stat(path) for path in self.ignored.find_all())

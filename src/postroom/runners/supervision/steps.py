@@ -149,7 +149,7 @@ class Steps:
                 return self._inspect(step.description)
 
     def _prepare(self, replaced: Prepared | None = None) -> course.Ready | Verdict:
-        """Prepare the workspace. A preparation that is `replaced` passes on its notice and its ignored files."""
+        """Prepare the workspace. A preparation that is `replaced` passes on its notice of a rewritten branch."""
         job, start = self.job, self.job.start
         self._held.close()
         try:
@@ -163,7 +163,7 @@ class Steps:
                 superseded_runs=start.superseded_runs,
             )
             if replaced:
-                prepared = prepared._replace(notice=replaced.notice or prepared.notice, is_warm=True)
+                prepared = prepared._replace(notice=replaced.notice or prepared.notice)
             self._journal.redactor.learn(self.workspace.secrets(prepared.warnings))
             self._journal.warn(prepared.warnings)
             project, warnings = combine(job.config.commands, Project.read(self._git, prepared.base))
@@ -198,7 +198,7 @@ class Steps:
             clean_check=job.policy.clean_check,
         )
         failed = self._set_up(own, place)
-        if not replaced and placement.needs_new_workspace(failed):
+        if placement.needs_new_workspace(failed):
             self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
             with self.workspace.replacing(self._journal.warn):
                 return self._prepare(replaced=prepared)

@@ -1,6 +1,7 @@
 """The agent's own workspace as the place of setup and checks. Nothing that the agent has left there is removed."""
 
 import re
+import time
 from collections.abc import Callable, Collection, Sequence
 
 from postroom.runners.recipe import Recipe
@@ -34,6 +35,7 @@ class InPlace:
         self.setup_inputs: list[str] | None = []
         """What setup has read in this workspace, or None if that is unknown."""
         self._reads: ReadWatcher
+        self._setup_start_ns = 0
         self._prepared: set[str] = set()
         """The files that `prepare` has written before a turn."""
         self.is_visiting = False
@@ -70,9 +72,11 @@ class InPlace:
 
     def begin_setup(self) -> None:
         self.begin_checks()
+        self._setup_start_ns = time.time_ns()
         self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
+        self._workspace.setup_times.add(self._setup_start_ns, time.time_ns())
         read = self._reads.finish()
         if read is None or self.setup_inputs is None:
             self.setup_inputs = None

@@ -80,7 +80,6 @@ class Verifier:
         name: str = "",
         only: Selection | None = None,
         keep_edits: bool = False,
-        skip_setup: bool = False,
         around: Callable[[], AbstractContextManager[None]] = nullcontext,
     ) -> Verification:
         """Run the recipe, without the store. A damaged place is made again, once. `around` encloses the checks."""
@@ -91,7 +90,7 @@ class Verifier:
 
         def attempt() -> Verification:
             is_set_up = self.place.show(commit, self.recipe)
-            failed = [] if is_set_up or skip_setup else self.set_up(name)
+            failed = [] if is_set_up else self.set_up(name)
             self.place.begin_checks()
             with around():
                 results = {

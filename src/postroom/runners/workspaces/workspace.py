@@ -34,6 +34,7 @@ from postroom.runners.workspaces.heads import Heads
 from postroom.runners.workspaces.removal import TRASH, Removal
 from postroom.runners.workspaces.replacement import KeptFiles
 from postroom.runners.workspaces.saving import CONTINUATION, Saved, Saver, State
+from postroom.runners.workspaces.setup_times import SetupTimes
 from postroom.runners.workspaces.visits import Visits
 from postroom.runners.workspaces.warm import Leftover
 
@@ -260,16 +261,17 @@ class Workspace:
 
         Nothing is saved, so no agent may have worked since the last `prepare`.
         """
-        kept = KeptFiles.take_from(self._clone)
+        kept = KeptFiles.take_from(self._clone, self.setup_times, copied=self._load().copied)
         self._state_file.unlink()
         try:
             yield
         finally:
+            is_restored = False
             if self._state_file.exists():
                 self.begin_command()  # what the new git directory does not ignore must not pass for the agent's work
-                kept.restore(self._clone.work_tree)
+                is_restored = kept.restore(self._clone.work_tree)
                 self.end_command()
-            else:
+            if not is_restored:
                 warn([f"The workspace's ignored files are kept in {kept.folder.root}."])
 
     def missing_from(self, commit: str) -> list[str]:
@@ -283,6 +285,10 @@ class Workspace:
             state.setup = None
             state.write(self._state_file)
         return state.setup is not None
+
+    @property
+    def setup_times(self) -> SetupTimes:
+        return SetupTimes(self._metadata / "setup-times")
 
     @property
     def last_setup(self) -> setups.Setup | None:
