@@ -130,6 +130,8 @@ def test_a_setup_that_looks_for_packages_follows_the_folders(slot):
         ("ls src", "mv src/code src/renamed", "renamed"),
         ("test ! -e src/new || echo found", "touch src/new", "found"),
         ("test ! -x src/code || echo executable", "chmod +x src/code", "executable"),
+        ("echo tests/*", "mkdir tests; touch tests/test_new.py", "tests/test_new.py"),
+        ("test ! -e conftest.py || echo found", "touch conftest.py", "found"),
         ("git ls-files src", "touch src/test_new.py", "src/code src/test_new.py"),
         ("git show HEAD:src/code", "echo new > src/code", "new"),
     ],

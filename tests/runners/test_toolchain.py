@@ -88,3 +88,14 @@ def test_an_agent_program_keeps_its_own_node(tmp_path):
     program.write_text("#!/usr/bin/env -S node --no-warnings\n")
     command = toolchain.keep_interpreter(["agent", "-p"], {"node": "12"}, {"PATH": str(tmp_path)})
     assert command == [str(node), "--no-warnings", str(program), "-p"]
+
+
+def test_the_defaults_change_with_the_toolchain_behind_a_shim(tmp_path):
+    compiler = tmp_path / ".rustup/toolchains/stable/bin/rustc"
+    compiler.parent.mkdir(parents=True)
+    compiler.write_text("1.99")
+    variables = {"HOME": str(tmp_path), "PATH": str(tmp_path)}
+    before = toolchain.identify_defaults(variables)
+    assert toolchain.identify_defaults(variables) == before
+    compiler.write_text("1.100")
+    assert toolchain.identify_defaults(variables) != before

@@ -44,6 +44,14 @@ _MANAGERS = {
 """For each version manager: the variable with its folder, the default in the home, and its programs there."""
 _INSTALLERS = {"python": ("uv python", "pyenv"), "node": ("nvm", "fnm")}
 _RUNTIMES = ("python3", "python", "node", "ruby", "go", "java", "rustc", "php", "dotnet", "deno", "bun", "cc")
+_SELECTIONS = (
+    ("RUSTUP_HOME", ".rustup", "settings.toml"),
+    ("RUSTUP_HOME", ".rustup", "toolchains/*/bin/rustc"),
+    ("RBENV_ROOT", ".rbenv", "version"),
+    ("HOME", "", ".tool-versions"),
+    ("HOME", "", ".config/mise/config.toml"),
+)
+"""The files that decide what the shims of other runtimes start, in the form of `_MANAGERS`."""
 
 
 class MissingTool(OSError):
@@ -100,6 +108,11 @@ def identify_defaults(variables: Mapping[str, str]) -> list[str]:
         identities += sorted(map(_identify, _programs(name, variables)))  # a project's version file may select any
         if command in defaults and _is_shim(name, defaults[command]):
             identities.append(str(_probe(name, defaults[command], variables)))
+    for variable, default, pattern in _SELECTIONS:
+        with suppress(OSError):
+            identities += map(
+                _identify, sorted(Path(variables.get(variable) or _home(variables) / default).glob(pattern))
+            )
     return identities
 
 

@@ -5,6 +5,7 @@ and Postroom's own git works with the user's configuration and an index that com
 """
 
 import json
+import re
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -30,6 +31,7 @@ from postroom.runners.workspaces.git import EncryptedRepository, GitError, Repos
 HOME = "home"
 COLD_CACHE_BYTES = 10 * 1024 * 1024
 """If a change has added so much to the caches, it pays to let the base fill them."""
+_TEST_MODULE = re.compile(r"^test|[_.-](test|spec)\.|Tests?\.")
 
 
 @dataclass(kw_only=True)
@@ -196,11 +198,13 @@ class CheckWorkspace:
     def _may_affect_setup(self, changed: Collection[str], commit: str, recipe: Recipe) -> bool:
         """Whether setup could give another result for a commit than for the present one.
 
-        Asking whether a file exists or is executable leaves no trace, so that is assumed of all files but tests.
+        Asking whether a file exists or is executable leaves no trace, so that is assumed of all but test modules.
         """
         old = self._modes(self._state.commit)
         new = self._modes(commit)
-        if any(old.get(path) != new.get(path) and not is_test(path, recipe) for path in changed):
+        if any(old.get(path) != new.get(path) and not _is_test_module(path, recipe) for path in changed):
+            return True
+        if inventory.parents(old) != inventory.parents(new):
             return True
         return affects_setup(changed, old=old, new=new, read=self._state.read, command=recipe.setup_script)
 
@@ -289,6 +293,11 @@ class CheckWorkspace:
     @cached_property
     def _copied(self) -> list[str]:
         return check_copy_paths(self._source.folder, self._isolation.config.copy)
+
+
+def _is_test_module(path: str, recipe: Recipe) -> bool:
+    """Whether a file holds tests, unlike the fixtures and helpers beside it."""
+    return is_test(path, recipe) and bool(_TEST_MODULE.search(path.rpartition("/")[2]))
 
 
 def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
