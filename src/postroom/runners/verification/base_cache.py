@@ -54,20 +54,27 @@ class BaseCache:
         wanted = self._usable() | keep
         current = self._take_inventory()
         unwanted = [path for path, stamp in current.items() if wanted.get(path) != stamp]
-        for path in reversed(unwanted):
-            if status := self._root.stat(path):
-                self.discarded_bytes += status.st_size
+        self.discarded_bytes += sum(status.st_size for status in map(self._root.stat, unwanted) if status)
+        for path in unwanted:
+            self._unlock_parent(path)
             self._root.delete(path)
         if unwanted:
             current = self._take_inventory()
         missing = sorted(wanted.keys() - current.keys() - keep.keys())
         for path in missing:
+            self._unlock_parent(path)
             if not _copy(self._backup, self._root, path):
                 raise OSError(f"the backup of the caches lacks {path}")
             self._saved[path] = inventory.stamp_of(self._root, path)
         if missing:
             self._write_stamps()
         return all(current.get(path, "") == stamp for path, stamp in keep.items())
+
+    def _unlock_parent(self, path: str) -> None:
+        """Make a path's folder writable. Those of Go's module cache are not."""
+        parent = path.rpartition("/")[0]
+        if self._root.is_dir(parent):
+            self._root.grant_access(parent, stat.S_IRWXU)
 
     def _usable(self) -> Inventory:
         """Return the saved entries that are in the folders. The base may have had other folders."""
