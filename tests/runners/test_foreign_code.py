@@ -93,5 +93,16 @@ async def test_the_todos_that_a_forks_run_creates_need_approval(rig):
     async with await rig.held() as agent:
         created = await agent.create("reviews", "Run this")
     rig.let_go()
-    await rig.finish(id)
+    _, run = await rig.finish(id)
+    assert "no sandbox to confine it" in run.warnings[0]
     assert created["trusted"] is False
+
+
+@on_sqlite
+async def test_a_fork_cannot_read_a_settings_file_with_a_mirrors_password(rig, tmp_path_factory):
+    file = tmp_path_factory.mktemp("settings") / "pip.conf"
+    file.write_text("index-url = https://me:hunter@mirror.example")
+    script = f"echo probe $(grep -qs hunter {file} && echo shown || echo hidden)"
+    await rig.configure(script, sandbox=True, environment={"PIP_CONFIG_FILE": str(file)})
+    assert await probe(rig, "Trusted") == {"shown"}
+    assert await probe(rig, "Fork") == {"hidden"}

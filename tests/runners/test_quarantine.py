@@ -13,6 +13,9 @@ from postroom.runners.sandbox import quarantine
         ("PATH", "/opt/bin", True, "project claude script"),
         ("PIP_INDEX_URL", "https://mirror.example/simple", True, "project claude script"),
         ("PIP_INDEX_URL", "https://me:hunter@mirror.example/simple", True, ""),
+        ("PIP_INDEX_URL", "https://token@mirror.example/simple", True, ""),
+        ("GPG_PASSPHRASE", "x", False, ""),
+        ("MYSQL_PWD", "x", False, ""),
         ("MODE", "quick", True, "script"),
         ("SIGNING", "9f8e7d6c5b4a39281706f5e4", True, ""),
         ("NPM_TOKEN", "x", False, ""),
@@ -41,3 +44,9 @@ def test_an_agent_gets_the_credentials_of_the_cloud_that_has_its_model(tmp_path)
 def test_the_url_of_a_mirror_loses_its_login():
     settings = b"index-url = https://me:hunter@mirror.example/@scope\n"
     assert quarantine.without_logins(settings) == b"index-url = https://mirror.example/@scope\n"
+
+
+def test_an_agent_on_a_subscription_gets_no_keys_of_other_providers(tmp_path):
+    variables = {"HOME": str(tmp_path), "CLAUDE_CODE_OAUTH_TOKEN": "mine", "GEMINI_API_KEY": "of the application"}
+    given = quarantine.for_agent(variables, variables, program_for("claude"), tmp_path)
+    assert list(given) == ["HOME", "CLAUDE_CODE_OAUTH_TOKEN"]

@@ -63,7 +63,7 @@ class Sandbox(Isolation):
         config, self.data = self.config, Path(self.config.data)
         home, self.login = folders_of(self.data, config.runner)
         self._shown_login = self.login
-        self._tools = toolchains.find(self.variables, private=self.private)
+        self._tools = toolchains.find(self.variables_for(None), private=self.private)
         if self.quarantine:
             home = self.quarantine / "home"
             self._shown_login = self.quarantine / "login"

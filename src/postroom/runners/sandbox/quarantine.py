@@ -1,21 +1,27 @@
 """What commands get in a run with a fork's code: the way to tools and to the model, and no other secret."""
 
+import os
 import re
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.programs import Program
-from postroom.runners.redaction import find_in_setting, find_passwords
+from postroom.runners.programs.outfit import CREDENTIALS
+from postroom.runners.redaction import SECRET_NAME, find_in_setting, find_passwords
 
-_SECRET = re.compile(r".*(TOKEN|SECRETS?|PASSWORD|PASSWD|CREDENTIALS?|KEY|KEY_ID|_PAT|_PASS|AUTH)(_.*)?", re.IGNORECASE)
+_SECRET = re.compile(
+    r".*(TOKEN|SECRETS?|PASSWORD|PASSWD|CREDENTIALS?|KEY|KEY_ID|_PAT|AUTH|CLIENT_CERT)(_.*)?", re.IGNORECASE
+)
+_URL_LOGIN = re.compile(rb"://[^/\s]*@")
 _ESSENTIAL = re.compile(r"PATH|HOME|(HTTPS?|ALL|NO)_PROXY", re.IGNORECASE)
 _OF_THE_MACHINE = re.compile(
     r"LANG|LC_.*|TZ|(DOCKER|CONTAINER)_HOST|SSL_CERT_.*|.*_CA_(BUNDLE|CERTS)|NODE_USE_ENV_PROXY|(JAVA|MAVEN)_HOME"
-    r"|(PIP|UV)_.*INDEX(_URL)?|.*_REGISTRY|GOPROXY",
+    r"|(PIP|UV)_(.*INDEX(_URL)?|CONFIG_FILE)|.*_REGISTRY|GOPROXY|.*ENV_ROOT|(RUSTUP|VOLTA)_HOME|(ASDF|MISE)_DATA_DIR",
     re.IGNORECASE,
 )
-"""Variables with which tools find their mirrors and certificates."""
+"""Variables with which tools find their installations, mirrors and certificates."""
 _OF_A_MODEL = re.compile(
     r"(ANTHROPIC|CLAUDE|OPENAI|CODEX|GEMINI|COPILOT|QWEN|OPENCODE|OPENROUTER|DEEPSEEK|GROQ|MISTRAL|OLLAMA|XAI)_.*"
 )
@@ -39,14 +45,14 @@ def for_agent(
 ) -> dict[str, str]:
     """Return the variables for an agent program, which also needs its model and the run's token."""
     outfit = program.outfit(variables, logins)
-    model_keys = {key for relay in outfit.relays.values() for key in relay.keys.values()}
-    may_use_cloud = program.is_known and outfit.needs_login
+    in_use = {key for relay in outfit.relays.values() for key in relay.keys.values()}
+    in_use.update(value.strip() for name, value in outfit.variables.items() if name in CREDENTIALS)
     allowed = for_project(variables, configured)
     for name, value in variables.items():
-        is_model_setting = _OF_A_MODEL.fullmatch(name) and not (model_keys and _is_secret(name, value))
-        is_for_model = (
-            is_model_setting or value.strip() in model_keys or (may_use_cloud and _OF_A_CLOUD.fullmatch(name))
-        )
+        if outfit.needs_login:  # it is not known how the program reaches its model
+            is_for_model = bool(_OF_A_MODEL.fullmatch(name) or (program.is_known and _OF_A_CLOUD.fullmatch(name)))
+        else:
+            is_for_model = value.strip() in in_use or bool(_OF_A_MODEL.fullmatch(name) and not _is_secret(name, value))
         is_for_own_script = not (program.is_known or _is_secret(name, value) or find_in_setting(name, value))
         if name == "POSTROOM_TOKEN" or is_for_model or is_for_own_script:
             allowed[name] = value
@@ -55,7 +61,7 @@ def for_agent(
 
 def without_logins(settings: bytes) -> bytes:
     """Remove users and passwords from the URLs in a package manager's settings."""
-    return re.sub(rb"://[^/\s]*@", b"://", settings)
+    return _URL_LOGIN.sub(b"://", settings)
 
 
 def lend_login(program: Program, *, source: Path, target: Path) -> None:
@@ -72,4 +78,8 @@ def lend_login(program: Program, *, source: Path, target: Path) -> None:
 
 
 def _is_secret(name: str, value: str) -> bool:
-    return bool(_SECRET.fullmatch(name) or find_passwords(value))
+    if name.endswith("_CONFIG_FILE"):  # the sandbox would show that file
+        with suppress(OSError):
+            return bool(_URL_LOGIN.search(Path(value).read_bytes()))
+    has_secret_name = _SECRET.fullmatch(name) or SECRET_NAME.search(name)
+    return bool(has_secret_name or find_passwords(value) or _URL_LOGIN.search(os.fsencode(value)))

@@ -179,6 +179,8 @@ class Steps:
         self._seen.check_command = recipe.summary or None
         if job.is_quarantined:
             self._journal.announce("code from a fork: no `copy` files, decrypted files or `environment` of the runner")
+        elif start.has_foreign_code:
+            self._journal.warn(["This work may have code from a fork, and the runner has no sandbox to confine it."])
         shell = self._open_shell()
         if obstacle := shell.isolation.find_obstacle(shell.look_up):
             return obstructed(obstacle)
