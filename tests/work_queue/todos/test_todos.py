@@ -153,7 +153,14 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
         ("subject", "program", "protocol", "repository", "workspace", "base", "check_command", "taken_by")
     )
     await database.run(
-        "runners.start", id="r", runner="r", agent="anna", todo_id=todo["id"], lease_id=todo["lease_id"], **unset
+        "runners.start",
+        id="r",
+        runner="r",
+        agent="anna",
+        todo_id=todo["id"],
+        lease_id=todo["lease_id"],
+        has_foreign_code=False,
+        **unset,
     )
     database.clock_offset_ms += 3_600_000
     await database.run("runners.forget", id="r")  # as a daemon on another machine tries each second
