@@ -138,3 +138,12 @@ def test_only_resolve_follows_links_and_only_inside(folder: UntrustedFolder, oth
     assert folder.resolve("in/sub/file") == "real/sub/file"
     with pytest.raises(OSError, match="Not a path inside"):
         folder.resolve("out/file")
+
+
+def test_many_paths_have_the_same_status_as_each_alone(tmp_path):
+    (tmp_path / "real").mkdir()
+    (tmp_path / "real/file").touch()
+    (tmp_path / "link").symlink_to("real")
+    folder = UntrustedFolder(tmp_path)
+    statuses = folder.stat_all(["", "real/gone", "real/file", "link", "link/file", "gone/file"])
+    assert statuses == {path: folder.stat(path) for path in ("", "real/file", "link")}

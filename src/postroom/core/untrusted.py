@@ -4,8 +4,8 @@ import errno
 import os
 import shutil
 import stat
-from collections import deque
-from collections.abc import Callable, Iterator
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from io import BufferedReader
@@ -41,6 +41,23 @@ class UntrustedFolder:
                 return os.lstat(name, dir_fd=parent)
         except OSError:
             return None
+
+    def stat_all(self, paths: Iterable[str]) -> dict[str, os.stat_result]:
+        """Return the `stat` of those paths that have one. Each folder is opened once, and none is listed."""
+        by_folder = defaultdict(list)
+        statuses = {}
+        for path in paths:
+            folder, slash, name = path.rpartition("/")
+            if name not in ("", ".", ".."):
+                by_folder[folder + slash].append(name)
+            elif status := self.stat(path):
+                statuses[path] = status
+        for folder, names in by_folder.items():
+            with suppress(PermissionError), _ignore_missing(), self._parent(folder + names[0]) as (parent, _):
+                for name in names:
+                    with suppress(FileNotFoundError):
+                        statuses[folder + name] = os.lstat(name, dir_fd=parent)
+        return statuses
 
     def is_dir(self, path: str) -> bool:
         status = self.stat(path)

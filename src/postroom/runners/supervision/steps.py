@@ -189,7 +189,14 @@ class Steps:
                 shell.isolation.require(needs_of(each))
         except OSError as error:
             return obstructed(str(error))
-        place = InPlace(self.workspace, self._git, area=shell.area, commit=prepared.commit, warn=self._journal.warn)
+        place = InPlace(
+            self.workspace,
+            self._git,
+            area=shell.area,
+            commit=prepared.commit,
+            warn=self._journal.warn,
+            has_checks=bool(recipe.checks) and not job.policy.clean_check,
+        )
         results = Results(Path(job.config.data), is_shared=not start.has_foreign_code)
         own = Verifier(recipe=recipe, place=place, shell=shell, results=results)
         placement = Placement(

@@ -136,7 +136,8 @@ class CheckWorkspace:
         if not (self._files.is_dir("") and self._index.exists()):
             raise GitError(f"the check workspace {self._folder} was deleted during the check")
         files, paths = self._state.files, set(self.tracked).difference(self._state.written)
-        edits = sorted(path for path in paths if self._stamp(path) != files.get(path))
+        stamps = {path: inventory.stamp(status) for path, status in self._files.stat_all(paths).items()}
+        edits = sorted(path for path in paths if stamps.get(path) != files.get(path))
         if edits and keep_edits and self._apply_edits:
             self._apply_edits(self._files, edits)
         if self._shows_base() and self._state_file.exists():

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Sequence
 
 from postroom.runners.recipe import Recipe
 from postroom.runners.sandbox.isolation import Area
-from postroom.runners.verification.inputs import ReadWatcher, affects_setup
+from postroom.runners.verification.inputs import CLOCK_TICK_S, ReadWatcher, affects_setup
 from postroom.runners.workspaces.git import Git
 from postroom.runners.workspaces.setups import Setup
 from postroom.runners.workspaces.submodules import GITLINK
@@ -22,9 +22,17 @@ class InPlace:
     is_clean = False
 
     def __init__(
-        self, workspace: Workspace, git: Git, *, area: Area, commit: str, warn: Callable[[Sequence[str]], None]
+        self,
+        workspace: Workspace,
+        git: Git,
+        *,
+        area: Area,
+        commit: str,
+        warn: Callable[[Sequence[str]], None],
+        has_checks: bool,
     ) -> None:
-        """`commit` is the one that the workspace was prepared with."""
+        """`commit` is the one that the workspace was prepared with. Setup is watched only if it `has_checks`."""
+        self._has_checks = has_checks
         self._workspace, self._git, self._warn = workspace, git, warn
         self.area = area
         self.saved = commit
@@ -34,7 +42,7 @@ class InPlace:
         """The commit for which the work of setup holds."""
         self.setup_inputs: list[str] | None = []
         """What setup has read in this workspace, or None if that is unknown."""
-        self._reads: ReadWatcher
+        self._reads: ReadWatcher | None = None
         self._setup_start_ns = 0
         self._prepared: set[str] = set()
         """The files that `prepare` has written before a turn."""
@@ -71,13 +79,15 @@ class InPlace:
         return is_set_up
 
     def begin_setup(self) -> None:
-        self.begin_checks()
         self._setup_start_ns = time.time_ns()
-        self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
+        time.sleep(CLOCK_TICK_S)
+        self.begin_checks()
+        if self._has_checks:
+            self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
         self._workspace.setup_times.add(self._setup_start_ns, time.time_ns())
-        read = self._reads.finish()
+        read = self._reads.finish() if self._reads else None
         if read is None or self.setup_inputs is None:
             self.setup_inputs = None
         else:  # a repeated setup may skip what it has done before

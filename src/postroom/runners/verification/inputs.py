@@ -13,7 +13,8 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.runners.verification.inventory import parents
 from postroom.runners.workspaces.setups import is_input
 
-_CLOCK_TICK_S = 0.02
+CLOCK_TICK_S = 0.02
+"""File times come from a coarse clock."""
 _GIT_FILES = ("index", "objects/info/alternates")
 """Git reads one of these to list or read a commit's files, without touching them in the checkout."""
 _PROBE = "HEAD"
@@ -28,7 +29,7 @@ class ReadWatcher:
         self._checkout_times = _reset_access_times(self._checkout, {"", *parents(tracked), *tracked})
         self._git_times = _reset_access_times(self._git_dir, _GIT_FILES)
         probe_time = _reset_access_times(self._git_dir, [_PROBE])
-        time.sleep(_CLOCK_TICK_S)
+        time.sleep(CLOCK_TICK_S)
         if self._git_dir.is_file(_PROBE):
             self._git_dir.read(_PROBE, 1)
         self._has_access_times = bool(_list_accessed(self._git_dir, probe_time))
@@ -59,10 +60,7 @@ def affects_setup(
 def _reset_access_times(folder: UntrustedFolder, paths: Collection[str]) -> dict[str, int]:
     """Make sure that the next read of each path is recorded, and return the access times."""
     times = {}
-    for path in paths:
-        status = folder.stat(path)
-        if status is None:
-            continue
+    for path, status in folder.stat_all(paths).items():
         times[path] = min(status.st_atime_ns, status.st_mtime_ns)
         if status.st_atime_ns > status.st_mtime_ns:
             os.utime(folder.root / path, ns=(times[path], status.st_mtime_ns), follow_symlinks=False)
@@ -70,9 +68,5 @@ def _reset_access_times(folder: UntrustedFolder, paths: Collection[str]) -> dict
 
 
 def _list_accessed(folder: UntrustedFolder, times: dict[str, int]) -> list[str]:
-    accessed = []
-    for path, accessed_at in times.items():
-        status = folder.stat(path)
-        if status is None or status.st_atime_ns != accessed_at:
-            accessed.append(path)
-    return accessed
+    statuses = folder.stat_all(times)
+    return [path for path in times if path not in statuses or statuses[path].st_atime_ns != times[path]]
