@@ -202,7 +202,7 @@ def test_cargo_keeps_its_dependencies_and_forgets_the_project(slot):
 
 @pytest.mark.parametrize("cache", ["~/.cache/huggingface", "target/debug/deps"])
 @pytest.mark.parametrize(
-    "damage", ["echo branch > new", "echo branch > model", "rm model; mkfifo model", 'rm -r "$PWD"; ln -s /usr "$PWD"']
+    "damage", ["echo branch > new", "echo branch > model", "rm model; mkfifo model", 'rm -r "$PWD"; ln -s ~ "$PWD"']
 )
 def test_only_what_the_base_writes_into_a_cache_reaches_other_changes(slot, cache, damage):
     slot.check(f"mkdir -p {cache}; echo base > {cache}/model", change="touch Cargo.toml")

@@ -5,8 +5,10 @@ For a provider's own URL, the stand-in model is the user's HTTPS proxy and answe
 
 import base64
 import json
+import sqlite3
 import ssl
 import subprocess
+from contextlib import closing
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -77,6 +79,18 @@ class Boxed(Site):
         self.daemon_variables |= dict.fromkeys(("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS"), str(self.folder / "ca"))
         self.daemon_variables |= {"HTTPS_PROXY": self.model.url}
 
+    async def follow_up_as_a_fork(self, todo):
+        """Let a todo's branch count as a fork's code, and return the run of a follow-up."""
+        [database] = self.data.glob("*.db")
+        with closing(sqlite3.connect(database, timeout=PATIENCE_S)) as connection, connection:
+            connection.execute("update runs set has_foreign_code = true")
+        self.model.script = [self.shell("echo foreign > cart"), "It is changed."]
+        await self.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "Change the cart"})
+        _, run = await self.ended(2)
+        assert run["has_foreign_code"]
+        assert run["outcome"] == "done"
+        return run
+
     def last_request(self):
         """Return where it went, and its key."""
         place, headers = self.model.requests[-1]
@@ -133,7 +147,10 @@ async def test_a_key_alone_leads_to_its_provider_and_stays_outside(site, variabl
     site.model.script = [site.shell(f"{NO_KEY} && echo full > cart"), "It is fixed."]
     async with site.serving(arguments=["--model", model] if model else []):
         todo, run = await site.work()
-    assert (todo["state"], run["warnings"], site.cart(run)) == ("done", [], "full")
+        assert site.last_request() == (place, KEY)
+        assert (todo["state"], run["warnings"], site.cart(run)) == ("done", [], "full")
+        run = await site.follow_up_as_a_fork(todo)
+    assert site.cart(run) == "foreign"
     assert site.last_request() == (place, KEY)
 
 
@@ -192,7 +209,10 @@ async def test_a_stored_subscription_reaches_its_host_and_the_check_lacks_it(sit
     site.model.script = [site.shell("echo full > cart"), "It is fixed."]
     async with site.serving(arguments=arguments, check=NO_KEY):
         todo, run = await site.work()
-    assert (todo["state"], run["warnings"], site.last_request()) == ("done", [], (place, KEY))
+        assert (todo["state"], run["warnings"], site.last_request()) == ("done", [], (place, KEY))
+        run = await site.follow_up_as_a_fork(todo)
+    assert site.cart(run) == "foreign"
+    assert site.last_request() == (place, KEY)
 
 
 @only("codex")
