@@ -86,6 +86,21 @@ async def test_setup_sees_a_new_file_in_a_folder_that_it_lists(rig, clean_check)
 
 
 @on_sqlite
+async def test_an_incremental_setup_keeps_its_inputs_in_a_follow_up(rig):
+    """In the second run, setup finds its result up to date, and so does not read the source."""
+    sh(rig.shop, "commit source true; commit .gitignore built")
+    sh(rig.shop, "commit build 'test built -nt source || cp source built'")
+    settings = {"setup": "sh build", "check": "sh built", "reuse_workspace": True, "evidence": False, "check_rounds": 1}
+    await rig.configure("echo : > source", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "done"
+    await rig.configure("echo false > source", **settings)
+    _, run = await rig.finish(await rig.create(subject="cart"))
+    assert run.outcome == "failed"
+    assert run.check_exit_code == 1
+
+
+@on_sqlite
 @pytest.mark.parametrize(
     "upgrade", ["echo 22.0.0 > version", "sed -i 's/$(cat .*)/22.0.0/' node"], ids=["shim", "program"]
 )

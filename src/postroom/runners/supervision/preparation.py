@@ -203,7 +203,7 @@ class Preparation:
             return []
         self._seen.phase = "setup"
         if not (failed := [result for _, result in own.set_up()]):
-            self._workspace.note_setup(key, read=place.setup_inputs)
+            self._workspace.note_setup(key)
         return failed
 
     def _report_setup(self, failed: list[CheckResult], prepared: Prepared) -> str | Verdict:

@@ -40,8 +40,7 @@ class InPlace:
         self._shown = commit
         self._installed: str | None = commit
         """The commit for which the work of setup holds."""
-        self.setup_inputs: list[str] | None = []
-        """What setup has read in this workspace, or None if that is unknown."""
+        self._earlier_inputs: list[str] | None = None
         self._reads: ReadWatcher | None = None
         self._setup_start_ns = 0
         self._prepared: set[str] = set()
@@ -58,7 +57,6 @@ class InPlace:
     def reuse_setup(self, setup: Setup) -> None:
         """Build on the setup of an earlier run."""
         self._installed = setup["commit"]
-        self.setup_inputs = setup.get("read")
 
     def show(self, commit: str, recipe: Recipe) -> bool:
         is_visit = commit != self.saved
@@ -82,16 +80,17 @@ class InPlace:
         self._setup_start_ns = time.time_ns()
         time.sleep(CLOCK_TICK_S)
         self.begin_checks()
+        self._earlier_inputs = self._workspace.setup_inputs
+        self._workspace.record_setup_inputs(None)  # in case this process dies during setup
         if self._has_checks:
             self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
         self._workspace.setup_times.add(self._setup_start_ns, time.time_ns())
         read = self._reads.finish() if self._reads else None
-        if read is None or self.setup_inputs is None:
-            self.setup_inputs = None
-        else:  # a repeated setup may skip what it has done before
-            self.setup_inputs = sorted({*self.setup_inputs, *read})
+        if read is not None and self._earlier_inputs is not None:
+            # A repeated setup may skip what it has done before.
+            self._workspace.record_setup_inputs(sorted({*self._earlier_inputs, *read}))
         self._installed = self._shown if has_passed else None
         self._end("setup", keep_edits=False)
 
@@ -146,7 +145,8 @@ class InPlace:
         if self.is_visiting and any(path.endswith(".gitignore") for path in paths):
             return False
         old = self._list(self._installed)
-        return not affects_setup(paths, old=old, new=self._list(commit), read=self.setup_inputs, command=command)
+        new = self._list(commit)
+        return not affects_setup(paths, old=old, new=new, read=self._workspace.setup_inputs, command=command)
 
     def _list(self, commit: str) -> set[str]:
         if commit not in self._listings:

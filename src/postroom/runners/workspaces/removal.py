@@ -70,6 +70,7 @@ class Removal:
                 copied=saver.state.copied,
                 environments=saver.state.environments,
                 setup=saver.state.setup,
+                setup_inputs=saver.state.setup_inputs,
                 scratch=saver.scratch,
             )
         if self.metadata.exists():  # `prepare` was interrupted, so no agent has worked here

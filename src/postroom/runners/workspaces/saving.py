@@ -78,6 +78,8 @@ class State:
     environments: list[str] = field(default_factory=list)
     """The folders of installed packages that setup and check made."""
     setup: Setup | None = None
+    setup_inputs: list[str] | None = None
+    """The tracked paths that any setup has read in this folder, or None if that is unknown."""
     has_ended: bool = False
     """Whether its run is over, so that no later save may move the branch."""
     own_head: str = ""

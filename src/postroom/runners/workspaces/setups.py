@@ -3,7 +3,7 @@
 import os
 import re
 from fnmatch import translate
-from typing import NamedTuple, NotRequired, TypedDict
+from typing import NamedTuple, TypedDict
 
 from postroom.runners.workspaces import copies
 from postroom.runners.workspaces.clone import Clone
@@ -40,8 +40,6 @@ class Setup(TypedDict):
     environments: list[str]
     copies: dict[str, str]
     """The copied paths that it changed, with the digests of their originals."""
-    read: NotRequired[list[str] | None]
-    """The tracked files and folders that it read, if that is known."""
 
 
 def describe(

@@ -25,6 +25,7 @@ class Leftover:
     copied: list[str]
     environments: list[str]
     setup: Setup | None
+    setup_inputs: list[str] | None
     scratch: Path
     generated: dict[str, str] = field(default_factory=dict)
     """The stamps of setup's files that stay."""

@@ -294,7 +294,17 @@ class Workspace:
     def last_setup(self) -> setups.Setup | None:
         return self._load().setup
 
-    def note_setup(self, recipe: setups.Recipe, *, read: list[str] | None = None) -> None:
+    @property
+    def setup_inputs(self) -> list[str] | None:
+        """The tracked paths that any setup has read in this folder, or None if that is unknown."""
+        return self._load().setup_inputs
+
+    def record_setup_inputs(self, paths: list[str] | None) -> None:
+        state = self._load()
+        state.setup_inputs = paths
+        state.write(self._state_file)
+
+    def note_setup(self, recipe: setups.Recipe) -> None:
         if self._reuse:
             state, clone = self._load(), self._clone
             state.setup = setups.describe(
@@ -305,8 +315,6 @@ class Workspace:
                 environments=state.environments,
                 copied=state.copied,
             )
-            if state.setup:
-                state.setup["read"] = read
             state.write(self._state_file)
 
     def forget_setup(self) -> None:
@@ -453,6 +461,7 @@ class Workspace:
             refs = inner.files.refs()
             state.known += [refs.head, *refs.named.values()]
             state.objects.append(str(inner.source.git_dir / "objects"))
+        state.setup_inputs = leftover.setup_inputs if leftover else []
         if leftover:
             state.environments = sorted(self._relative(leftover.sweep()))
             state.copied, state.generated = leftover.copied, generated.untouched(self.folder, leftover.generated)
