@@ -110,7 +110,7 @@ issue-model: .venv/ready tests/payloads/node_modules ## Let people act between t
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/issue_model.py $(ARGS)
 
 verdict-model: .venv/ready ## Let a scripted agent misbehave at random, and compare each verdict with a fresh clone
-	@PYTHONPATH=scripts:tests$${PYTHONPATH:+:$$PYTHONPATH} $(BIN)/python -W ignore bench/verdict_model.py $(ARGS)
+	@PYTHONPATH=scripts:tests:$$PYTHONPATH $(BIN)/python -W ignore bench/verdict_model.py $(ARGS)
 
 publishing-latency: .venv/ready postgresql ## Measure the time from an event to its pull request
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
