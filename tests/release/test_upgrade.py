@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.matrix, pytest.mark.no_tables]
 AGENT = """#!/bin/sh
 task=$(cat)
 todo=$(echo "$task" | grep -o 'td_[0-9a-f-]*' | head -1)
-test -d node_modules || exit 1
+echo $(cat node_modules/setups) >> {journal}-setups
 case $task in
   *"Take plums"*) echo answer >> {journal}; echo plums > basket ;;
   *"The basket is wrong"*) echo question >> {journal}; {python} -m postroom todo ask "$todo" "Which fruit?" ;;
@@ -27,10 +27,15 @@ esac
 
 
 def set_up(data, gitea, python, version):
-    """Let the release write its settings. Setup and agent note each of their starts in `data/journal`."""
+    """Let the release write its settings.
+
+    The agent notes each task in `data/journal`, and in `data/journal-setups` who has set up its workspace.
+    """
+    (data / "release").write_text("old\n")
     (data / "agent").write_text(AGENT.format(python=python, journal=data / "journal"))
     (data / "agent").chmod(0o700)
-    setup = f"echo setup >> {data}/journal; mkdir -p node_modules; echo '*' > node_modules/.gitignore"
+    setup = "mkdir -p node_modules; echo '*' > node_modules/.gitignore"
+    setup += f"; cat {data}/release >> node_modules/setups"
     flags = ["--yes", "--no-service", f"--program={data}/agent", f"--setup={setup}", "--check=test -f README.md"]
     flags += ["--no-trial", "--no-sandbox"] * (version != "0.3.0")
     variables = {"PATH": os.environ["PATH"], "HOME": data, "POSTROOM_DATA": data, "GITEA_TOKEN": gitea.tokens["bot"]}
@@ -87,6 +92,7 @@ def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, versio
         poll()
         wait_for(lambda: "feedback" in {each.kind for each in boss.list_todos().todos})
     before = (tmp_path / "journal").read_text()
+    (tmp_path / "release").write_text("new\n")
 
     with daemon(tmp_path, database_url) as boss:
         boss.request("PATCH", f"/v1/queues/{name}", {"paused": False})
@@ -103,9 +109,10 @@ def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, versio
         assert todos == [("feedback", "done"), ("issue", "done"), ("issue", "done")]
         assert boss.request("GET", "/v1/status")["problems"] == []
 
-    assert sorted(before.split()) == ["issue", "question", "setup", "setup"]
-    setups = ["setup"] * 2 * (version == "0.3.0")  # it kept no workspace
-    assert sorted((tmp_path / "journal").read_text().removeprefix(before).split()) == ["answer", "review", *setups]
+    assert sorted(before.split()) == ["issue", "question"]
+    assert sorted((tmp_path / "journal").read_text().removeprefix(before).split()) == ["answer", "review"]
+    set_up_by = "new" if version == "0.3.0" else "old"  # 0.3 kept no workspace
+    assert (tmp_path / "journal-setups").read_text().splitlines() == ["old", "old", set_up_by, set_up_by]
     assert [each.state for each in gitea.pulls()] == ["merged"] * 2
     assert [len(said(gitea, each)) for each in (reviewed, asked, pull.ref)] == [0, 1, 1]
     assert [status(gitea, each).count(STATUS_MARKER) for each in (reviewed, asked)] == [1, 1]
