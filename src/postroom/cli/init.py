@@ -19,6 +19,8 @@ from postroom.onboarding.plan import KINDS
 from postroom.onboarding.runner_course import Connected, Options
 from postroom.onboarding.workplace import recipe_of
 
+_POSITIVE = click.FloatRange(0, 1440, min_open=True)
+
 
 @click.command()
 @click.option("-y", "--yes", is_flag=True, help="Ask no questions, for scripts.")
@@ -28,6 +30,11 @@ from postroom.onboarding.workplace import recipe_of
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
 @click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
 @click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every part is proved.")
+@click.option("--ask-agent", is_flag=True, help="Let the agent find the checks if the rules fall short. Costs money.")
+@click.option("--agent-usd", metavar="N", type=_POSITIVE, default=Options.agent_usd, help="Its budget; 5 by default.")
+@click.option(
+    "--agent-minutes", metavar="N", type=_POSITIVE, default=Options.agent_minutes, help="Its time; 60 by default."
+)
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
 @click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
 @click.option("--remove", is_flag=True, help="Undo init for this repository. Unpushed work is kept.")
@@ -62,6 +69,8 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
         raise WrongUsage("these options need --tracker", hint="postroom init --tracker linear --project ENG")
     if options.strict and options.no_trial:
         raise WrongUsage("--strict needs the trial", hint="postroom init --strict")
+    if options.ask_agent and (options.no_trial or options.check is not None):
+        raise WrongUsage("--ask-agent cannot be used with --no-trial or --check", hint="postroom init --ask-agent")
     service_environment.select(settings, extra=env)  # a wrong name is refused before any change
     connected = connect_repository(Path.cwd(), options, settings, terminal)
     is_running, daemon = (True, "running") if _is_running() else _start(settings, terminal, env, no_service=no_service)

@@ -193,6 +193,8 @@ class Runner(Table):
     """Several checks, instead of `check` or after it."""
     unchecked: list[str] = []
     """Folders, or patterns such as `*.js`, that no check tests. A pull request that changes them says so."""
+    left_out: dict[str, str] = {}
+    """Test files and steps of CI that the checks do not run, as patterns, each with its reason."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False

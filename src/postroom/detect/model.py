@@ -8,12 +8,20 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple, Self, get_args
 
 from postroom.sandbox.config import SandboxConfig
+from postroom.verify.project import COMMAND_SETTINGS
 
-TrialVerdict = Literal["proved", "unproved", "partial", "red", "blind", "no_setup", "no_check", "impossible"]
+TrialVerdict = Literal["proved", "unproved", "partial", "red", "unsound", "blind", "no_setup", "no_check", "impossible"]
 """Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that.
 
-A trial is `partial` if some parts pass and others do not.
+A `partial` recipe works, but has gaps. An `unsound` check edits tests, or its report does not come from them.
 """
+
+
+class Budget(NamedTuple):
+    """What the set-up agent may spend. The time includes that of its proofs."""
+
+    usd: float = 5
+    minutes: float = 60
 
 
 class Commands(NamedTuple):
@@ -38,6 +46,10 @@ class TrialRequest:
     learns_hosts: bool
     adds_report: bool = False
     """Whether the check may be given the option for a test report, an `only` and a `coverage`."""
+    reads_file: bool = True
+    """Whether the commands of the base's `.postroom.toml` count."""
+    budget: Budget | None = None
+    """With one, the agent is offered if the search falls short."""
     tries_preview: bool = True
     is_quarantined: bool = False
     """Whether commands get only what a fork's code gets."""
@@ -73,7 +85,7 @@ class PartResult:
 
     @property
     def has_passed(self) -> bool:
-        return self.verdict in ("proved", "unproved")
+        return self.verdict in ("proved", "unproved", "partial")
 
     @property
     def rank(self) -> tuple[int, int]:
@@ -100,6 +112,16 @@ class TrialOutcome:
     measured_checks: list[dict[str, Any]] = field(default_factory=list)
     """The runner's own `checks`, if some of them have gained a `coverage`."""
     unchecked: list[str] = field(default_factory=list)
+    left_out: dict[str, str] = field(default_factory=dict)
+    gaps: list[str] = field(default_factory=list)
+    """What the strict proof misses, as sentences. A recipe that the user has written keeps its verdict."""
+    missing: list[str] = field(default_factory=list)
+    """The versions that the project names, and that cannot be had."""
+    preview_gap: str = ""
+    """Why pull requests would lack useful screenshots, as a clause."""
+    is_from_agent: bool = False
+    caveats: list[str] = field(default_factory=list)
+    """What the agent has said about its recipe."""
     preview: dict[str, Any] | None = None
     """One that the search has proposed and proved."""
     results: list[PartResult] = field(default_factory=list)
@@ -119,6 +141,28 @@ class TrialOutcome:
     def has_passed(self) -> bool:
         """Whether there are checks to work with."""
         return self.verdict in ("proved", "unproved", "partial")
+
+    @property
+    def is_complete(self) -> bool:
+        return self.verdict == "proved" and not self.gaps
+
+    @property
+    def rank(self) -> tuple[int, ...]:
+        """A sort key that puts better outcomes first."""
+        return (
+            not self.is_complete,
+            not self.has_passed,
+            -sum(result.verdict in ("proved", "partial") for result in self.results),
+            0 if self.is_complete else -sum(result.tests for result in self.results),
+            len(self.gaps),
+            get_args(TrialVerdict).index(self.verdict),
+            bool(self.preview_gap),
+        )
+
+    @property
+    def settings(self) -> dict[str, Any]:
+        """The recipe, as far as the trial has supplied it."""
+        return {name: value for name, value in vars(self).items() if name in COMMAND_SETTINGS and value}
 
 
 class FailedTrial:

@@ -119,7 +119,10 @@ class TrialSteps:
         warnings: list[str] = []
         self.commit = remotes.current_commit(self.git, request.base, online=request.fetch, warnings=warnings)
         partial.complete(self.git, base=self.commit, tips=[])
-        self.project, conflicts = combine(request.commands, Project.read(self.git, self.commit))
+        in_file = Project.read(self.git, self.commit)
+        if not request.reads_file:
+            in_file = Project(directory=in_file.directory, tests=in_file.tests, ci=in_file.ci, preview=in_file.preview)
+        self.project, conflicts = combine(request.commands, in_file)
         for warning in (*warnings, *conflicts):
             progress.report("warning", warning)
         Recipe.of(self.project).require_directories(self.git, self.commit)

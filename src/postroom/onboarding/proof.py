@@ -8,7 +8,7 @@ from functools import partial
 from typing import Literal
 
 from postroom.core.settings import Runner, Settings
-from postroom.detect.model import FailedTrial, PartResult, TrialOutcome, TrialRequest
+from postroom.detect.model import Budget, FailedTrial, PartResult, TrialOutcome, TrialRequest
 from postroom.git.repository import Git
 from postroom.onboarding import plan
 from postroom.onboarding.dialog import Dialog
@@ -34,6 +34,9 @@ def prove(
     learns_hosts: bool = False,
     adds_report: bool = False,
     failed: TrialOutcome | None = None,
+    reads_file: bool = True,
+    budget: Budget | None = None,
+    is_agreed: bool = False,
 ) -> TrialOutcome:
     """Of `setup`, `check` and `directory`, those that the runner does not set are open."""
     config = config_of(variants(runner)[0], settings.data.resolve(), private=secrets.files)
@@ -45,6 +48,8 @@ def prove(
         search=search,
         learns_hosts=learns_hosts,
         adds_report=adds_report,
+        reads_file=reads_file,
+        budget=budget,
     )
     agent = TrialAgent(
         name=config.program,

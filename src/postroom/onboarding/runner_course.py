@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from postroom.core.settings import Runner, Settings
-from postroom.detect.model import Commands, TrialOutcome
+from postroom.detect.model import Budget, Commands, TrialOutcome
 from postroom.errors import Conflict
 from postroom.onboarding import accounts, programs, proof, summary
 from postroom.onboarding.checkout import Checkout
@@ -27,6 +27,9 @@ class Options:
     check: str | None = None
     no_trial: bool = False
     strict: bool = False
+    ask_agent: bool = False
+    agent_usd: float = Budget().usd
+    agent_minutes: float = Budget().minutes
     sandbox: bool | None = None
     update: bool = False
     show_settings: bool = False
@@ -72,8 +75,16 @@ class RunnerCourse:
 
     @property
     def _workplace(self) -> Workplace:
-        setup, check = self.options.setup, self.options.check
-        return Workplace(plan=self.plan, settings=self.settings, setup=setup, check=check, dialog=self.dialog)
+        options = self.options
+        return Workplace(
+            plan=self.plan,
+            settings=self.settings,
+            setup=options.setup,
+            check=options.check,
+            dialog=self.dialog,
+            ask_agent=options.ask_agent,
+            budget=Budget(options.agent_usd, options.agent_minutes),
+        )
 
     def begin(self, checkout: Checkout) -> None:
         if not self.plan.has_runner:

@@ -5,17 +5,16 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from shutil import which
-from typing import get_args
 
 from postroom.core.checks import REPORT
 from postroom.core.settings import Runner, Settings
-from postroom.detect.model import Commands, TrialOutcome, TrialVerdict
+from postroom.detect.model import Budget, Commands, TrialOutcome
 from postroom.git.repository import Git
 from postroom.onboarding import boundary, commands, proof
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.runners.environment import Secrets
-from postroom.runners.variants import commands_of, variants
+from postroom.runners.variants import commands_of
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe, combine
 from postroom.verify.testing.commands import with_report
@@ -30,6 +29,8 @@ class Workplace:
     setup: str | None
     check: str | None
     dialog: Dialog
+    ask_agent: bool
+    budget: Budget
 
     def propose(self, sandbox: bool | None) -> None:
         """Plan what can be said without running anything."""
@@ -75,15 +76,14 @@ class Workplace:
         runner, left_open = self.plan.planned_runner, self._left_open
         unset = Runner(**runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open))
         written = prove(runner) if self.plan.has_runner else None
-        outcome = written or prove(unset, search="files")
-        is_found = not written
-        if written and left_open and written.verdict != "impossible" and not _is_whole(written):
-            found = prove(unset, search="files")
-            outcome, is_found = (found, True) if _is_better(found, written) else (_keep(written, found), False)
-        is_open = "check" in left_open and "check" not in outcome.from_project and outcome.verdict != "impossible"
-        if is_open and not _is_whole(outcome) and self._may_ask_agent(outcome):
-            found = prove(unset, search="agent", failed=outcome)
-            outcome, is_found = (found, True) if _is_better(found, outcome) else (_keep(outcome, found), is_found)
+        if written and not (left_open and self._falls_short(written)):
+            outcome = written
+            is_found = False
+        else:
+            outcome = prove(unset, search="files", failed=written, budget=self.budget, is_agreed=self.ask_agent)
+            is_found = not written or (outcome.has_passed and outcome.rank < written.rank)
+            if written and not is_found:
+                outcome = _keep(written, outcome)
         if outcome.verdict != "impossible":
             if is_found:
                 self.plan.set_runner(**dict.fromkeys(left_open - {*Commands._fields}))
@@ -98,17 +98,14 @@ class Workplace:
             return set()
         if "check" in names and self.plan.planned_runner.coverage:  # an empty one turns measuring off, and stays
             names.add("coverage")
-        return names | ({"only", "checks", "unchecked"} if "check" in names else set())
+        return names | ({"only", "checks", "unchecked", "left_out"} if "check" in names else set())
 
-    def _may_ask_agent(self, outcome: TrialOutcome) -> bool:
-        runner, dialog = self.plan.planned_runner, self.dialog
-        if runner.sandbox and boundary.needs_login(variants(runner)[0], self.settings.data):
-            dialog.say("After `postroom runner login`, `postroom init --update` can let the agent find the commands.")
+    def _falls_short(self, outcome: TrialOutcome) -> bool:
+        if outcome.verdict == "impossible":
             return False
-        if not dialog.may_ask:
-            return False
-        dialog.say(f"So far, {outcome.reason}.")
-        return dialog.confirm(f"Let {runner.program} find the commands? That uses its model.", default=True)
+        if self.ask_agent:
+            return not outcome.is_complete or bool(outcome.preview_gap)
+        return outcome.verdict not in ("proved", "unproved") or bool(outcome.gaps)
 
     def _adopt(self, outcome: TrialOutcome, left_open: set[str]) -> None:
         plan, runner = self.plan, self.plan.planned_runner
@@ -126,7 +123,9 @@ class Workplace:
                 plan.set_runner(checks=outcome.measured_checks)
         if outcome.unchecked:
             plan.set_runner(unchecked=outcome.unchecked)
-        if outcome.preview and not recipe_of(runner).preview:
+        if outcome.left_out:
+            plan.set_runner(left_out=outcome.left_out)
+        if outcome.preview and (outcome.is_from_agent or not recipe_of(runner).preview):
             plan.set_runner(preview=outcome.preview)
         if learned := [each for each in outcome.reached if each not in runner.allow_hosts]:
             plan.set_runner(allow_hosts=[*runner.allow_hosts, *learned])
@@ -145,17 +144,6 @@ def _read_project(runner: Runner) -> Project:
     with suppress(OSError):  # the trial names the mistake
         return Project.read(Git(runner.repository), runner.base)
     return Project()
-
-
-def _is_whole(outcome: TrialOutcome) -> bool:
-    return outcome.has_passed and outcome.verdict != "partial"
-
-
-def _is_better(found: TrialOutcome, known: TrialOutcome) -> bool:
-    def rank(outcome: TrialOutcome) -> tuple[int, int]:
-        return get_args(TrialVerdict).index(outcome.verdict), sum(each.verdict != "proved" for each in outcome.results)
-
-    return found.has_passed and rank(found) < rank(known)
 
 
 def _keep(known: TrialOutcome, found: TrialOutcome) -> TrialOutcome:

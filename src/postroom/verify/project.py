@@ -21,6 +21,7 @@ COMMAND_SETTINGS = {
     "tests": list[str],
     "checks": None,
     "unchecked": list[str],
+    "left_out": dict[str, str],
     "preview": None,
     "ci": bool,
 }
@@ -41,6 +42,7 @@ class Project:
     coverage: str | None = None
     checks: list[Check] | None = None
     unchecked: list[str] | None = None
+    left_out: dict[str, str] | None = None
     preview: Preview | None = None
     ci: bool | None = None
     directory: str | None = None

@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from posixpath import join
 from typing import Any, Self
@@ -14,7 +14,7 @@ from postroom.sandbox.needs import Needs
 from postroom.verify.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
 from postroom.verify.testing.commands import without_report
 
-_THE_CHECK = {"check", "only", "coverage", "checks", "unchecked"}
+_THE_CHECK = {"check", "only", "coverage", "checks", "unchecked", "left_out"}
 """These belong together, so a runner that names its check takes none of them from the repository."""
 _TEST = re.compile(
     r"(.*/)?((tests?|specs?|testdata|e2e|test-d|__(tests?|snapshots|mocks|fixtures)__)/.*"
@@ -36,6 +36,7 @@ class Recipe:
     preview: Preview | None = None
     ci: bool = False
     """Whether the checks get `CI=true`. Setup, the preview and an agent's turns do not."""
+    left_out: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
     def of(cls, project: Project) -> Self:
@@ -55,7 +56,14 @@ class Recipe:
         if first.setup or first.command or first.tests:
             entries.insert(0, first)
         entries = _with_unique_names(entries)
-        return cls(entries, first.directory, project.unchecked or (), project.preview, ci=bool(project.ci))
+        return cls(
+            entries,
+            first.directory,
+            project.unchecked or (),
+            project.preview,
+            ci=bool(project.ci),
+            left_out=project.left_out or {},
+        )
 
     @property
     def checks(self) -> list[Check]:
@@ -167,9 +175,22 @@ def is_test(path: str, recipe: Recipe) -> bool:
 
 
 def is_checked(recipe: Recipe, path: str) -> bool:
-    patterns = (pattern.strip().removeprefix("./").rstrip("/") for pattern in recipe.unchecked)
-    is_listed = any(fnmatchcase(path, pattern) or path.startswith(f"{pattern}/") for pattern in patterns)
+    is_listed = any(_matches(path, pattern) for pattern in recipe.unchecked)
     return not is_listed and any(covers(check, path) for check in recipe.checks)
+
+
+def reason_to_leave_out(recipe: Recipe, name: str) -> str:
+    """Return the recipe's reason for not running a test file or a step of CI, or ""."""
+    for pattern, reason in recipe.left_out.items():
+        if _matches(name, pattern):
+            return reason.strip()
+    return ""
+
+
+def _matches(name: str, pattern: str) -> bool:
+    name = name.removeprefix("./").rstrip("/")
+    pattern = pattern.strip().removeprefix("./").rstrip("/")
+    return name == pattern or name.startswith(f"{pattern}/") or fnmatchcase(name, pattern)
 
 
 def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:

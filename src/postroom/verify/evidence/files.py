@@ -9,7 +9,7 @@ from postroom.git.listings import Listings
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import declares_tests, find_tests, is_source
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import Recipe, covers, is_checked, is_test
+from postroom.verify.recipe import Recipe, covers, is_checked, is_test, reason_to_leave_out
 from postroom.verify.setups import is_test_module
 
 
@@ -55,6 +55,8 @@ def is_mixin(path: str, text: str, recipe: Recipe, tallies: Mapping[str, Tally])
 
 def _unreported(path: str, recipe: Recipe, tallies: Mapping[str, Tally], *, is_changed: bool) -> FileEntry:
     checks = [check for check in recipe.checks if covers(check, path)]
+    if reason := reason_to_leave_out(recipe, path):
+        return FileEntry(path, "left_out", reason)
     if not is_checked(recipe, path):
         return FileEntry(path, "left_out", "it is listed in `unchecked`" if checks else "no check has its directory")
     reports = [tallies[check.name] for check in checks if check.name in tallies]
