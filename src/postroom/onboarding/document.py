@@ -6,10 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import tomlkit
-from tomlkit.items import AoT, Table
+from tomlkit.items import AoT
 
 from postroom.core import settings
 from postroom.core.files import read_text
+from postroom.core.toml_editing import SUBTABLES, inline, update
 from postroom.errors import Invalid
 from postroom.sources.settings_file import drop_hosts
 
@@ -22,8 +23,6 @@ SUGGESTED = (
     "at_once = 2  # how many issues are worked on at the same time; by default 1",
     "daily_budget_usd = 20  # no run starts beyond this; for a program that reports no cost, daily_budget_tokens",
 )
-SUBTABLES = "checks"
-"""The setting whose entries get headers, as `[[runner.checks]]`."""
 
 
 def render(tables: Tables, *, before: Tables, new: bool) -> str:
@@ -49,7 +48,7 @@ def store(file: Path, tables: Tables) -> None:
         if values["name"] in names:
             position = names.index(values["name"])
             changes = {key: value for key, value in values.items() if expected[kind][position].get(key) != value}
-            _update(document[kind][position], changes)
+            update(document[kind][position], changes)
             expected[kind][position] = _present(expected[kind][position] | changes)
         else:
             _append(document, kind, values, new=True)
@@ -93,52 +92,19 @@ def _present(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in values.items() if value is not None}
 
 
-def _update(table: Any, changes: Mapping[str, Any]) -> None:
-    for key, value in changes.items():
-        if value is None or key == SUBTABLES or isinstance(table.get(key), AoT | Table):
-            table.pop(key, None)
-        if value is not None:
-            table[key] = _subtables(value) if key == SUBTABLES and isinstance(table, Table) else _inline(value)
-
-
 def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any], *, new: bool) -> None:
     if not document.get(kind):
         document.pop(kind, None)
         document[kind] = tomlkit.aot()
     tables, present = document[kind], _present(values)
     if not isinstance(tables, AoT):  # the user has written a list of inline tables
-        tables.append(_inline(present))
+        tables.append(inline(present))
         return
     table, checks = tomlkit.table(), present.pop(SUBTABLES, None)
-    _update(table, present)
+    update(table, present)
     for line in SUGGESTED if new and kind == "runner" else ():
         table.add(tomlkit.comment(line))
     table.add(tomlkit.nl())
-    _update(table, {SUBTABLES: checks})
+    update(table, {SUBTABLES: checks})
     table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
     tables.append(table)
-
-
-def _subtables(entries: list[dict[str, Any]]) -> AoT:
-    tables = tomlkit.aot()
-    for each in entries:
-        _update(table := tomlkit.table(), each)
-        tables.append(table)
-    tables[-1].add(tomlkit.nl())
-    return tables
-
-
-def _inline(value: Any) -> Any:
-    """Keep a nested table on its key's line. One with a header would swallow the settings that follow."""
-    if isinstance(value, dict):
-        table = tomlkit.inline_table()
-        table.update({key: _inline(each) for key, each in value.items()})
-        return table
-    if isinstance(value, list) and any(isinstance(each, dict) for each in value):
-        array = tomlkit.array()
-        array.extend(map(_inline, value))
-        return array.multiline(len(value) > 1)
-    if isinstance(value, str) and "\n" in value and all(each.isprintable() for each in value.split("\n")):
-        escaped = value.replace("\\", "\\\\").replace('"""', '""\\"')
-        return tomlkit.value(f'"""\n{escaped}"""')
-    return value
