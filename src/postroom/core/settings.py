@@ -225,6 +225,8 @@ class Runner(Table):
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
     allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`."""
+    install_tools: bool = False
+    """Whether the `tools` and `services` that this machine lacks are downloaded from conda-forge."""
     wrapper: list[str] = []
     """Command prefix that runs setup, program and check in a sandbox or container."""
     delegate_to: list[QueueName] = []

@@ -48,6 +48,7 @@ class RunnerConfig:
     wrapper: list[str] = field(default_factory=list)
     sandbox: bool = False
     allow_hosts: list[str] = field(default_factory=list)
+    install_tools: bool = False
     private: list[str] = field(default_factory=list)
     """Files with the daemon's secrets, which the sandbox must not show."""
 
@@ -66,6 +67,7 @@ class RunnerConfig:
             sandbox=self.sandbox,
             wrapper=self.wrapper,
             allow_hosts=self.allow_hosts,
+            install_tools=self.install_tools,
             private=self.private,
         )
 

@@ -65,6 +65,7 @@ def config_of(variant: Runner, data: Path, *, private: Collection[str]) -> Runne
         wrapper=variant.wrapper,
         sandbox=variant.sandbox,
         allow_hosts=variant.allow_hosts,
+        install_tools=variant.install_tools,
         private=sorted(private),
     )
 

@@ -43,6 +43,7 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
             sandbox=runner.sandbox,
             wrapper=runner.wrapper,
             allow_hosts=runner.allow_hosts,
+            install_tools=runner.install_tools,
             command_limit_s=runner.command_limit_s,
         ),
         environment=secrets.environment(runner.environment),
