@@ -1,12 +1,12 @@
 """The development server that a trial proposes for screenshots. What the camera sees is given."""
 
 import json
-from types import SimpleNamespace
 
 import pytest
 
 from detect.trial import Trial
 from postroom.detect import previews
+from postroom.verify.preview.model import Session, Shot
 from requirements import require
 
 DJANGO = {"manage.py": "import django\n", "cart.py": "total = 0\n", "requirements.txt": ""}
@@ -17,8 +17,8 @@ VITE = {"package.json": json.dumps({"scripts": {"dev": "vite --port 4000"}}), "c
 def propose(tmp_path, monkeypatch):
     require("bwrap")
 
-    def run(files, *, status):
-        session = SimpleNamespace(problem="", shots=[SimpleNamespace(problem="", status=status)])
+    def run(files, *, problem=""):
+        session = Session([Shot("/", problem=problem)])
         monkeypatch.setattr(previews, "photograph", lambda *_: session)
         trial = Trial(tmp_path)
         trial.commit(files)
@@ -29,12 +29,12 @@ def propose(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize(("files", "command", "port"), [(DJANGO, "runserver", 8000), (VITE, "npm run dev", 4000)])
 def test_a_server_that_shows_its_start_page_is_proposed(propose, files, command, port):
-    preview = propose(files, status=200).preview
+    preview = propose(files).preview
     assert command in preview["command"]
     assert preview["port"] == port
 
 
 def test_a_server_with_an_error_page_is_only_named(propose):
-    outcome = propose(DJANGO, status=400)
+    outcome = propose(DJANGO, problem="it answers HTTP 400")
     assert outcome.preview is None
-    assert "gives no screenshots: the start page has the status 400." in outcome.notes[0]
+    assert "gives no screenshots: it answers HTTP 400." in outcome.notes[0]

@@ -1,10 +1,13 @@
 """`postroom runner`: runners, their runs and their costs."""
 
+import base64
 import re
 import shlex
 import time
 from collections.abc import Iterator
 from contextlib import suppress
+from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 from urllib.parse import quote
 
@@ -107,11 +110,36 @@ def verify_work() -> int:
 
     The exit code is 0 only if the checks pass.
     """
-    report = call("POST", "/v1/runners/verify")
-    while report["state"] == "running":
-        report = call("POST", "/v1/runners/verify")
+    report = _await_report("/v1/runners/verify")
     output.answer(report, printable(report["text"]))
     return 0 if report["state"] == "passed" else 1
+
+
+@runner.command("screenshot")
+@click.argument("pages", metavar="PAGE...", nargs=-1, required=True)
+def photograph_work(pages: tuple[str, ...]) -> int:
+    """Within a run, take screenshots with the agent's present files.
+
+    A PAGE is a path with any steps, such as '/search -> fill Query = tea -> press Enter'. The pictures are saved in
+    a temporary folder. The exit code is 0 only if each page has one.
+    """
+    report = _await_report("/v1/runners/screenshot", {"pages": pages})
+    lines = [report["text"]]
+    if report["pictures"] and not output.as_json():
+        folder = Path(mkdtemp(prefix="screenshots-"))
+        for number, (page, picture) in enumerate(report["pictures"].items(), 1):
+            file = folder / f"{number}.png"
+            file.write_bytes(base64.b64decode(picture))
+            lines.append(f"{file} shows {page}")
+    output.answer(report, printable("\n\n".join(lines)))
+    return 0 if report["state"] == "passed" else 1
+
+
+def _await_report(path: str, body: dict[str, Any] | None = None) -> Any:
+    report = call("POST", path, body)
+    while report["state"] == "running":
+        report = call("POST", path, body)
+    return report
 
 
 @runner.command("try", cls=click.Command)

@@ -1,4 +1,4 @@
-"""A project's checks, their services and its preview. The settings file and `.postroom.toml` both have them."""
+"""A project's checks and their services. The settings file and `.postroom.toml` both have them."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -67,16 +67,6 @@ class Check:
     """Servers that start empty before `prepare`, in the sandbox: names, or tables."""
 
 
-@dataclass(frozen=True, kw_only=True)
-class Preview:
-    command: str = ""
-    """Shell command that serves the application, such as `npm run dev`."""
-    port: int = 0
-    """Port on which it listens."""
-    directory: str = ""
-    """Subfolder of the repository in which the command starts."""
-
-
 def parse_checks(tables: Any) -> list[Check]:
     """Raise ValueError with the mistake."""
     if not (isinstance(tables, list) and all(isinstance(each, dict) for each in tables)):
@@ -88,14 +78,6 @@ def parse_checks(tables: Any) -> list[Check]:
         raise ValueError("each check needs a command")
     _refuse_repeats([each.name or each.command for each in checks])
     return checks
-
-
-def parse_preview(table: Any) -> Preview:
-    """Raise ValueError with the mistake."""
-    preview = Preview(**parse_table(table, _types(Preview))) if isinstance(table, dict) else Preview()
-    if not (preview.command.strip() and preview.port):
-        raise ValueError('preview needs a command and a port: preview = { command = "npm run dev", port = 5173 }')
-    return preview
 
 
 def _parse_check(table: Mapping[str, Any]) -> Check:
@@ -129,8 +111,8 @@ def port_of(service: Service) -> int:
     return service.port or SERVICE_PORTS[service.name]
 
 
-def as_table(value: Check | Service | Preview) -> dict[str, Any]:
-    """Return settings as a person would write them, without the defaults."""
+def as_table(value: object) -> dict[str, Any]:
+    """Return a dataclass of settings as a person would write them, without the defaults."""
     table = {name: each for name, each in vars(value).items() if each}
     if services := [as_table(each) for each in table.get("services", ())]:
         table["services"] = [each["name"] if each.keys() == {"name"} else each for each in services]

@@ -19,9 +19,10 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.checks import Check, Preview, check_command, check_coverage, check_only, parse_checks, parse_preview
+from postroom.core.checks import Check, check_command, check_coverage, check_only, parse_checks
 from postroom.core.files import check_database_url, expand_path, parse_toml, read_text, write_atomically
 from postroom.core.hosts import Host
+from postroom.core.preview import Preview, parse_preview
 from postroom.core.repository import check_directory
 from postroom.core.text import explain
 

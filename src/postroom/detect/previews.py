@@ -2,18 +2,32 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any
 
-from postroom.core.checks import Preview, as_table
+from postroom.core.checks import as_table
+from postroom.core.preview import Preview
 from postroom.detect.candidates import node
 from postroom.detect.candidates.folder import Folder, table
 from postroom.detect.parts import ProjectPart, folder_of
 from postroom.detect.remedies import find_error
 from postroom.detect.steps import TrialSteps
-from postroom.verify.preview.camera import photograph
+from postroom.verify.preview.camera import find_obstacle, photograph
+from postroom.verify.preview.model import Session
 from postroom.verify.recipe import Recipe
 
+FORMAT = """\
+[preview]  # only for a web application: how it starts for screenshots, after the checks' setup
+directory = "web"  # optional; from the repository's root
+# Optional. Runs before each start, with the checks' variables and empty services, and without secrets or input.
+# It builds assets, and creates tables, an account with all rights, and a few records that are the same each time.
+prepare = "python manage.py migrate && python manage.py loaddata demo"
+command = "python manage.py runserver --noreload 8000"  # stays in the foreground; no debug toolbar
+port = 8000  # plain HTTP on localhost
+# Optional. A step is "/PATH", "fill FIELD = TEXT", "click ELEMENT" or "press KEY"; the first is a path.
+# Name a field or an element by its label, text, placeholder or name, or by a CSS selector.
+login = ["/login", "fill Username = demo", "fill Password = demo-password", "click Log in"]
+"""
 MAX_TRIED = 2
 _SERVERS = {
     r"\bvite( dev| serve)?( -|$)|\breact-router dev": 5173,
@@ -23,7 +37,44 @@ _SERVERS = {
     r"\b(vue-cli-service serve|webpack serve|webpack-dev-server)": 8080,
 }
 """With their usual ports."""
-_PAGE = re.compile(r"^(?!docs?/)(.*/)?templates/.*\.html$|\.(vue|svelte|[jt]sx)$")
+_PAGE = re.compile(r"(^|/)(templates|views)/.*\.(html|erb|ejs|pug|hbs|twig|php|tmpl)$|\.(vue|svelte|[jt]sx)$")
+_NOT_SERVED = re.compile(r"(^|/)(docs?|examples?|tests?|__tests__)/")
+_LOGIN_NAME = re.compile(r"(?<![a-z])(log|sign)[_-]?in", re.IGNORECASE)
+_PASSWORD_FIELD = "type=.?password"
+
+
+@dataclass(frozen=True)
+class PreviewTrial:
+    """What one start of a preview has shown."""
+
+    fault: str
+    """All that an agent needs to correct the preview, or "" if it starts and any login works."""
+    seen: str
+    """The address and the title that the browser has reached."""
+
+
+def try_preview(steps: TrialSteps, recipe: Recipe) -> PreviewTrial:
+    """Start the recipe's preview on the base, and log in."""
+    session = _open(steps, recipe)
+    fault = session.describe() if session.first_problem else ""
+    return PreviewTrial(fault, seen=session.shots[0].location if session.shots else "")
+
+
+def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
+    """Return what screenshots of this project would lack, as a clause. Nothing is lacking where none can be taken."""
+    obstacle = find_obstacle(
+        sandbox=steps.isolation.has_services, clean_check=True, variables=steps.isolation.variables
+    )
+    if obstacle or not steps.request.tries_preview:
+        return ""
+    if not preview:
+        return "the project has web pages, but no preview for screenshots" if _find_pages(steps) else ""
+    if preview.login:
+        return ""
+    matches = steps.git.records("grep", "-lIiE", _PASSWORD_FIELD, steps.commit)
+    with_password = {match.removeprefix(f"{steps.commit}:") for match in matches}
+    forms = [page for page in _find_pages(steps) if page in with_password or _LOGIN_NAME.search(page)]
+    return f"the application has a login form ({forms[0]}), but the preview has no `login`" if forms else ""
 
 
 def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> dict[str, Any] | None:
@@ -36,7 +87,7 @@ def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> di
         previews = [recipe.preview]
     elif may_propose:
         previews = _propose(steps.root, parts, recipe)
-    if may_propose and not previews and any(map(_PAGE.search, steps.workspace.tracked)):
+    if may_propose and not previews and _find_pages(steps):
         steps.notes.append("No development server was found. For screenshots on pull requests, set `preview`.")
     for preview in previews:
         steps.progress.report("part", "preview")
@@ -58,15 +109,23 @@ def _propose(root: Folder, parts: Sequence[ProjectPart], recipe: Recipe) -> list
     return previews[:MAX_TRIED]
 
 
+def _find_pages(steps: TrialSteps) -> list[str]:
+    paths = steps.git.records("ls-tree", "-r", "--name-only", steps.commit)
+    return [path for path in paths if _PAGE.search(path) and not _NOT_SERVED.search(path)]
+
+
+def _open(steps: TrialSteps, recipe: Recipe) -> Session:
+    """Take a picture of the page on which the login ends, or else of the start page."""
+    assert recipe.preview
+    return photograph(steps.verifier(recipe), steps.commit, ["" if recipe.preview.login else "/"])
+
+
 def _find_fault(steps: TrialSteps, recipe: Recipe, preview: Preview) -> str:
-    """Take a picture of the start page, and return what is wrong."""
-    session = photograph(steps.verifier(replace(recipe, preview=preview)), steps.commit, ["/"])
-    if session.problem:
-        return f"{session.problem} ({find_error(session.output)})" if session.output else session.problem
-    [shot] = session.shots
-    if shot.problem:
-        return shot.problem
-    return f"the start page has the status {shot.status}" if shot.status >= 400 else ""
+    """Return what is wrong with a preview, as a clause."""
+    session = _open(steps, replace(recipe, preview=preview))
+    if session.problem and session.output:
+        return f"{session.problem} ({find_error(session.output)})"
+    return session.first_problem
 
 
 def _in_scripts(folder: Folder, directory: str, recipe: Recipe) -> Iterator[Preview]:

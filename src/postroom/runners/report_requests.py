@@ -1,14 +1,14 @@
 """The files through which a run's agent, by way of the daemon, asks its supervisor for the report on its work.
 
-A request is a number, and an answer serves all requests up to its own. So a call that has given up waiting, or that
-a restart of the daemon has cut off, is simply repeated.
+Requests are numbered, and answered in order. The supervisor remembers its reports. So a call that has given up
+waiting, or that a restart of the daemon has cut off, is simply repeated.
 """
 
 import json
 import shutil
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Literal
 
@@ -26,6 +26,8 @@ class WorkReport:
     text: str
     tree: str = ""
     """The git tree that was checked."""
+    pictures: dict[str, str] = field(default_factory=dict)
+    """The screenshots that were asked for, by page, as PNG in Base64."""
 
 
 class ReportRequests:
@@ -33,7 +35,6 @@ class ReportRequests:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
-        self._answer_file = folder / "answer"
 
     @contextmanager
     def accepting(self) -> Iterator[None]:
@@ -43,26 +44,28 @@ class ReportRequests:
         finally:
             shutil.rmtree(self._folder, ignore_errors=True)
 
-    def ask(self) -> int:
-        """Make a request, and return its number."""
+    def ask(self, pages: Sequence[str]) -> int:
+        """Ask for screenshots of the pages or, without any, for the checks. Return the request's number."""
         number = self.last_request() + 1
-        (self._folder / f"{number}.request").touch()
+        write_atomically(self._folder / f"{number}.request", json.dumps(pages))
         return number
+
+    def pages_of(self, number: int) -> list[str]:
+        return list(json.loads((self._folder / f"{number}.request").read_text()))
 
     def last_request(self) -> int:
         return max((int(file.stem) for file in self._folder.glob("*.request")), default=0)
 
     def answer(self, number: int, report: WorkReport) -> None:
-        write_atomically(self._answer_file, json.dumps({"number": number, "report": asdict(report)}))
+        write_atomically(self._folder / f"{number}.answer", json.dumps(asdict(report)))
 
     def collect(self, number: int) -> WorkReport | None:
         """Return the answer to a request, if it is there, and note that the agent gets it."""
-        if self._folder.exists() and not self._answer_file.exists():
+        file = self._folder / f"{number}.answer"
+        if self._folder.exists() and not file.exists():
             return None
-        answer = json.loads(self._answer_file.read_text())
-        if answer["number"] < number:
-            return None
-        report = WorkReport(**answer["report"])
+        report = WorkReport(**json.loads(file.read_text()))
+        file.unlink()
         if report.tree:
             (self._folder / f"{report.tree}.seen").touch()
         return report

@@ -3,12 +3,14 @@
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
+from pydantic import Field
 
 from postroom.core.auth.model import Caller
 from postroom.core.auth.routes import identify
-from postroom.core.fields import AgentName, Id
+from postroom.core.fields import AgentName, Id, Input
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
+from postroom.queue.todos.requests import Pages
 from postroom.runners.job import Directive
 from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView, TakeRequest
 from postroom.runners.report_requests import WorkReport
@@ -16,6 +18,12 @@ from postroom.runners.service import PAGE, Runners
 from postroom.runners.verifying import request_report
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
+
+
+class ScreenshotRequest(Input):
+    """The pages that a run's agent wants to see: paths, each with any steps."""
+
+    pages: Annotated[Pages, Field(min_length=1)]
 
 
 async def _open(request: Request, caller: Annotated[Caller, Depends(identify)]) -> Runners:
@@ -49,6 +57,14 @@ async def resume(name: AgentName, runners: Service) -> list[RunnerView]:
 async def verify_work(request: Request, caller: Annotated[Caller, Depends(identify)]) -> WorkReport:
     """For the agent of a run: check its present files, and wait up to 50 seconds for the report."""
     return await request_report(services_of(request).find(Runners).data, caller)
+
+
+@router.post("/runners/screenshot")
+async def photograph_work(
+    request: Request, caller: Annotated[Caller, Depends(identify)], wanted: ScreenshotRequest
+) -> WorkReport:
+    """For the agent of a run: take screenshots with its present files, and wait up to 50 seconds for them."""
+    return await request_report(services_of(request).find(Runners).data, caller, wanted.pages)
 
 
 @router.get("/runs")

@@ -1,11 +1,15 @@
-"""The MCP tool that only the agent of a run has."""
+"""The MCP tools that only the agent of a run has."""
+
+from typing import Annotated, Any
 
 from mcp.server.mcpserver import Context
-from mcp_types import CallToolResult, TextContent
+from mcp_types import CallToolResult, ContentBlock, ImageContent, TextContent
+from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.http.mcp import request_of
 from postroom.core.http.services import services_of
+from postroom.queue.todos.requests import Pages
 from postroom.runners.service import Runners
 from postroom.runners.verifying import request_report
 
@@ -16,4 +20,14 @@ async def verify(caller: Caller, context: Context) -> CallToolResult:
     return CallToolResult(content=[TextContent(type="text", text=report.text)])
 
 
-TOOLS = [verify]
+async def screenshot(caller: Caller, context: Context, pages: Annotated[Pages, Field(min_length=1)]) -> CallToolResult:
+    """See pages of the application with your present files, if your task offers screenshots. Changes nothing."""
+    report = await request_report(services_of(request_of(context)).find(Runners).data, caller, pages)
+    content: list[ContentBlock] = [TextContent(type="text", text=report.text)]
+    for page, picture in report.pictures.items():
+        content.append(TextContent(type="text", text=page))
+        content.append(ImageContent(type="image", data=picture, mime_type="image/png"))
+    return CallToolResult(content=content)
+
+
+TOOLS: list[Any] = [verify, screenshot]

@@ -1,7 +1,8 @@
-"""Get a run's agent the report on its present work."""
+"""Get a run's agent the report on its present work, or screenshots of it."""
 
 import asyncio
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 from postroom.core.auth.model import Caller
@@ -11,18 +12,18 @@ from postroom.runners.report_requests import POLL_S, ReportRequests, WorkReport
 
 WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""
-_RUNNING = "The checks are still running. Ask again, which goes on waiting. If you edit files, they are checked next."
-_NOT_OFFERED = "This run offers no report: it has no checks, or it is a review, whose task has the report."
+_RUNNING = "This is still running. Ask again, which goes on waiting. If you edit files, they are used next."
+_NOT_OFFERED = "This run offers no report: it has no checks or preview, or it is a review, whose task has the report."
 
 
-async def request_report(data: Path, caller: Caller) -> WorkReport:
+async def request_report(data: Path, caller: Caller, pages: Sequence[str] = ()) -> WorkReport:
     """Ask the supervisor of the caller's run, and wait a while for its answer."""
     if not caller.run:
         raise Forbidden("only the agent of a run may ask for this report", hint="in a clone, run `postroom verify`")
     requests = ReportRequests(RunFiles(data, caller.run.id).requests)
     deadline = time.monotonic() + WAIT_S
     try:
-        number = requests.ask()
+        number = requests.ask(pages)
         while time.monotonic() < deadline:
             await asyncio.sleep(POLL_S)
             if report := requests.collect(number):

@@ -5,8 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Self
 
-from postroom.core.checks import Check, Preview, parse_checks, parse_preview, parse_table
+from postroom.core.checks import Check, parse_checks, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
+from postroom.core.preview import Preview, parse_preview
 from postroom.git.repository import Git
 
 FILE = ".postroom.toml"

@@ -8,7 +8,8 @@ from fnmatch import fnmatchcase
 from posixpath import join
 from typing import Any, Self
 
-from postroom.core.checks import Check, Preview, find_typos, port_of
+from postroom.core.checks import Check, find_typos, port_of
+from postroom.core.preview import Preview
 from postroom.git.repository import Git
 from postroom.sandbox.needs import Needs
 from postroom.verify.project import COMMAND_SETTINGS, FILE, BrokenProject, Project

@@ -108,7 +108,7 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):
     assert re.findall(r"(?m)^Screenshot.*|^- ▫️.*", pull.body) == [
         "- ▫️ No screenshot of `/broken` with this change: `it answers HTTP 500`",
         "Screenshots of `/` on `main`, and with this change:",
-        "Screenshots of `/about`, which looks exactly as on `main`:",
+        "Screenshots of `/about`, which are the same on `main` and with this change:",
         "Screenshot of `/new`, which is new: on `main` it answers 404:",
     ]
     sources = re.findall(r'<img src="(/runs/.+?)"', await read(browser, f"/issues/{hosted.name}%231"))

@@ -22,6 +22,12 @@ from requirements import require
 from runners.repositories import make_repository, sh
 
 SERVE = f"{sys.executable} shop.py 127.0.0.1 8000"
+WITH_LOGIN = {
+    "command": SERVE,
+    "port": 8000,
+    "prepare": "echo demo >> users",
+    "login": ["/login", "fill Name = demo", "fill Password = sesame", "click Log in"],
+}
 RED, BLUE = (255, 0, 0), (0, 0, 255)
 COMPLETE = """
 import re, sys

@@ -21,8 +21,8 @@ def test_pages_get_a_picture_or_a_reason_and_the_browser_calls_nobody(studio):
     paths = ["/about", "/hero", "/moved", "/endless", "/broken", "/port", "/script", "/file", "/dead-end", "/crash"]
     session = studio.photograph(*paths, command=SERVE.replace("127.0.0.1", "::1"))
     _, hero, moved, endless, *others = session.shots
-    assert (moved.status, describe(moved.png), moved.is_cut) == (200, (1280, 800, RED), False)
-    assert [(describe(each.png)[1], each.is_cut) for each in (hero, endless)] == [(1000, False), (4000, True)]
+    assert (moved.status, describe(moved.png), moved.address) == (200, (1280, 800, RED), "/")
+    assert [(describe(each.png)[1], each.left_out) for each in (hero, endless)] == [(1000, []), (4000, ["bottom"])]
     assert [(each.png, each.problem) for each in others] == [
         (b"", "it answers HTTP 500"),
         (b"", "it leads out of the application, to http://localhost:8001/"),

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
 from pydantic_core import to_json
 
+from postroom.core.browser_steps import parse_visit
 from postroom.core.fields import (
     AGENT_NAME,
     MAX_NOTE,
@@ -37,17 +38,13 @@ LeaseSeconds = Annotated[int, Field(ge=1, le=86_400, description="Lease duration
 Priority = Annotated[int, Field(ge=-100, le=100, description="Higher is claimed first; 0 by default.")]
 
 
-def _check_page(path: str) -> str:
-    """Behind a host, such a path cannot name another one."""
-    if not path.startswith("/") or path.startswith("//") or not path.isprintable() or " " in path or "\\" in path:
-        raise ValueError("must be a path of the application, such as /cart?page=2, without host, spaces or backslashes")
-    return path
+def _check_page(page: str) -> str:
+    parse_visit(page)
+    return page
 
 
-Screenshots = Annotated[
-    Annotated[list[Annotated[str, Field(max_length=200), AfterValidator(_check_page)]], Field(max_length=4)] | None,
-    Field(description="Paths to photograph, if a run's task offers that."),
-]
+Pages = Annotated[list[Annotated[str, Field(max_length=1000), AfterValidator(_check_page)]], Field(max_length=4)]
+Screenshots = Annotated[Pages | None, Field(description="Paths to photograph, if a run's task offers that.")]
 
 
 class Content(Input):

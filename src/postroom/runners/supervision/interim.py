@@ -1,5 +1,6 @@
-"""Give the agent the report on its present files while its turn goes on."""
+"""Give the agent the report on its present files, or screenshots of them, while its turn goes on."""
 
+import base64
 import io
 import threading
 from collections.abc import Iterator
@@ -16,6 +17,7 @@ from postroom.runners.supervision.preparation import PreparedRun
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.cleanup import beside_command, end_processes
 from postroom.sandbox.model import Log
+from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.model import Finding
 from postroom.verify.text import render
 
@@ -38,6 +40,8 @@ class InterimReports:
         self._requests = ReportRequests(job.files.requests)
         self._turn_ended = threading.Event()
         self._reports: dict[str, WorkReport] = {}
+        self._screenshots: dict[tuple[str, ...], WorkReport] = {}
+        """By tree and pages."""
         self._findings: dict[str, list[Finding]] = {}
         self._seen_trees: set[str] = set()
 
@@ -53,7 +57,8 @@ class InterimReports:
     @contextmanager
     def serving(self) -> Iterator[None]:
         """Answer requests until the block ends, which cancels an unfinished check."""
-        if not self._run.verifier.recipe.checks:
+        recipe = self._run.verifier.recipe
+        if not (recipe.checks or recipe.preview):
             yield
             return
         self._turn_ended.clear()
@@ -72,26 +77,42 @@ class InterimReports:
     def _serve(self) -> None:
         answered = 0
         while not self._turn_ended.wait(POLL_S):
-            number = self._requests.last_request()
-            if number > answered:
-                with beside_command():
-                    report = self._report()
-                with suppress(OSError):  # with a full disk, the agent asks again
-                    self._requests.answer(number, report)
-                answered = number
+            if self._requests.last_request() > answered:
+                answered += 1
+                with suppress(OSError), beside_command():  # with a full disk, the agent asks again
+                    self._requests.answer(answered, self._report(self._requests.pages_of(answered)))
 
-    def _report(self) -> WorkReport:
+    def _report(self, pages: list[str]) -> WorkReport:
+        recipe = self._run.verifier.recipe
+        if not (recipe.preview if pages else recipe.checks):
+            return WorkReport(state="unchecked", text=f"This project has no {'preview' if pages else 'checks'}.")
         try:
             if self._run.lookahead:
                 self._run.lookahead.wait(self._side_journal)
             commit = self._workspace.commit_current_files()
             tree = self._workspace.source.tree_of(commit)
+            if pages:
+                key = (tree, *pages)
+                if key not in self._screenshots:
+                    self._screenshots[key] = self._photograph(commit, pages)
+                return self._screenshots[key]
             if tree not in self._reports:
                 self._reports[tree] = self._check(commit, tree)
             return self._reports[tree]
         except Exception as error:  # the agent must not wait forever; the check after its turn reports the error
             reason = self._run.verifier.shell.sanitize(str(error))
             return WorkReport(state="unchecked", text=f"Your files could not be checked: {reason}")
+
+    def _photograph(self, commit: str, pages: list[str]) -> WorkReport:
+        from postroom.verify.preview.camera import photograph  # few runs need it
+
+        verifier = replace(self._run.placement.clean, shell=self._shell)
+        session = photograph(verifier, commit, list(dict.fromkeys(pages)))
+        return WorkReport(
+            state="failed" if session.first_problem else "passed",
+            text=f"{_IS_DATA}\n\n{session.describe()}",
+            pictures={shot.path: base64.b64encode(shot.png).decode() for shot in session.shots if shot.png},
+        )
 
     def _check(self, commit: str, tree: str) -> WorkReport:
         observations = self._side_journal.observations
@@ -119,15 +140,19 @@ class InterimReports:
         return WorkReport(state="failed" if verified.objection else "passed", text=text, tree=tree)
 
     @cached_property
-    def _checks(self) -> RunChecks:
-        run = self._run
-        clean_shell = run.placement.clean.shell
-        shell = replace(
+    def _shell(self) -> Shell:
+        clean_shell = self._run.placement.clean.shell
+        return replace(
             clean_shell,
             log=Log(),
             marker=side_marker_of(self._job.id),
             interruption=lambda: "the turn has ended" if self._turn_ended.is_set() else clean_shell.interruption(),
         )
+
+    @cached_property
+    def _checks(self) -> RunChecks:
+        run = self._run
+        shell = self._shell
         return RunChecks(
             self._job,
             run.placement.ahead(shell),

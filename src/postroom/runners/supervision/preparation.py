@@ -31,10 +31,6 @@ from postroom.verify.recipe import Recipe, combine, needs_of
 from postroom.verify.results import Results
 from postroom.verify.verifier import Verifier
 
-_SCREENSHOTS = (
-    "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`, such "
-    "as /cart. Postroom opens each on the base and on your commit, not logged in, and shows both to the reviewer."
-)
 _QUARANTINE = (
     "This branch has code from a fork, so neither you nor the checks get the project's secrets or local settings. "
     "If something fails for lack of them, say so in your result."
@@ -272,8 +268,6 @@ class Preparation:
         if self._job.is_quarantined:
             rules.append(_QUARANTINE)
         rules += describe_recipe(recipe, self._job.start, is_clean=self._job.policy.clean_check, is_set_up=is_set_up)
-        if recipe.preview and not self._job.start.is_review:
-            rules.append(_SCREENSHOTS)
         rules.append(instructions)
         rules.append(self._program.local_instructions(shell.folder(recipe.directory)))
         return [rule.strip() for rule in rules if rule]

@@ -2,7 +2,9 @@
 
 import shlex
 
+from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.core.checks import port_of
+from postroom.core.preview import Preview
 from postroom.runners.job import Start
 from postroom.sandbox.needs import AGENT_VARIABLE
 from postroom.verify.recipe import Recipe
@@ -13,6 +15,12 @@ _VERIFY = (
     "Once you have changed files, call `verify` before `complete`, in place of running all checks yourself. It gives "
     "you the report that a reviewer will see: fix what it finds in your work, or explain that in your result. "
     "If you change, skip or remove an existing test, name it in your result and say why."
+)
+_SCREENSHOTS = (
+    "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`. Steps "
+    "may follow a path: `/items/new -> fill Title = Tea -> click Save -> press Escape -> /items`. Name elements by "
+    "label, text or CSS selector. Postroom replays that on the base and on your commit, and shows both to the "
+    "reviewer. First look at the same pages with the tool `screenshot`, or `postroom runner screenshot 'PAGE'`."
 )
 _SET_UP = "The project's dependencies are installed. If you change a manifest, setup runs again before the checks."
 _NOT_SET_UP = "Setup has failed in your workspace, so you may have to install dependencies. Its output is below."
@@ -35,7 +43,21 @@ def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: 
         sentences.append(f"The checks also get these variables, which you have to set yourself: {' '.join(withheld)}")
     if recipe.directory:
         sentences.append(f"The project is in {recipe.directory}/, where you start.")
+    if recipe.preview and not start.is_review:
+        sentences += [_SCREENSHOTS, _describe_preview(recipe.preview)]
     return sentences
+
+
+def _describe_preview(preview: Preview) -> str:
+    text = (
+        f"The application starts with `{preview.command}` in {preview.directory or 'the root'}, on port {preview.port}."
+    )
+    if preview.prepare:
+        text += f" Before that, `{preview.prepare}` creates its data."
+    if not preview.login:
+        return f"{text} Nobody is logged in."
+    login = SEPARATOR.join(preview.login)
+    return f"{text} Postroom logs in with `{login}`, except for a page such as `{ANONYMOUS}{SEPARATOR}/signup`."
 
 
 def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:

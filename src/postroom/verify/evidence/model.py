@@ -3,6 +3,9 @@
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
+from urllib.parse import unquote
+
+from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 
 Kind = Literal[
     "merged", "clean_checkout", "check_passes", "check_fails", "check_excused", "base_passes", "base_fails", "flaky",
@@ -27,6 +30,15 @@ PAGES = (
     "pages_pending",
 )  # fmt: skip
 """Each path that an agent has named for screenshots is in one finding of these kinds."""
+Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
+OMISSIONS: dict[Omission, str] = {
+    "bottom": "the bottom of a page that is too long",
+    "side": "the side of a page that is too wide",
+    "overflow": "content that is scrolled or cut off inside an element",
+    "frame": "a frame from outside the application",
+    "loading": "data that was still loading",
+}
+"""What a screenshot may leave out."""
 MAX_PATHS = 50
 SHOWN_PATHS = 5
 SHOWN_CHARACTERS = 200
@@ -97,7 +109,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "review_remarks": ("warning", "A second agent has reviewed the change, and has remarks"),
     "review_unobserved": ("note", "The review by a second agent has no result: {reason}"),
     "page_changed": ("note", "Screenshots of {paths} on {base}, and with this change"),
-    "page_same": ("note", "Screenshots of {paths}, which looks exactly as on {base}"),
+    "page_same": ("note", "Screenshots of {paths}, which are the same on {base} and with this change"),
     "page_new": ("note", "Screenshot of {paths}, which is new: on {base} it answers 404"),
     "page_unobserved": ("note", "No screenshot of {paths} with this change: {reason}"),
     "page_base_unobserved": ("note", "No screenshot of {paths} on {base}: {reason}"),
@@ -157,6 +169,12 @@ class Finding:
     """How many changed lines were measured."""
     is_minor: bool = False
     """Whether it is only a note, because other findings name whatever has come of it."""
+    addresses: dict[str, str] = field(default_factory=dict)
+    """Where the browser has ended `before` and `after`, following all steps and redirects. Untrusted."""
+    left_out: list[Omission] = field(default_factory=list)
+    """What the screenshots do not show of their page."""
+    has_login: bool = False
+    """Whether the preview's login came before the page."""
 
     @classmethod
     def about(
@@ -169,7 +187,8 @@ class Finding:
         **fields: Any,
     ) -> "Finding":
         count = len(tests or names or paths)
-        return cls(kind, _first(sorted(paths)), count, tests=_first(sorted(tests)), names=_first(names), **fields)
+        kept = sorted(paths) if kind in PAGES else _first(sorted(paths))  # later commits replay a page's steps
+        return cls(kind, kept, count, tests=_first(sorted(tests)), names=_first(names), **fields)
 
     @property
     def topic(self) -> list[str]:
@@ -205,7 +224,31 @@ class Finding:
             "lines": "line" if (self.total or self.number) == 1 else "lines",
         }
         verbs = _SINGULAR if self.count == 1 else _PLURAL
+        if self.addresses:
+            return self._caption(template, fields, literal)
         return template.format_map(fields | verbs)
+
+    def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
+        """Describe a page by the address that was seen, which may not be the one that was asked for."""
+        [page] = self.paths
+        steps = page.split(SEPARATOR)
+        start = steps[1] if steps[0] == ANONYMOUS else steps[0]
+        subject = start
+        if "after" in self.pictures and unquote(self.addresses["after"]) != unquote(start):
+            subject = self.addresses["after"]
+        sentences = [template.format_map(fields | {"paths": literal(subject)})]
+        if steps[-1] == start != subject:
+            sentences.append(f"{literal(start)} redirects there")
+        if self.has_login or len(steps) > 1:
+            login = ["log in"] if self.has_login else []
+            sentences.append(f"Steps: {' → '.join([*login, *map(literal, steps)])}")
+        for side, tree in (("before", f"On {fields['base']}"), ("after", "With this change")):
+            address = self.addresses.get(side, subject)
+            if unquote(address) != unquote(subject):
+                sentences.append(f"{tree}, the browser ended at {literal(address)}")
+        if self.left_out:
+            sentences.append(describe_omissions(self.left_out))
+        return ". ".join(sentences)
 
     @property
     def _words(self) -> tuple[Level, str]:
@@ -219,6 +262,10 @@ class Finding:
         if has_report and self.kind in _WORDS_WITH_REPORT:
             return _WORDS_WITH_REPORT[self.kind]
         return _WORDS[self.kind]
+
+
+def describe_omissions(left_out: Sequence[Omission]) -> str:
+    return f"Not shown: {'; '.join(OMISSIONS[omission] for omission in left_out)}"
 
 
 def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:

@@ -26,7 +26,7 @@ _FLAGS = (
     "--disable-extensions",
     "--password-store=basic",
     "--force-color-profile=srgb",
-    # The rest keeps it from calling its makers. Only the pages' context has a proxy, and so a way out.
+    # The rest keeps it from calling its makers. Only the pages' contexts have a proxy, and so a way out.
     "--no-proxy-server",
     f"--disable-features={_CALLING},{_TOOLBAR}",
     "--disable-background-networking",
@@ -41,7 +41,7 @@ _FLAGS = (
 
 
 class BrowserError(Exception):
-    """The browser has refused a command, has not answered in time, or is gone."""
+    """The browser or a page has not done what was asked. The message says why, as a clause."""
 
 
 class Browser:
@@ -66,14 +66,20 @@ class Browser:
             )
             theirs.close()
             try:
-                asked = self.send("Target.createBrowserContext", proxyServer=os.environ["HTTP_PROXY"])
-                self.context: str = self.result(asked, time.monotonic() + START_TIMEOUT_S)["browserContextId"]
-                self.send("Browser.setDownloadBehavior", behavior="deny", browserContextId=self.context)
+                self.context = self.create_context(time.monotonic() + START_TIMEOUT_S)
+                self.send("Fetch.enable", patterns=[{"resourceType": "Document"}])  # here, it also holds up pop-ups
                 self.send("Target.createTarget", url="about:blank", browserContextId=self.context)  # keeps the window
             except BrowserError as error:
                 os.killpg(process.pid, signal.SIGKILL)
                 errors.seek(0)
                 raise BrowserError(errors.read().decode(errors="replace").strip()[-1000:] or str(error)) from None
+
+    def create_context(self, deadline: float) -> str:
+        """Return the id of a new profile, which has no cookies."""
+        asked = self.send("Target.createBrowserContext", proxyServer=os.environ["HTTP_PROXY"])
+        context: str = self.result(asked, deadline)["browserContextId"]
+        self.send("Browser.setDownloadBehavior", behavior="deny", browserContextId=context)
+        return context
 
     def send(self, method: str, session: str = "", /, **parameters: Any) -> int:
         """Send a command without waiting for its result."""

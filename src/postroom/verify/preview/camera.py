@@ -6,14 +6,17 @@ import shlex
 import shutil
 import socket
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any
 
+from postroom.core.text import clean, plain
 from postroom.sandbox.model import CommandResult, Log
+from postroom.verify.evidence.model import OMISSIONS
 from postroom.verify.preview.model import MAX_PICTURE_BYTES, Session, Shot
 from postroom.verify.preview.photographer import PreviewRequest, main
 from postroom.verify.preview.stage import stage
@@ -79,6 +82,8 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
     request = PreviewRequest(
         command=preview.command,
         port=preview.port,
+        prepare=preview.prepare,
+        login=preview.login,
         paths=list(paths),
         browsers=_find_browsers(shell.isolation.variables),
         search_path=shell.isolation.variables.get("PATH", ""),
@@ -97,7 +102,8 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         script = "exec " + shlex.join(
             [sys.executable, "-I", "-S", "-c", _START, str(Path(__file__).parents[3]), address]
         )
-        log = _PreviewLog(shell.log, script=script, command=preview.command)
+        command = f"{preview.prepare} && {preview.command}" if preview.prepare else preview.command
+        log = _PreviewLog(shell.log, script=script, command=command)
         shell = replace(shell, log=log, area=area._replace(read_only=[*area.read_only, folder]))
         answer = thread.submit(_exchange, listener, request)
         try:
@@ -108,7 +114,7 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         what = {"prepare": "prepare", "command": "the preview"}.get(result.stage)
         problem = f"{what} failed ({result.failure})" if what else result.failure
         return Session(problem=problem, output=result.tail, refused=log.refused)
-    return replace(_read(answer.result(), paths), output=result.tail, refused=log.refused)
+    return replace(_read(answer.result(), paths, shell.redactor.text), output=result.tail, refused=log.refused)
 
 
 def _exchange(listener: socket.socket, request: PreviewRequest) -> bytes:
@@ -120,25 +126,35 @@ def _exchange(listener: socket.socket, request: PreviewRequest) -> bytes:
     return b""
 
 
-def _read(answer: bytes, paths: Sequence[str]) -> Session:
+def _read(answer: bytes, paths: Sequence[str], redact: Callable[[str], str]) -> Session:
     """Parse the photographer's answer. The answer comes from the sandbox, so nothing in it is taken as it is."""
     with suppress(ValueError, TypeError, KeyError):
         values = json.loads(answer)
         if values["problem"]:
             return Session(problem=str(values["problem"])[:300])
-        shots = [
-            Shot(
-                path,
-                int(shot["status"]),
-                base64.b64decode(shot["png"]),
-                str(shot["problem"])[:300],
-                bool(shot["is_cut"]),
-            )
-            for path, shot in zip(paths, values["shots"], strict=True)
-        ]
+        shots = [_read_shot(path, shot, redact) for path, shot in zip(paths, values["shots"], strict=True)]
         if all(not shot.png if shot.problem else _is_picture(shot.png) for shot in shots):
             return Session(shots)
     return Session(problem="the browser has delivered no valid pictures")
+
+
+def _read_shot(path: str, values: Any, redact: Callable[[str], str]) -> Shot:
+    def read_text(name: str, limit: int = 300) -> str:
+        text = redact(plain(clean(str(values[name]))))
+        return text if len(text) <= limit else f"{text[:limit]}…"
+
+    return Shot(
+        path,
+        status=int(values["status"]),
+        png=base64.b64decode(values["png"]),
+        problem=read_text("problem"),
+        left_out=[omission for omission in OMISSIONS if omission in values["left_out"]],
+        address=read_text("address"),
+        title=read_text("title"),
+        outline=read_text("outline", 3500),
+        has_login=bool(values["has_login"]),
+        last_step=int(values["last_step"]),
+    )
 
 
 def _is_picture(content: bytes) -> bool:

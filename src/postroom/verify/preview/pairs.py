@@ -38,12 +38,21 @@ def _describe(before: Shot, after: Shot, folder: Path) -> Iterator[Finding]:
     if after.problem:
         kind = "page_unobserved"
     elif before.problem:
-        kind = "page_new" if before.status == 404 else "page_base_unobserved"
+        is_missing = before.status == 404 and before.last_step == 1 and before.address in ("", after.address)
+        kind = "page_new" if is_missing else "page_base_unobserved"
     else:
         kind = "page_same" if before.png == after.png else "page_changed"
-    pictures = {side: _store(shot.png, folder) for side, shot in (("before", before), ("after", after)) if shot.png}
-    yield Finding.about(kind, [after.path], reason=after.problem or before.problem, pictures=pictures)
-    if before.is_cut or after.is_cut:
+    shots = {"before": before, "after": after}
+    yield Finding.about(
+        kind,
+        [after.path],
+        reason=after.problem or before.problem,
+        pictures={side: _store(shot.png, folder) for side, shot in shots.items() if shot.png},
+        addresses={side: shot.address for side, shot in shots.items() if shot.address},
+        left_out=list(dict.fromkeys([*before.left_out, *after.left_out])),
+        has_login=after.has_login,
+    )
+    if "bottom" in (*before.left_out, *after.left_out):
         yield Finding.about("page_cut", [after.path])
 
 

@@ -12,11 +12,13 @@ import socket
 import subprocess
 import time
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from postroom.core.browser_steps import Visit, parse_steps, parse_visit
 from postroom.verify.preview.browser import Browser, BrowserError
 from postroom.verify.preview.model import Shot
 from postroom.verify.preview.tab import Tab
+from postroom.verify.preview.visitor import Visitor
 
 EXCHANGE_TIMEOUT_S = 60
 WARM_UP_S = 20
@@ -30,7 +32,10 @@ class PreviewRequest:
 
     command: str
     port: int
+    prepare: str
+    login: list[str]
     paths: list[str]
+    """Each with any steps. An empty one stands for the page on which the login ends."""
     browsers: list[str]
     search_path: str
     """The machine's PATH, without the project's own folders."""
@@ -62,6 +67,8 @@ def _take_shots(request: PreviewRequest) -> list[Shot]:
     """Start the application and the browser, and take the pictures. All processes end with the sandbox."""
     if _listens(request.port):
         raise NoPreview(f"port {request.port} is taken by a service or an allowed host")
+    if request.prepare:
+        _prepare(request.prepare)
     deadline = time.monotonic() + request.start_limit_s
     # Some servers exit at the end of their input, and some open a browser.
     variables = {**os.environ, "BROWSER": "none", "PYTHONUNBUFFERED": "1"}
@@ -78,15 +85,33 @@ def _take_shots(request: PreviewRequest) -> list[Shot]:
     ready_by = min(deadline, time.monotonic() + WARM_UP_S)
     shots: list[Shot] = []
     while len(shots) < len(request.paths):
-        limit_s = request.page_limit_s * (1 if shots else 2)  # the first request has most to compile
-        shot = Tab(browser, port=request.port, limit_s=limit_s).shoot(request.paths[len(shots)])
+        shot = _visit(browser, request, earlier=shots)
         if shot.problem and server.poll() is not None:
             shots.append(Shot(shot.path, problem=f"the server exited with code {server.returncode}"))
-        elif shot.status in (502, 503) and time.monotonic() < ready_by:
+        elif shot.status in (502, 503) and shot.last_step <= 1 and time.monotonic() < ready_by:
             time.sleep(0.5)
         else:
             shots.append(shot)
     return shots
+
+
+def _prepare(script: str) -> None:
+    """Run the preview's `prepare` here, where it shares /tmp with the server. The sandbox has a time limit."""
+    if code := subprocess.call(script, shell=True, stdin=subprocess.DEVNULL):
+        raise NoPreview(f"the preview's prepare failed (exit code {code})")
+
+
+def _visit(browser: Browser, request: PreviewRequest, *, earlier: list[Shot]) -> Shot:
+    """Take the next picture. Each has its own login, since a token may live in the tab, and a step may log out."""
+    page = request.paths[len(earlier)]
+    visit = parse_visit(page) if page else Visit([])
+    login = [] if visit.is_anonymous else parse_steps(request.login)
+    failed_logins = [shot for shot in earlier if shot.has_login and not shot.last_step]
+    if login and failed_logins:
+        return replace(failed_logins[0], path=page, outline="")
+    limit_s = request.page_limit_s * (1 if earlier else 2)  # the first request has most to compile
+    tab = Tab(browser, port=request.port, limit_s=limit_s, is_interactive=bool(login or visit.steps[1:]))
+    return Visitor(tab).visit(page, visit.steps, login=login)
 
 
 def _start_browser(request: PreviewRequest) -> Browser:
