@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 import tomlkit
 
 import report
-from postroom.sandbox import bubblewrap, services
+from postroom.sandbox import bubblewrap, machine_tools, services
 from processes import client, serve
 from sandbox_speed import NOW, time_check
 
@@ -51,7 +51,7 @@ def configure(folder: Path) -> None:
 def time_by_hand(name: str) -> float:
     """Bubblewrap gives it a loopback of its own too. Its start is not counted."""
     script = f"{NOW}; ({BY_HAND[name]}) >log 2>&1 & until {QUERIES[name]} >/dev/null 2>&1; do sleep 0.01; done; {NOW}"
-    variables = services.own_variables(services.find_program(name, os.environ).parent)
+    variables = services.own_variables(machine_tools.find(name, "*", os.environ).parent)
     command = [*bubblewrap.command(folder=Path("/tmp")), "sh", "-c", script]
     start, end = map(float, subprocess.check_output(command, env=variables, timeout=120).split())
     return end - start

@@ -50,6 +50,7 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
     callback=_check_hosts,
     help="Let the change reach this host too. Repeatable.",
 )
+@click.option("--install-tools", is_flag=True, help="Download missing tools and servers from conda-forge.")
 @click.option("--no-sandbox", is_flag=True, help="Run the change's code with all your rights, without asking.")
 @click.option("-v", "--verbose", is_flag=True, help="Print the details of all findings.")
 @click.option("--github", is_flag=True, help="In GitHub Actions, also write the job summary and annotations.")

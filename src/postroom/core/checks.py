@@ -19,7 +19,9 @@ MAX_SERVICES = 10
 SERVICE_PORTS = {"postgresql": 5432, "redis": 6379, "mysql": 3306}
 """The services that Postroom knows how to start, with their usual ports."""
 TOOLS = ("python", "node")
-VERSION = re.compile(r"\d{1,3}(\.\d{1,3})?")
+"""The tools whose versions are read from a project's files, and looked for in version managers."""
+_PACKAGE = re.compile(r"[a-z0-9][a-z0-9_.-]{0,63}")
+_VERSION = re.compile(r"\*|\d{1,8}(\.\d{1,8}){0,3}[a-z]?", re.ASCII)
 _HOST = re.compile(r"(\w[\w.-]{0,99})?", re.ASCII)
 
 
@@ -62,7 +64,7 @@ class Check:
     environment: dict[str, str] = field(default_factory=dict)
     """Extra environment variables for its commands."""
     tools: dict[str, str] = field(default_factory=dict)
-    """Installed versions of `python` and `node` to use, such as `{ python = "3.12" }`."""
+    """Versions of `python`, `node` or any conda-forge package, such as `{ python = "3.12", gettext = "*" }`."""
     services: list[Service] = field(default_factory=list)
     """Servers that start empty before `prepare`, in the sandbox: names, or tables."""
 
@@ -83,8 +85,12 @@ def parse_checks(tables: Any) -> list[Check]:
 def _parse_check(table: Mapping[str, Any]) -> Check:
     values = parse_table(table, _types(Check) | {"services": None})
     for name, version in values.get("tools", {}).items():
-        if name not in TOOLS or not VERSION.fullmatch(version):
-            raise ValueError('tools names versions of python and node, such as { python = "3.12", node = "22" }')
+        if not _PACKAGE.fullmatch(name):
+            raise ValueError(
+                f"tools names conda-forge packages in lower case, without channel or URL, not {name[:100]!r}"
+            )
+        if not _VERSION.fullmatch(version):
+            raise ValueError(f'tools needs a version of {name} such as "3", "3.12.1" or "*", not {version[:100]!r}')
     return Check(**values | {"services": _parse_services(values.get("services", []))})
 
 

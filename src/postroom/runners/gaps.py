@@ -4,15 +4,16 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from postroom.core.checks import TOOLS
 from postroom.core.settings import Runner
 from postroom.detect.model import FailedTrial
 from postroom.git.repository import Git
 from postroom.runners.environment import Secrets
 from postroom.runners.variants import commands_of, isolation_of, tried_commands
 from postroom.sandbox import services, toolchain
-from postroom.sandbox.isolation import Unavailable
+from postroom.sandbox.tools import ToolProvider, requests_of
 from postroom.verify.project import FILE, BrokenProject, Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.recipe import Recipe, combine, needs_of
 
 
 @dataclass(frozen=True)
@@ -48,20 +49,30 @@ def _find_unmet(runner: Runner, recipe: Recipe, data: Path) -> Iterator[Gap]:
     if wanted and not isolation_of(runner, data).has_services:
         fix = f"postroom init --update --sandbox  # in {runner.repository}"
         yield Gap(f"{name} has services, which need the sandbox", fix, stops_runs=True)
-    for service in dict.fromkeys(service.name for service in wanted if not service.command):
-        try:
-            services.find_program(service, variables)
-        except Unavailable:
-            what = f"{name} needs the service {service}, which is not installed"
-            yield Gap(what, services.install_command(service), stops_runs=True)
-    tools = [pair for entry in recipe.entries for pair in entry.tools.items()]
-    for tool, version in dict.fromkeys(tools):
-        if not toolchain.is_installed(tool, version, variables):
-            can_download = bool(toolchain.find_installer(tool, variables))
-            what = f"{name} needs {tool.title()} {version}, which is not installed"
+    provider = ToolProvider(data, variables)
+    for request in dict.fromkeys(request for entry in recipe.entries for request in requests_of(needs_of(entry))):
+        if request.name in TOOLS:  # the provider would start every installation, and remember the answer
+            if provider.store.find(request.packages) or toolchain.is_installed(
+                request.name, request.version, variables
+            ):
+                continue
+        elif provider.find(request):
+            continue
+        title = f"the service {request}" if request.is_implied else str(request)
+        what = f"{name} needs {title}, which is not installed"
+        download = "postroom init --update --install-tools"
+        if runner.install_tools:
+            yield Gap(f"{what}; its next run downloads it from conda-forge", f"postroom runner try {name}")
+        elif request.is_implied:
+            yield Gap(what, f"{services.install_command(request.name)}  # or: {download}", stops_runs=True)
+        elif request.name in TOOLS:
+            can_download = bool(toolchain.find_installer(request.name, variables))
             if can_download:
                 what += "; its next run lets uv try to download it"
-            yield Gap(what, toolchain.install_command(tool, version), stops_runs=not can_download)
+            fix = f"{toolchain.install_command(request.name, request.version)}  # or: {download}"
+            yield Gap(what, fix, stops_runs=not can_download)
+        else:
+            yield Gap(what, f"{download}  # in {runner.repository}", stops_runs=True)
 
 
 def _find_unchecked(runner: Runner, project: Project, data: Path) -> Iterator[Gap]:

@@ -7,20 +7,23 @@ import shlex
 import socket
 import sys
 import threading
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlsplit
 
-from postroom.core.checks import port_of
+from postroom.core.checks import TOOLS, port_of
 from postroom.core.hosts import Host
 from postroom.sandbox import bubblewrap, mounts, quarantine, services
-from postroom.sandbox.isolation import MARK, Area, Isolation, Launch, Probe, activate
+from postroom.sandbox.conda.libraries import loader_options
+from postroom.sandbox.isolation import MARK, Area, Isolation, Launch, Probe, Unavailable, activate
+from postroom.sandbox.model import Log
 from postroom.sandbox.needs import NO_NEEDS, Needs
 from postroom.sandbox.network import Network
 from postroom.sandbox.profile import PROXY_PORT, SandboxProfile
 from postroom.sandbox.proxy import Proxy
+from postroom.sandbox.tools import offer_download
 from postroom.sandbox.variables import filter_variables, proxy_variables
 from postroom.sandbox.wrapper import SHARED_SOCKET, own_folders
 
@@ -78,8 +81,8 @@ class Sandbox(Isolation):
         is_missing = "/" not in program and probe(program) is not None
         return f"the sandbox lacks {program}: it is in the repository or the data folder" if is_missing else None
 
-    def require(self, needs: Needs) -> None:
-        super().require(needs)
+    def require(self, needs: Needs, log: Log, interruption: Callable[[], str | None]) -> None:
+        super().require(needs, log, interruption)
         self._servers(needs)
 
     @contextmanager
@@ -93,14 +96,14 @@ class Sandbox(Isolation):
     ) -> Iterator[Launch]:
         """Serve one command. Only an agent, which has a `profile`, gets a login and a model."""
         servers = self._servers(needs)
-        common = self._variables(profile, needs, servers)
+        common = self._variables(profile, needs)
         profile = profile or SandboxProfile()
-        variables, read_only = self.with_tools(common, needs.tools)
+        variables, read_only = self.with_tools(common, needs)
         variables = activate(variables, area, folder) | dict(profile.variables)
         for server in servers:
             read_only += server.read_only
         for check in needs.prepare:
-            _, tool_folders = self.with_tools(common, check.tools)
+            _, tool_folders = self.with_tools(common, needs.for_prepare(check))
             read_only += tool_folders
         read_only += [*self._files_of(profile.command), *profile.read_only, *area.read_only]
 
@@ -123,6 +126,8 @@ class Sandbox(Isolation):
             writable=[*writable, *area.writable],
             hidden=self.private,
         )
+        tools = [tool for wanted in needs.with_prepare for tool in self.tools.find_all(wanted)]
+        prefix += loader_options([tool.prefix for tool in tools if tool.prefix and tool.name not in TOOLS])
         with self._start_proxy(profile, needs, links) as control, ExitStack() as stack:
             command = [*_ENTRY, str(control.fileno())]
             if servers:
@@ -165,22 +170,34 @@ class Sandbox(Isolation):
         return [host for host in allowed if not (host.is_loopback and host.port in service_ports)]
 
     def _servers(self, needs: Needs) -> list[services.ServerPlan]:
-        return [services.Servers(self.data, self.variables, self.private).plan(service) for service in needs.services]
+        tools = {tool.name: tool for tool in self.tools.find_all(needs)}
+        servers = []
+        for service in needs.services:
+            name = service.name
+            if service.command:
+                servers.append(services.ServerPlan(service.command))
+            elif name in tools:
+                _, folders = self.with_tools({}, needs)
+                servers.append(services.Servers(self.data, folders, self.private).plan(service, tools[name].program))
+            else:
+                advice = f"Install it, as with: {services.install_command(name)}. {offer_download(self.config.name)}"
+                raise Unavailable(f"the service {name} is not installed. {advice}")
+        return servers
 
     def _plan(
         self, area: Area, needs: Needs, servers: Sequence[services.ServerPlan], prepare_limit_s: float
     ) -> dict[str, Any]:
         """Return the plan for `harness.py`. A service's own command starts in the root."""
-        common = self._variables(None, needs, servers)
+        common = self._variables(None, needs)
 
-        def place(directory: str, tools: Mapping[str, str], environment: Mapping[str, str]) -> dict[str, Any]:
+        def place(directory: str, wanted: Needs) -> dict[str, Any]:
             folder = area.folder(directory)
-            variables = activate(self.with_tools(common, tools)[0], area, folder)
-            return {"folder": str(folder), "variables": {**variables, **environment}}
+            variables = activate(self.with_tools(common, wanted)[0], area, folder)
+            return {"folder": str(folder), "variables": {**variables, **wanted.environment}}
 
         server_steps = []
         for service, server in zip(needs.services, servers, strict=True):
-            step = place("", needs.tools, needs.environment)
+            step = place("", needs)
             if server.programs:
                 step.update(folder="/", variables=services.own_variables(server.programs))
             step.update(
@@ -189,7 +206,7 @@ class Sandbox(Isolation):
             server_steps.append(step)
         prepare_steps = []
         for check in needs.prepare:
-            step = place(check.directory, check.tools, check.environment)
+            step = place(check.directory, needs.for_prepare(check))
             if area.has_folder(check.directory):
                 step["script"] = check.prepare
             else:
@@ -210,15 +227,12 @@ class Sandbox(Isolation):
         files = dict.fromkeys([*named, *map(Path.resolve, named)])
         return [path for path in files if path not in self.private and not any(map(path.is_relative_to, shown))]
 
-    def _variables(
-        self, profile: SandboxProfile | None, needs: Needs, servers: Sequence[services.ServerPlan]
-    ) -> dict[str, str]:
+    def _variables(self, profile: SandboxProfile | None, needs: Needs) -> dict[str, str]:
         """Return the variables of an agent program or of a project's command, without the model's keys."""
         given = self.variables_for(profile)
         keys = profile.model_keys if profile else self.model_keys
         variables = filter_variables(given, configured=self.configured, model_keys=keys)
         variables |= self._tools.variables | proxy_variables(given, self._home, _hosts(needs))
-        variables["PATH"] = services.with_clients(variables["PATH"], servers)
         return variables
 
 

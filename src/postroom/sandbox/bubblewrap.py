@@ -14,6 +14,13 @@ from postroom.sandbox.mounts import SYSTEM, outermost
 PROBE_TIMEOUT_S = 10
 NOBODY = 65534
 """The user that root is inside. Claude Code skips no permissions for root, and PostgreSQL does not start."""
+_PROCESSORS = Path("/sys/devices/system/cpu")
+"""MongoDB aborts without this."""
+_CONTAINER_MARKS = ("/.dockerenv", "/run/.containerenv", "/run/secrets/kubernetes.io")
+_CONTAINER_REMEDY = (
+    "A container must be allowed to create user namespaces and to mount /proc; for Docker: "
+    "--security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined"
+)
 _REMEDIES = {
     "/proc/sys/kernel/apparmor_restrict_unprivileged_userns": (
         "1",
@@ -36,7 +43,8 @@ def command(
     words += ["--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp", "--tmpfs", "/var/tmp"]
     if os.getuid() == 0:
         words += ["--uid", str(NOBODY), "--gid", str(NOBODY)]
-    read_only = [*SYSTEM, *read_only]
+    hidden = list(hidden)
+    read_only = _without_inner_links([*SYSTEM, _PROCESSORS, *read_only], hidden)
     hidden = outermost(path for path in hidden if path.exists() and any(map(path.is_relative_to, read_only)))
     mounts = [(path, ["--tmpfs"] if path.is_dir() else ["--ro-bind", os.devnull]) for path in hidden]
     mounts += [(path, ["--ro-bind-try", str(path)]) for path in dict.fromkeys(read_only)]
@@ -44,6 +52,15 @@ def command(
     for place, option in sorted(mounts, key=lambda mount: len(mount[0].parts)):
         words += [*option, str(place)]
     return [*words, "--chdir", str(folder)]
+
+
+def _without_inner_links(paths: list[Path], hidden: list[Path]) -> list[Path]:
+    """Replace a link that another mount shows already by its target. Bubblewrap refuses to mount on a link."""
+    outer = set(outermost(paths))
+    return [
+        path if path in outer or any(map(path.is_relative_to, hidden)) else Path(os.path.realpath(path))
+        for path in paths
+    ]
 
 
 @contextmanager
@@ -77,8 +94,14 @@ def find_obstacle() -> str | None:
 
 
 def _remedy() -> str:
+    """Name every obstacle. A container sees its host's switches, and has restrictions of its own."""
+    remedies = []
     for file, (blocking, remedy) in _REMEDIES.items():
         with suppress(OSError):
             if Path(file).read_text().strip() == blocking:
-                return remedy
-    return "Allow unprivileged user namespaces; a container must also be allowed to mount /proc"
+                remedies.append(remedy)
+    if not remedies:
+        return f"Allow unprivileged user namespaces. {_CONTAINER_REMEDY}"
+    if any(map(os.path.exists, _CONTAINER_MARKS)):
+        return f"{_CONTAINER_REMEDY}. On its host: {'. '.join(remedies)}"
+    return ". ".join(remedies)

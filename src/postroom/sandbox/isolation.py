@@ -14,8 +14,10 @@ from postroom.git import places
 from postroom.git.clone import Settings
 from postroom.sandbox import mounts, quarantine, toolchain
 from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.model import Log
 from postroom.sandbox.needs import NO_NEEDS, Needs
 from postroom.sandbox.profile import SandboxProfile
+from postroom.sandbox.tools import ToolProvider, requests_of
 
 Probe = Callable[[str], str | None]
 """Looks for a command inside. Returns None if it is there, or else the output of the attempt."""
@@ -124,12 +126,18 @@ class Isolation(ABC):
         If the command is an agent, pass its `profile`, and how long `prepare` may hold it up.
         """
 
-    def require(self, needs: Needs) -> None:
-        """Raise MissingTool or Unavailable if the machine cannot meet the needs."""
+    def require(self, needs: Needs, log: Log, interruption: Callable[[], str | None]) -> None:
+        """Install what is missing, before `enter`. Raise MissingTool or Unavailable if the needs cannot be met."""
         if needs.services and not self.has_services:
             raise Unavailable(NO_SANDBOX)
-        for name, version in needs.tools.items():
-            toolchain.provide(name, version, self.variables)
+        for wanted in needs.with_prepare:
+            for request in requests_of(wanted):
+                if self.config.install_tools or not request.is_implied:  # or else the service names its package
+                    self.tools.provide(request, self.config, log, interruption)
+
+    @cached_property
+    def tools(self) -> ToolProvider:
+        return ToolProvider(Path(self.config.data), self.variables)
 
     @property
     def private(self) -> list[Path]:
@@ -156,15 +164,22 @@ class Isolation(ABC):
             return quarantine.for_project(self.variables, self.configured)
         return quarantine.for_agent(self.variables, self.configured, profile)
 
-    def with_tools(self, variables: dict[str, str], tools: Mapping[str, str]) -> tuple[dict[str, str], list[Path]]:
-        """Return the variables with the tools first on the PATH, and the folders to mount for them."""
-        if not tools:
-            return variables, []
-        scripts, tool_variables = toolchain.expose(tools, self.variables, Path(self.config.data).resolve())
-        programs = [toolchain.provide(name, version, self.variables).parent for name, version in tools.items()]
-        path = ":".join([*map(str, scripts), variables.get("PATH", os.defpath)])
-        folders = mounts.around(programs, self.variables, private=self.private)
-        return variables | tool_variables | {"PATH": path}, [*scripts, *folders]
+    def with_tools(self, variables: dict[str, str], needs: Needs) -> tuple[dict[str, str], list[Path]]:
+        """Return the variables with the tools first on the PATH, and the folders to mount for them.
+
+        All downloaded tools are mounted, since a check may use what another's setup has built with them.
+        """
+        data = Path(self.config.data).resolve()
+        tools = self.tools.find_all(needs)
+        for tool in reversed(tools):
+            variables = tool.activate(variables, self.variables, data)
+        path = map(Path, variables.get("PATH", "").split(":"))
+        folders = [folder for folder in path if folder.parent == data / "tools"]
+        if self.tools.store.prefixes.exists():
+            folders.append(self.tools.store.prefixes)
+        if programs := [tool.program.parent for tool in tools if not tool.prefix]:
+            folders += mounts.around(programs, self.variables, private=self.private)
+        return variables, folders
 
     @property
     def keeps_apart(self) -> bool:

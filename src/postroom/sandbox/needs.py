@@ -26,6 +26,15 @@ class Needs:
     prepare: Sequence[Check] = ()
     """The checks whose `prepare` runs between the start of the services and the command."""
 
+    @property
+    def with_prepare(self) -> list["Needs"]:
+        """These needs, and those of each `prepare`."""
+        return [self, *map(self.for_prepare, self.prepare)]
+
+    def for_prepare(self, check: Check) -> "Needs":
+        """Return the needs of a check's `prepare`, which shares these services."""
+        return Needs(environment=check.environment, tools={**self.tools, **check.tools}, services=self.services)
+
     def environment_for_agent(self, inherited: Collection[str], configured: Collection[str]) -> dict[str, str]:
         """Return the variables that cannot disturb an agent program, which has `inherited` ones of its own."""
         shared = {}

@@ -1,4 +1,4 @@
-"""How PostgreSQL, Redis and MySQL start empty inside a sandbox, from the machine's own installation.
+"""How PostgreSQL, Redis and MySQL start empty inside a sandbox.
 
 Their data is in the sandbox's memory. It starts as a copy of a template, which no project's command can write to.
 """
@@ -6,30 +6,26 @@ Their data is in the sandbox's memory. It starts as a copy of a template, which 
 import hashlib
 import os
 import pwd
-import re
 import shutil
 import subprocess
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from glob import glob
-from itertools import product
 from pathlib import Path
 from shlex import join, quote
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from postroom.core.checks import SERVICE_PORTS, Service, port_of
-from postroom.sandbox import bubblewrap, mounts
+from postroom.sandbox import bubblewrap
+from postroom.sandbox.conda.store import KEEP_UNUSED_S
 from postroom.sandbox.isolation import Unavailable
 
 TEMPLATE_TIMEOUT_S = 120
-_PROGRAMS = {
-    "postgresql": (["initdb"], ["/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin", "/usr/local/pgsql/bin"], "postgresql"),
-    "redis": (["redis-server", "valkey-server"], [], "redis-server"),
-    "mysql": (["mariadbd", "mysqld"], ["/usr/sbin", "/usr/libexec", "/usr/local/mysql/bin"], "mariadb-server"),
-}
-"""The program that shows an installation, its folders beside the PATH, and Debian's package."""
+_DEBIAN_PACKAGES = {"postgresql": "postgresql", "redis": "redis-server", "mysql": "mariadb-server"}
+_DATA = "/var/tmp/postroom-services"
+"""Besides its own folders, MySQL's AppArmor profile admits only the temporary ones."""
 _LOCALES = ("--locale=en_US.UTF-8", "--locale=C.UTF-8 --locale-provider=icu --icu-locale=en-US", "--locale=C.UTF-8")
 """The first is that of the Docker image, and decides how text is sorted. Small machines lack it."""
 _POSTGRESQL = """
@@ -59,40 +55,25 @@ def title_of(service: Service) -> str:
     return f"{name} on port {port_of(service)}".lstrip()
 
 
-def find_program(name: str, variables: Mapping[str, str]) -> Path:
-    """Return the real path of a known service's program; raise Unavailable."""
-    programs, patterns, _ = _PROGRAMS[name]
-    other_folders = [folder for pattern in patterns for folder in glob(pattern)]
-    other_folders.sort(key=lambda folder: [int(number) for number in re.findall(r"\d+", folder)], reverse=True)
-    folders = [*variables.get("PATH", os.defpath).split(":"), *other_folders]
-    for folder, program in product(filter(os.path.isabs, folders), programs):
-        if path := shutil.which(program, path=folder):
-            return Path(path).resolve().with_name(program) if name == "postgresql" else Path(path)
-    raise Unavailable(f"the service {name} is not installed. Install it, as with: {install_command(name)}")
-
-
 def install_command(name: str) -> str:
-    return f"sudo apt install {_PROGRAMS[name][2]}"
+    return f"sudo apt install {_DEBIAN_PACKAGES[name]}"
 
 
 @dataclass(frozen=True)
 class Servers:
-    """Plans how the machine's own programs serve a check."""
+    """Plans how installed servers serve a check."""
 
     data: Path
-    variables: Mapping[str, str]
+    installations: Sequence[Path]
+    """The folders to mount for the servers' programs."""
     private: Sequence[Path]
 
-    def plan(self, service: Service) -> ServerPlan:
+    def plan(self, service: Service, program: Path) -> ServerPlan:
         """Return the scripts that start a service; raise Unavailable."""
-        if service.command:
-            return ServerPlan(service.command)
-        program = find_program(service.name, self.variables)
         plan = {"postgresql": self._postgresql, "redis": self._redis, "mysql": self._mysql}[service.name]
-        server = plan(service, program, f"/run/postroom/{port_of(service)}")
+        server = plan(service, program, f"{_DATA}/{port_of(service)}")
         return server._replace(
-            start=f"set -e; mkdir -p /run/postroom; ln -sfn /run /var/run 2>/dev/null || :\n{server.start}",
-            read_only=[*server.read_only, *self._installation(program)],
+            start=f"set -e; mkdir -p {_DATA}; ln -sfn /run /var/run 2>/dev/null || :\n{server.start}",
             programs=program.parent,
         )
 
@@ -169,24 +150,26 @@ class Servers:
         """
         return ServerPlan(start, provision, [template])
 
-    def _installation(self, program: Path) -> list[Path]:
-        return mounts.around([program.parent], self.variables, private=self.private)
-
     def _template(self, service: Service, program: Path, script: str) -> Path:
         """Return the folder `data` that a script has made, once for each installation, in a sandbox of its own."""
         key = hashlib.sha256(f"{program} {program.stat().st_mtime_ns} {script}".encode()).hexdigest()[:12]
         template = self.data.resolve() / "services" / f"{service.name}-{key}"
         if template.exists():
+            template.touch()
             return template
         template.parent.mkdir(parents=True, exist_ok=True)
+        for other in template.parent.iterdir():
+            with suppress(OSError):  # another run may delete it too
+                if other.stat().st_mtime < time.time() - KEEP_UNUSED_S:
+                    shutil.rmtree(other.rename(other.with_suffix(".unused")))
         with TemporaryDirectory(dir=template.parent) as scratch:
             draft = Path(scratch)
             prefix = bubblewrap.command(
-                folder=draft, read_only=self._installation(program), writable=[draft], hidden=self.private
+                folder=draft, read_only=self.installations, writable=[draft], hidden=self.private
             )
             try:
                 subprocess.run(
-                    [*prefix, "/bin/sh", "-c", script],
+                    [*prefix, "/bin/sh", "-c", f"cd /var/tmp && ({script}) && cp -Rp data {quote(scratch)}"],
                     env=own_variables(program.parent),
                     stdin=subprocess.DEVNULL,
                     stdout=subprocess.PIPE,
@@ -196,6 +179,8 @@ class Servers:
                 )
             except (subprocess.CalledProcessError, subprocess.TimeoutExpired) as error:
                 output = " ".join((error.output or b"").decode(errors="replace").split())[-500:]
+                if "Permission denied" in output:
+                    output += f". If AppArmor confines {program.name}, its profile must admit /var/tmp"
                 raise Unavailable(f"the service {service.name} cannot create its data folder: {output}") from None
             try:
                 (draft / "data").rename(template)
@@ -203,12 +188,6 @@ class Servers:
                 if not template.exists():  # or else another run was quicker
                     raise
         return template
-
-
-def with_clients(path: str, servers: Sequence[ServerPlan]) -> str:
-    """Return a PATH that has the servers' own clients. Debian's /usr/bin/psql follows the machine's clusters."""
-    folders = [str(server.programs) for server in servers if server.programs]
-    return ":".join([*(folder for folder in folders if folder not in path.split(":")), path])
 
 
 def own_variables(programs: Path) -> dict[str, str]:

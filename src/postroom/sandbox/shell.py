@@ -52,13 +52,17 @@ class Shell:
     def folder(self, directory: str) -> Path:
         return self.area.folder(directory)
 
+    def require(self, needs: Needs) -> None:
+        """Install the tools that are missing, if that is agreed; raise Interrupted, MissingTool or Unavailable."""
+        self.isolation.require(needs, self.log, self.interruption)
+
     def run(self, script: str, *, step: str = "", directory: str = "", needs: Needs = NO_NEEDS) -> CommandResult:
         """Run a shell command, such as setup or a check. With the name of a `step`, its start and end are logged.
 
         With services, each `prepare` and the command share their sandbox and one time limit.
         """
         try:
-            self.isolation.require(needs)
+            self.require(needs)
             if not needs.services:
                 if failure := self._run_prepare(needs.prepare, step):
                     return failure
@@ -92,7 +96,7 @@ class Shell:
             interruption = self.interruption()
             return bool(interruption) or observer.must_end()
 
-        self.isolation.require(request.needs)
+        self.require(request.needs)
         folder = self.folder(request.directory)
         with (
             closing(Gate(request)) as gate,

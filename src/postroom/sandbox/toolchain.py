@@ -31,7 +31,7 @@ _RUNTIMES = ("python3", "python", "node", "ruby", "go", "java", "rustc", "php", 
 
 
 class MissingTool(OSError):
-    """A version of Python or Node is not installed. The message says what to install."""
+    """A tool cannot be had in the version that is named. The message says what to do."""
 
 
 class _Installation(NamedTuple):
@@ -50,16 +50,29 @@ def installed(name: str, variables: Mapping[str, str]) -> dict[tuple[int, ...], 
     return programs
 
 
+def find(name: str, version: str, variables: Mapping[str, str]) -> tuple[str, Path]:
+    """Return the full version and the program of the newest match for a version such as 3.12; raise MissingTool."""
+    return _resolve(name, version, frozenset(variables.items()))
+
+
 def provide(name: str, version: str, variables: Mapping[str, str]) -> Path:
-    """Return the newest installed match for a version such as 3.12, or one that uv installs; raise MissingTool."""
-    return _resolve(name, version, frozenset(variables.items()))[1]
+    """Return the newest installed match, or one that uv installs; raise MissingTool."""
+    problem = ""
+    uv = find_installer(name, variables)
+    if uv and not is_installed(name, version, variables):
+        problem = _install_python(uv, version, variables)
+    try:
+        return find(name, version, variables)[1]
+    except MissingTool as error:
+        advice = " or ".join(f"`{installer} install {version}`" for installer in _INSTALLERS[name])
+        raise MissingTool(f"{error}{problem}. Install it, as with {advice}") from None
 
 
 def is_installed(name: str, version: str, variables: Mapping[str, str]) -> bool:
     """Return whether a version is there, without installing it. The likeliest programs are started first."""
     for program in sorted(_programs(name, variables), key=lambda path: version not in str(path)):
         installation = _probe(name, program, variables)
-        if installation and _matches(installation.release, version):
+        if installation and matches(installation.release, version):
             return True
     return False
 
@@ -73,13 +86,14 @@ def install_command(name: str, version: str) -> str:
     return f"{_INSTALLERS[name][0]} install {version}"
 
 
-def resolve(tools: Mapping[str, str], variables: Mapping[str, str]) -> dict[str, str]:
-    """Return what stands for each tool in the key of a stored result: its full version and place, if it exists."""
-    identities = dict.fromkeys(tools, "")
-    for name, version in tools.items():
-        with suppress(MissingTool):
-            identities[name] = " ".join(map(str, _resolve(name, version, frozenset(variables.items()))))
-    return identities
+def read_version(command: list[str], variables: Mapping[str, str]) -> tuple[int, ...]:
+    """Return the version that a command prints, or an empty one."""
+    with suppress(OSError, subprocess.TimeoutExpired):
+        process = _run(command, variables, PROBE_TIMEOUT_S)
+        version = re.search(r"\d+(\.\d+)+", process.stdout.replace(command[0], ""))
+        if version and not process.returncode:
+            return parse_version(version[0])
+    return ()
 
 
 def identify_defaults(variables: Mapping[str, str]) -> list[str]:
@@ -88,9 +102,9 @@ def identify_defaults(variables: Mapping[str, str]) -> list[str]:
     for command in _RUNTIMES:
         if path := shutil.which(command, path=variables.get("PATH", os.defpath)):
             defaults[command] = Path(path)
-    identities = [_identify(program) for program in defaults.values()]
+    identities = [identify(program) for program in defaults.values()]
     for name, command in (("python", "python3"), ("node", "node")):
-        identities += sorted(map(_identify, _programs(name, variables)))  # a project's version file may select any
+        identities += sorted(map(identify, _programs(name, variables)))  # a project's version file may select any
         if defaults.get(command) == PYENV.folder(variables) / "shims" / command:
             # Asking that shim would start some forty programs. Only this variable and `selections` decide for it.
             identities.append(variables.get("PYENV_VERSION", ""))
@@ -98,33 +112,36 @@ def identify_defaults(variables: Mapping[str, str]) -> list[str]:
             identities.append(str(_probe(name, defaults[command], variables)))
     for manager in MANAGERS:
         for pattern in manager.selections:
-            identities += [_identify(file) for file in manager.glob(pattern, variables)]
-    identities += [_identify(home_of(variables) / file) for file in HOME_SELECTIONS]
+            identities += [identify(file) for file in manager.glob(pattern, variables)]
+    identities += [identify(home_of(variables) / file) for file in HOME_SELECTIONS]
     return identities
 
 
-def expose(tools: Mapping[str, str], variables: Mapping[str, str], data: Path) -> tuple[list[Path], dict[str, str]]:
-    """Return the folders to put first on the PATH, and further variables; raise MissingTool.
+def expose(
+    name: str, version: str, program: Path, variables: Mapping[str, str], data: Path
+) -> tuple[Path, dict[str, str]]:
+    """Return the folder to put first on the PATH for a Python or Node, and further variables.
 
-    Each folder has only scripts that start one tool: its own folder, such as /usr/bin, would shadow other programs.
+    The folder has only scripts that start the tool: its own folder, such as /usr/bin, would shadow other programs.
     """
-    folders = []
-    tool_variables: dict[str, str] = {}
-    for name, wanted in tools.items():
-        version, program = _resolve(name, wanted, frozenset(variables.items()))
-        if name == "python":
-            major, minor = version.split(".")[:2]
-            suffixes = ("", major, f"{major}.{minor}")
-            commands = {f"python{suffix}": [str(program)] for suffix in suffixes}
-            commands |= {f"pip{suffix}": [str(program), "-m", "pip"] for suffix in suffixes}
-            tool_variables |= {"UV_PYTHON": version} | _for_pyenv(program, variables)
-        else:
-            commands = {"node": [str(program)]}
-            for sibling in ("npm", "npx", "corepack"):
-                if program.with_name(sibling).exists():
-                    commands[sibling] = [str(program.with_name(sibling))]
-        folders.append(_write_scripts(data / "tools", f"{name}-{version}", commands))
-    return folders, tool_variables
+    tool_variables = {}
+    if name == "python":
+        major, minor = version.split(".")[:2]
+        suffixes = ("", major, f"{major}.{minor}")
+        commands = {f"python{suffix}": [str(program)] for suffix in suffixes}
+        commands |= {f"pip{suffix}": [str(program), "-m", "pip"] for suffix in suffixes}
+        tool_variables = {"UV_PYTHON": version} | _for_pyenv(program, variables)
+    else:
+        commands = {"node": [str(program)]}
+        for sibling in ("npm", "npx", "corepack"):
+            if program.with_name(sibling).exists():
+                commands[sibling] = [str(program.with_name(sibling))]
+    return _write_scripts(data / "tools", f"{name}-{version}", commands), tool_variables
+
+
+def write_launcher(file: Path, command: list[str]) -> None:
+    file.write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
+    file.chmod(0o755)
 
 
 def keep_interpreter(command: list[str], tools: Mapping[str, str], variables: Mapping[str, str]) -> list[str]:
@@ -133,12 +150,14 @@ def keep_interpreter(command: list[str], tools: Mapping[str, str], variables: Ma
     script = shutil.which(command[0], path=path) or ""
     with suppress(OSError), open(script, "rb") as file:
         shebang = re.match(r"#! */usr/bin/env +(?:-S +)?(\S+)(.*)", file.readline(200).decode(errors="replace"))
-        if shebang and any(_NAMES[tool].fullmatch(shebang[1]) for tool in tools):
+        if shebang and any(
+            names.fullmatch(shebang[1]) and any(map(names.fullmatch, tools)) for names in _NAMES.values()
+        ):
             return [shutil.which(shebang[1], path=path) or shebang[1], *shebang[2].split(), script, *command[1:]]
     return command
 
 
-def _identify(program: Path) -> str:
+def identify(program: Path) -> str:
     with suppress(OSError):
         status = program.stat()
         return f"{program.resolve()} {status.st_size} {status.st_mtime_ns}"
@@ -155,26 +174,17 @@ def _is_shim(name: str, program: Path) -> bool:
 @cache
 def _resolve(name: str, version: str, items: frozenset[tuple[str, str]]) -> tuple[str, Path]:
     """Return the full version and the program of the newest match. `items` are the variables, in a hashable form."""
-    variables = dict(items)
-    programs = installed(name, variables)
-    uv = find_installer(name, variables)
-    problem = ""
-    if uv and not any(_matches(release, version) for release in programs):
-        problem = _install_python(uv, version, variables)
-        programs = installed(name, variables)
-    matches = [release for release in programs if _matches(release, version)]
-    if not matches:
+    programs = installed(name, dict(items))
+    fitting = [release for release in programs if matches(release, version)]
+    if not fitting:
         others = ", ".join(map(_as_text, sorted(programs))) or "none"
-        advice = " or ".join(f"`{installer} install {version}`" for installer in _INSTALLERS[name])
-        raise MissingTool(
-            f"{name.title()} {version} is not installed (found: {others}){problem}. Install it, as with {advice}"
-        )
-    newest = max(matches)
+        raise MissingTool(f"{name.title()} {version} is not installed (found: {others})")
+    newest = max(fitting)
     return _as_text(newest), programs[newest]
 
 
-def _matches(release: tuple[int, ...], version: str) -> bool:
-    wanted = _parse_version(version)
+def matches(release: tuple[int, ...], version: str) -> bool:
+    wanted = parse_version(version)
     return release[: len(wanted)] == wanted
 
 
@@ -187,8 +197,9 @@ def _as_text(version: tuple[int, ...]) -> str:
     return ".".join(map(str, version))
 
 
-def _parse_version(text: str) -> tuple[int, ...]:
-    return tuple(int(number) for number in text.split("."))
+def parse_version(text: str) -> tuple[int, ...]:
+    """Return the numbers in a text. `*` has none, and so matches any release."""
+    return tuple(int(number) for number in re.findall(r"\d+", text))
 
 
 def _candidates(name: str, variables: Mapping[str, str]) -> Iterator[Path]:
@@ -207,7 +218,7 @@ def _probe(name: str, program: Path, variables: Mapping[str, str]) -> _Installat
     with suppress(OSError, subprocess.TimeoutExpired):
         process = _run([str(program), *_PROBES[name]], variables, PROBE_TIMEOUT_S)
         if answer := re.fullmatch(r"(\d+\.\d+\.\d+) (/.+)\n", process.stdout):
-            return _Installation(_parse_version(answer[1]), Path(answer[2]).resolve())
+            return _Installation(parse_version(answer[1]), Path(answer[2]).resolve())
     return None
 
 
@@ -258,8 +269,7 @@ def _write_scripts(parent: Path, name: str, commands: Mapping[str, list[str]]) -
             draft = Path(scratch, "bin")
             draft.mkdir()
             for script, command in commands.items():
-                (draft / script).write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
-                (draft / script).chmod(0o755)
+                write_launcher(draft / script, command)
             with suppress(OSError):  # another run was quicker
                 draft.rename(folder)
     return folder

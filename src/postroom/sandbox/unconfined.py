@@ -27,5 +27,5 @@ class Unconfined(Isolation):
         prepare_limit_s: float = 0,
     ) -> Iterator[Launch]:
         variables = own_code.redirect(self.variables, clone=Path(self.config.repository), workspace=area.root)
-        variables, _ = self.with_tools(variables, needs.tools)
+        variables, _ = self.with_tools(variables, needs)
         yield Launch([], activate(variables, area, folder))

@@ -55,7 +55,7 @@ class Wrapper(Isolation):
         """
         state = self.home or self.quarantine or Path(self.config.data, "homes", self.config.name)
         state.mkdir(parents=True, exist_ok=True)
-        variables, folders = self.with_tools(self.variables_for(profile), needs.tools)
+        variables, folders = self.with_tools(self.variables_for(profile), needs)
         area = area._replace(read_only=[*area.read_only, *folders])
         program, *arguments = expand(self.config.wrapper, area=area, data=Path(self.config.data), state=state)
         change_directory = ["/bin/sh", "-c", 'cd "$0" && exec "$@"', str(folder)] if folder != area.root else []

@@ -133,6 +133,8 @@ class BranchCheck:
     @cached_property
     def _config(self) -> SandboxConfig:
         config = self.configuration.sandbox
+        if self.options.install_tools:
+            config = replace(config, install_tools=True)
         if self.options.no_sandbox or self._obstacle:
             return replace(config, sandbox=False, wrapper=[])
         return replace(config, sandbox=not config.wrapper, allow_hosts=[*config.allow_hosts, *self.options.allow_hosts])

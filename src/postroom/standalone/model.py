@@ -23,6 +23,7 @@ class VerifyOptions:
     allow_hosts: Sequence[str]
     no_sandbox: bool
     redetect: bool
+    install_tools: bool = False
 
 
 class Revisions(NamedTuple):

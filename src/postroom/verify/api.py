@@ -78,7 +78,7 @@ def verify(
     ) as verifier:
         verifier.shell.redactor.learn(secret_files.read(git, copied=[], commits=[commit], warnings=[]))
         for entry in recipe.entries:
-            verifier.shell.isolation.require(needs_of(entry))
+            verifier.shell.require(needs_of(entry))
         verifier.warm_caches(fork.commit)
         verification = check_with_evidence(
             lambda around: verifier.verify_change(checked, keep_edits=False, around=around),

@@ -3,9 +3,8 @@
 from pathlib import Path
 
 from postroom.git import copies
-from postroom.sandbox import toolchain
 from postroom.sandbox.isolation import Isolation
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipe import Recipe, needs_of
 from postroom.verify.results import digest
 
 
@@ -27,5 +26,6 @@ def conditions_of(isolation: Isolation) -> str:
 
 
 def versions_of(recipe: Recipe, isolation: Isolation) -> list[dict[str, str]]:
-    """Return the installations that a recipe's `tools` stand for."""
-    return [toolchain.resolve(entry.tools, isolation.variables) for entry in recipe.entries if entry.tools]
+    """Return the installations that a recipe's tools and services stand for."""
+    installed = [isolation.tools.find_all(needs_of(entry)) for entry in recipe.entries]
+    return [{tool.name: tool.identity for tool in tools} for tools in installed if tools]

@@ -5,7 +5,7 @@ import os
 import shutil
 import signal
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -184,6 +184,9 @@ class Verifier:
         entries = [replace(entry, only=entry.only if only else "", coverage="") for entry in self.recipe.entries]
         if self.recipe.ci:
             entries += [self.recipe.as_run(entry) for entry in entries]  # setup runs without the variable
+        for entry in self.recipe.entries:
+            with suppress(OSError):  # the check gets the same error, and reports it
+                self.shell.require(needs_of(entry))
         versions = versions_of(self.recipe, self.shell.isolation)
         return digest(self.git.tree_of(commit), entries, only, self.workspace.is_clean, self._conditions, *versions)
 

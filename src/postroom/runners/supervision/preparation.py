@@ -335,7 +335,7 @@ def _find_obstacle(shell: Shell, lookup: CommandLookup, recipe: Recipe) -> str |
         return obstacle
     try:
         for entry in recipe.entries:
-            shell.isolation.require(needs_of(entry))
+            shell.require(needs_of(entry))
     except OSError as error:
         return str(error)
     return None
