@@ -8,7 +8,6 @@ import psutil
 import pytest
 
 from postroom.core.checks import Check, Service
-from postroom.sandbox import services
 from postroom.sandbox.closed_ports import ClosedPorts
 from postroom.sandbox.needs import Needs
 from requirements import require
@@ -102,5 +101,6 @@ def test_a_refused_connection_has_a_remedy_unless_the_port_is_a_services(output,
 
 
 def test_a_missing_service_says_what_to_install(tmp_path):
-    with pytest.raises(OSError, match="sudo apt install redis-server"):
-        services.find_program("redis", {"PATH": str(tmp_path)})
+    shell = open_shell(tmp_path, {"PATH": str(tmp_path)})
+    with pytest.raises(OSError, match=r"sudo apt install redis-server.*--install-tools"):
+        shell.require(Needs(services=[Service(name="redis")]))

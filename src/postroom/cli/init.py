@@ -13,7 +13,7 @@ from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.forges.connect import TRACKERS
-from postroom.onboarding import boundary, proof, summary
+from postroom.onboarding import boundary, proof, summary, tools
 from postroom.onboarding.course import connect_repository
 from postroom.onboarding.plan import KINDS
 from postroom.onboarding.runner_course import Connected, Options
@@ -36,6 +36,7 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
     "--agent-minutes", metavar="N", type=_POSITIVE, default=Options.agent_minutes, help="Its time; 60 by default."
 )
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
+@click.option("--install-tools/--no-install-tools", default=None, help="Download missing tools from conda-forge.")
 @click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
 @click.option("--remove", is_flag=True, help="Undo init for this repository. Unpushed work is kept.")
 @click.option("--show-settings", is_flag=True, help="Print the settings as TOML before they are written.")
@@ -96,6 +97,7 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
             notes.append(f"So the sandbox knows no hosts. To add one: postroom runner allow {runner.name} HOST")
     rows = [
         *summary.describe_checks(outcome, recipe_of(runner)),
+        *tools.describe_downloads(runner, recipe_of(runner), settings.data),
         *summary.describe_runner(runner, settings.data),
         ("settings", f"{plan.file}{change}"),
         ("daemon", daemon),

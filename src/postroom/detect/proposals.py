@@ -188,7 +188,7 @@ class CheckProposer:
     def _tools(self, options: Options, job: ResolvedJob | None, is_whole: bool = False) -> dict[str, str]:
         """Return a check's `tools`, and add the versions that are not installed to `options.missing`.
 
-        CI's version comes before the one in the project's files.
+        CI's version comes before the one in the project's files, unless those require one exact release.
         """
         if not self.toolbox:
             return {}
@@ -198,7 +198,8 @@ class CheckProposer:
         for tool in TOOLS:
             if tool == part.language or (is_whole and tool in in_ci):
                 is_known = tool in in_ci and "${{" not in in_ci[tool]
-                wanted[tool] = in_ci[tool] if is_known else versions.named(self._folder(part), tool)
+                named = versions.named(self._folder(part), tool)
+                wanted[tool] = in_ci[tool] if is_known and not versions.is_exact(named) else named
         pinned = []
         if job and "python" in in_ci and any(re.search(r"\buv ", command.purpose.text) for command in job.commands):
             pinned.append("python")  # or uv may prefer another one to `python3`

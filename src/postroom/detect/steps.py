@@ -169,7 +169,7 @@ class TrialSteps:
             result = replace(self._shell, area=self.workspace.area, log=Log()).run(command, directory=directory)
             return "" if result.failure else result.tail
 
-        return Toolbox(run, self.isolation.variables)
+        return Toolbox(run, self.isolation.variables, self._shell.require)
 
     def ask_agent(self, failed: TrialOutcome) -> Project:
         """Return what the agent program proposes; raise BrokenProject if that is nothing."""

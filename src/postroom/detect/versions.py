@@ -24,12 +24,17 @@ _CLAUSE = re.compile(r"(>=|<=|~=|==|!=|[<>^~=]|) *v?(\d{1,4}(?:\.\d{1,4}){0,2})"
 
 
 def named(folder: Folder, tool: str) -> str:
-    """Return a version or a range from the nearest file that has one."""
+    """Return a version or a range from the nearest file that has one. In one folder, an exact requirement wins."""
     for candidate in (folder, *folder.parents):
-        for file in FILES[tool]:
-            if version := in_file(candidate, file, tool):
-                return version
+        versions = [in_file(candidate, file, tool) for file in FILES[tool]]
+        if any(versions):
+            return max(filter(None, versions), key=is_exact)
     return ""
+
+
+def is_exact(wanted: str) -> bool:
+    """Return whether a range admits one release only. Installers refuse any other."""
+    return bool(re.fullmatch(r" *=+ *v?\d+\.\d+\.\d+ *", wanted))
 
 
 def in_file(folder: Folder, file: str, tool: str) -> str:
@@ -58,12 +63,12 @@ def of_image(image: str) -> dict[str, str]:
 def satisfies(version: Version, wanted: str, tool: str) -> bool:
     """Return whether a version is in a range of Python's or Node's manifests.
 
-    Patch releases are disregarded, and `lts/*` admits any version.
+    A plain version such as 3.12.4 admits its whole series, and `lts/*` admits any version.
     """
-    release = version[: SIGNIFICANT[tool]]
+    series = version[: SIGNIFICANT[tool]]
     for alternative in wanted.split("||"):
         clauses = _CLAUSE.findall(re.sub(r"(\S+) - (\S+)", r">=\1 <=\2", alternative))
-        if all(_satisfies_clause(release, operator, bound) for operator, bound in clauses):
+        if all(_satisfies_clause(version if operator else series, operator, bound) for operator, bound in clauses):
             return True
     return False
 
@@ -75,6 +80,8 @@ def _satisfies_clause(release: Version, operator: str, text: str) -> bool:
     if operator in ("^", "~="):
         fixed = 1 if operator == "^" else len(full_bound) - 1
         return start >= bound and release[:fixed] == bound[:fixed]
+    if operator == "~":
+        return start >= bound and release[: min(2, len(bound))] == bound[:2]
     if operator == "!=":
         return start != bound or bound != full_bound
     if operator in (">=", ">"):

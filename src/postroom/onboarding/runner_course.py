@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, Commands, TrialOutcome
 from postroom.errors import Conflict
-from postroom.onboarding import accounts, programs, proof, summary
+from postroom.onboarding import accounts, programs, proof, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.runner_plan import RunnerPlan
-from postroom.onboarding.workplace import Workplace
+from postroom.onboarding.workplace import Workplace, recipe_of
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.variants import name_of, variants
 
@@ -28,6 +28,7 @@ class Options:
     no_trial: bool = False
     strict: bool = False
     ask_agent: bool = False
+    install_tools: bool | None = None
     agent_usd: float = Budget().usd
     agent_minutes: float = Budget().minutes
     sandbox: bool | None = None
@@ -86,6 +87,14 @@ class RunnerCourse:
             budget=Budget(options.agent_usd, options.agent_minutes),
         )
 
+    @property
+    def _offers_downloads(self) -> bool:
+        """Whether the trial may download tools although neither a flag nor the settings decide that."""
+        runner = self.plan.runner
+        if self.options.install_tools is not None or (runner and "install_tools" in runner.model_fields_set):
+            return False
+        return self.is_tried and (self.options.ask_agent or self.dialog.may_ask)
+
     def begin(self, checkout: Checkout) -> None:
         if not self.plan.has_runner:
             self.plan.add_runner(checkout, program=self.options.program, commands=Commands())
@@ -99,6 +108,10 @@ class RunnerCourse:
             programs.offer_fallbacks(plan, options.fallback, data=data, dialog=self.dialog)
             programs.protect_subscriptions(plan, data=data, dialog=self.dialog)
             self._workplace.propose(options.sandbox)
+            if options.install_tools is not None:
+                plan.set_runner(install_tools=options.install_tools)
+            elif self._offers_downloads:
+                plan.set_runner(install_tools=True)
             if options.no_trial:
                 self._workplace.add_report()
 
@@ -113,6 +126,8 @@ class RunnerCourse:
         rows = [*before, *[("first", first + hosts * runner.sandbox)] * self.is_tried, what, *after]
         if "runner" in plan.tables:
             rows += _describe_rights(runner, is_tried=self.is_tried)
+            if runner.install_tools:
+                rows.append(tools.describe_consent(self.settings.data))
             rows += [("who pays", " ".join(accounts.describe(runner, self.settings.data)))] * (not dialog.yes)
             rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
         if not (dialog.yes or self.is_known):
@@ -129,6 +144,7 @@ class RunnerCourse:
         plan, outcome = self.plan, None
         if self.is_tried:
             outcome = self._workplace.prove(fetch_variables, token=token)
+            notes += self._settle_tools()
         elif self.options.strict:
             outcome = proof.prove_again(plan.planned_runner, self.settings, self.dialog)
         notes[:0] = [*(outcome.notes if outcome else ()), proof.find_unused_file(plan.planned_runner)]
@@ -140,6 +156,14 @@ class RunnerCourse:
         """Call this once the settings are written."""
         if self.is_tried and outcome:
             proof.record(self.plan.planned_runner, outcome, self.settings)
+
+    def _settle_tools(self) -> list[str]:
+        """Keep `install_tools` only if the recipe needs it. Return notes on the tools that the trial has dropped."""
+        plan = self.plan
+        recipe = recipe_of(plan.planned_runner)
+        if self._offers_downloads and not tools.needs_downloads(plan.planned_runner, recipe, self.settings.data):
+            plan.set_runner(install_tools=None)
+        return tools.describe_dropped(recipe_of(plan.runner), recipe) if plan.runner else []
 
     def _show_settings(self) -> bool:
         """Show the changes on request, and before they touch what the user may have written. Return whether it did."""

@@ -164,5 +164,7 @@ class RecipeChooser:
             path = entry.partition("\t")[2]
             if path.startswith(_DEFINITIONS) or is_manifest(path):
                 sources.append(entry)
+        if self.config.install_tools:
+            sources.append("conda-forge")
         key = digest(sources, self.written, self.completes, self.learns_hosts, self.config.sandbox, self.config.wrapper)
         return self.folder / f"{key}.json"
