@@ -19,6 +19,9 @@ class Measurement:
     """It has the same files as `run`. A line that is in both has run."""
     untaken: dict[str, list[int]] = field(default_factory=dict)
     """For the same files, the lines on which branches start, of which none was taken."""
+    taken: dict[str, list[int]] = field(default_factory=dict)
+    """Those of which all were taken."""
+    partly_taken: dict[str, list[int]] = field(default_factory=dict)
     languages: list[str] = field(default_factory=list)
     """Those of all files in the report."""
     problem: str = ""

@@ -144,3 +144,17 @@ def test_a_stub_or_a_debugging_aid_is_no_gap(shop, source):
     file = shop.account(reporting(shop, {"cart.py": {1: 1, 2: 0}}))["cart.py"]
     assert file.not_run == [(2, 2)]
     assert file.gaps == []
+
+
+@pytest.mark.parametrize(
+    ("counts", "crashes", "category"),
+    [([1, 1], False, "run"), ([0, 1], False, "not_run"), ([1, 0], True, "not_measured"), ([], False, "not_measured")],
+)
+def test_a_line_with_a_condition_and_its_body_counts_as_the_body(shop, tmp_path, counts, crashes, category):
+    shop.commit({"cart.js": f"function total() {{ // run\n  if (rare) return // {category}\n  add() // not_run\n}}"})
+    branches = "".join(f"BRDA:2,0,{number},{count}\n" for number, count in enumerate(counts))
+    settings = reporting(shop, {})
+    (tmp_path / "lcov.info").write_text(f"SF:cart.js\nDA:2,1\nDA:3,0\n{branches}end_of_record")
+    if crashes:
+        settings["check"] = "! grep 'rare.*planted' cart.js"
+    shop.assert_as_marked(shop.account(settings)["cart.js"])

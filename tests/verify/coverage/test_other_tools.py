@@ -150,3 +150,18 @@ def test_vitest_without_a_coverage_provider(shop):
     shop.assert_as_marked(account_with_npm(shop)["cart.ts"])
     assert shop.log.failed_measurements == []
     assert "setup" not in " ".join(shop.log.steps)
+
+
+@pytest.mark.parametrize(("script", "dependencies"), [("node --test", {}), ("jest", {"jest": "30.5.2"})])
+def test_a_body_on_the_line_of_its_condition(shop, script, dependencies):
+    source = """
+        exports.total = function (price) { // run
+          if (price < 0) return // not_run
+          if (price > 99) { price = 99 } // not_run
+          if (price === 2) return 0 // run
+          return price // run
+        }
+    """
+    test = "(global.test || require('node:test'))('total', () => { [1, 2].map(require('./cart').total) })"
+    shop.commit(package(script, **dependencies) | {"cart.js": source, "cart.test.js": test})
+    shop.assert_as_marked(account_with_npm(shop)["cart.js"])

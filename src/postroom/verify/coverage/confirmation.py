@@ -37,10 +37,18 @@ def confirm(verifier: Verifier, sources: Sequence[Source], *, commit: str, head:
 
     suspects = [source for source in sources if source.crashes]
     while suspects and not _survives_crashes(verifier, suspects, commit, head):
-        # A file of which no line was seen to run is the likeliest cause, so the others get a second try.
+        _drop_likeliest_cause(suspects)
+        suspects = [source for source in suspects if source.crashes and not source.reason]
+
+
+def _drop_likeliest_cause(suspects: Sequence[Source]) -> None:
+    """Count the code that has most likely crashed as not measured, so that the rest gets another try."""
+    if any(source.doubtful for source in suspects):
+        for source in suspects:
+            source.has_run |= dict.fromkeys(source.doubtful)
+    else:
         for source in [source for source in suspects if not source.is_loaded] or suspects:
             source.reason = UNCONFIRMED
-        suspects = [source for source in suspects if not source.reason]
 
 
 def insert_crashes(content: bytes, crashes: Sequence[Crash]) -> bytes:

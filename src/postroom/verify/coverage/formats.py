@@ -34,7 +34,7 @@ class CoverageReader:
         self._go_modules = go_modules
         self._run = {path: bytearray(count + 1) for path, count in wanted.items()}
         self._missed = {path: bytearray(count + 1) for path, count in wanted.items()}
-        self._is_taken: dict[str, dict[int, bool]] = {path: {} for path in wanted}
+        self._is_taken: dict[str, dict[int, set[bool]]] = {path: {} for path in wanted}
         self._listed: set[str] = set()
         self._has_other_files = False
 
@@ -56,12 +56,14 @@ class CoverageReader:
         return Measurement(
             run={path: _marked(self._run[path]) for path in listed},
             missed={path: _marked(self._missed[path]) for path in listed},
-            untaken={path: self._untaken(path) for path in listed},
+            untaken={path: self._branch_lines(path, {False}) for path in listed},
+            taken={path: self._branch_lines(path, {True}) for path in listed},
+            partly_taken={path: self._branch_lines(path, {False, True}) for path in listed},
             languages=sorted(set(map(language_of, self._listed))),
         )
 
-    def _untaken(self, path: str) -> list[int]:
-        return [line for line, is_taken in self._is_taken[path].items() if not is_taken]
+    def _branch_lines(self, path: str, outcomes: set[bool]) -> list[int]:
+        return [line for line, is_taken in self._is_taken[path].items() if is_taken == outcomes]
 
     def _read_file(self, file: BufferedReader) -> None:
         if os.fstat(file.fileno()).st_size > MAX_MB * 2**20:
@@ -96,7 +98,7 @@ class CoverageReader:
 
     def _mark_branch(self, path: str, line: int, *, is_taken: bool) -> None:
         if 0 < line < len(self._run[path]):
-            self._is_taken[path][line] = is_taken or self._is_taken[path].get(line, False)
+            self._is_taken[path].setdefault(line, set()).add(is_taken)
 
     def _read_go(self, file: BufferedReader) -> None:
         locate = lru_cache(maxsize=1)(self._locate_go)

@@ -34,6 +34,8 @@ class Source:
     """None if the file cannot be read."""
     hits: dict[int, bool] = field(default_factory=dict)
     """Whether each line that a report lists has run."""
+    branches: dict[int, bool] = field(default_factory=dict)
+    """For each line on which a report lists branches, whether all were taken."""
     has_run: dict[Statement, bool | None] = field(default_factory=dict)
     reason: str = ""
     """Why code that was not seen to run may have run all the same."""
@@ -62,16 +64,24 @@ class Source:
         """A crash for each remaining statement, in the order of the file."""
         return sorted(set(filter(None, map(_crash_of, self.remaining))))
 
+    @property
+    def doubtful(self) -> list[Statement]:
+        """The remaining bodies whose condition has run. The branch that was not taken may be another on their line."""
+        return [statement for statement in self.remaining if statement.is_inline and self.hits.get(statement.start)]
+
     def add_hits(self, measurement: Measurement) -> None:
         assert self.outline
         run = set(measurement.run[self.path])
         missed = set(measurement.missed[self.path])
         for line in measurement.untaken[self.path]:
             statement = self.outline.by_line.get(line)
-            if statement and statement.is_branch and statement.start == line:  # V8 counts its indentation as run
-                run.discard(line)
+            if statement and statement.is_branch and statement.start == line and not statement.is_inline:
+                run.discard(line)  # V8 counts its indentation as run
                 missed.add(line)
         self.hits = dict.fromkeys(missed, False) | self.hits | dict.fromkeys(run, True)
+        for line in measurement.untaken[self.path] + measurement.partly_taken.get(self.path, []):
+            self.branches.setdefault(line, False)
+        self.branches |= dict.fromkeys(measurement.taken.get(self.path, []), True)
         is_loaded = self.is_loaded
         for statement in reversed(self.outline.statements):
             self.has_run[statement] = self._judge(statement, is_loaded=is_loaded)
@@ -83,7 +93,7 @@ class Source:
             return _to_ranges(line for line in categories if categories[line] == category)
 
         not_measured = ranges("not_measured")
-        reason = self.reason or "the coverage report leaves these lines out"
+        reason = self.reason or "the coverage report does not tell about these lines"
         return FileLines(
             path=self.change.path,
             run=ranges("run"),
@@ -98,6 +108,8 @@ class Source:
         """Return whether a statement has run, or None if no report tells. The later ones are judged already."""
         if self.outline and statement.start in self.outline.ignored:
             return None
+        if statement.is_inline and self.hits.get(statement.start, True):  # that hit may be only the condition's
+            return self.branches.get(statement.start)
         listed = [self.hits[line] for line in statement.lines or [statement.start] if line in self.hits]
         if statement.first_child and (statement.kind == "declaration" or (statement.kind == "clause" and not listed)):
             return self.has_run[statement.first_child]

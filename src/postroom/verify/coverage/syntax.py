@@ -13,6 +13,7 @@ from postroom.verify.coverage.model import LineRange
 PARSE_TIMEOUT_S = 20
 _CHUNK_BYTES = 4096
 _BRACED = ("block", "statement_block", "switch_body", "class_body")
+_CONDITIONALS = ("if_statement", "elif_clause", "for_statement", "for_in_statement", "while_statement")
 _STRINGS = ("string", "raw_string_literal")
 _NAMES_FUNCTION = ("variable_declarator", "assignment_expression", "export_statement")
 _STUB = re.compile(rb"pass\b|raise NotImplementedError")
@@ -38,6 +39,10 @@ class Statement:
     is_top_level: bool = False
     is_branch: bool = False
     """Whether it is a `case`, or a body without braces."""
+    is_conditional: bool = False
+    """Whether it can run without its body."""
+    is_inline: bool = False
+    """Whether it is such a body, and starts on the line of its condition. It then decides about that line."""
     crash: Crash | None = None
     first_child: "Statement | None" = None
     following: "Statement | None" = None
@@ -139,7 +144,7 @@ class _OutlineBuilder:
         if not (code or is_top_level):
             return None
         crash = Crash(node.start_byte, code) if code else None
-        is_branch = parent.type in ("if_statement", "for_statement", "for_in_statement", "while_statement")
+        is_branch = parent.type in _CONDITIONALS
         return Statement(start=_lines_of(node).first, is_top_level=is_top_level, is_branch=is_branch, crash=crash)
 
     def _crash_before(self, node: Node, parent: Node) -> bytes:
@@ -173,8 +178,11 @@ class _OutlineBuilder:
 
     def _add(self, statement: Statement, node: Node, parent: Node, owner: Statement) -> None:
         self._outline.statements.append(statement)
+        statement.is_conditional = node.type in _CONDITIONALS
         if statement.kind != "statement":
             return
+        if owner.is_conditional and parent.type != "arrow_function":
+            self._take_shared_line(statement, owner)
         owner.first_child = owner.first_child or statement
         if previous := self._last_in_block.get(parent):
             previous.following = statement
@@ -186,6 +194,12 @@ class _OutlineBuilder:
         ):
             self._outline.functions[statement] = _lines_of(self._function)
         self._function = None
+
+    def _take_shared_line(self, body: Statement, conditional: Statement) -> None:
+        earlier = self._outline.by_line.get(body.start)
+        if earlier and (earlier.is_inline or earlier.start <= conditional.start):
+            body.is_inline = True
+            self._outline.by_line[body.start] = body
 
     def _assign_lines(self, token: Node, owner: Statement) -> None:
         first, last = _lines_of(token)
