@@ -40,6 +40,7 @@ async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig
     _, run = await begin(FIX + NEW_TEST, setup="echo >> $RIG/setups")
     new = ["test_new.py"]
     assert kinds(run) == {
+        "setup_reused": [],
         "check_passes": [],
         "base_passes": [],
         "fails_without_fix": new,

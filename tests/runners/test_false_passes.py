@@ -67,3 +67,11 @@ async def test_setup_in_place_sees_a_new_file_that_it_only_asks_for(rig):
     await rig.configure("touch strict", setup="sh install", check="sh mode", evidence=False, check_rounds=1)
     _, run = await rig.finish()
     assert run.check_exit_code == 1
+
+
+@on_sqlite
+async def test_a_check_in_place_says_that_setup_was_not_repeated(rig):
+    sh(rig.shop, "commit price 1")
+    await rig.configure("echo 2 > price", setup="true", check="true")
+    _, run = await rig.finish()
+    assert "setup_reused" in [finding.kind for finding in run.evidence]

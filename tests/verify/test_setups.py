@@ -24,7 +24,7 @@ COMMIT = "git add -A; git commit --allow-empty -qm change; git rev-parse HEAD"
     [
         (":", None, True),
         ("echo more >> src/cart.py", ["install"], True),
-        ("echo more >> src/cart.py", ["src"], True),
+        ("echo more >> src/cart.py", ["src"], False),
         ("echo more >> src/cart.py", ["src/cart.py"], False),
         ("echo more >> src/cart.py", None, False),
         ("echo six > requirements.txt", [], False),
@@ -32,7 +32,8 @@ COMMIT = "git add -A; git commit --allow-empty -qm change; git rev-parse HEAD"
         ("echo new > src/tax.py", [], False),
         ("chmod +x src/cart.py", [], False),
         ("echo on > src/flags", [], False),
-        ("echo test > tests/test_tax.py", ["install"], True),
+        ("echo test > test_tax.py", ["install"], True),
+        ("echo test > tests/test_tax.py", ["install"], False),
         ("echo test > tests/test_tax.py", ["tests"], False),
         ("echo test > tests/test_slow.py", ["install"], False),
         ("echo data > tests/prices.csv", [], False),
@@ -51,6 +52,9 @@ def test_setup_holds_unless_it_may_have_seen_the_change(tmp_path, change, read, 
     ("command", "change"),
     [
         ("wc -c src/* > sizes", "echo more >> src/cart.py"),
+        ("perl -e 'print -s q(src/cart.py)'", "echo more >> src/cart.py"),
+        ("ruby -e 'p File.size(File.join(:src.name, ARGV[0]))' $MAIN", "echo more >> src/cart.py"),
+        ("node -p 'fs.existsSync(`tests/test` + `_tax.py`)'", "echo test > tests/test_tax.py"),
         ("du src > sizes", "echo more >> src/cart.py"),
         ("find src -size +1k > large", "echo more >> src/cart.py"),
         ("for part in tax; do test -e tests/test_$part.py; done", "echo test > tests/test_tax.py"),
@@ -63,3 +67,19 @@ def test_a_setup_that_asks_about_files_without_reading_them_runs_again(tmp_path,
     recipe = Recipe.of(Project(setup="sh measure" if is_in_script else command, check="pytest"))
     read = ["measure"] if is_in_script else []
     assert not setup_holds(recipe, Listings(Git(tmp_path)), old=old, new=new, read=read)
+
+
+@pytest.mark.parametrize(
+    ("setup", "holds"),
+    [
+        ("python3 -m venv .venv && .venv/bin/pip install -e '.[tests]'", True),
+        ("npm ci", True),
+        ("npm ci && npm run index", False),
+        ("uv sync; index-files", False),
+    ],
+)
+def test_only_a_package_manager_may_list_a_changed_file_without_running_again(tmp_path, setup, holds):
+    old = sh(tmp_path, f"git init -q {FILES} {COMMIT}")
+    new = sh(tmp_path, f"echo more >> src/cart.py; echo test > tests/test_tax.py; {COMMIT}")
+    recipe = Recipe.of(Project(setup=setup, check="pytest"))
+    assert setup_holds(recipe, Listings(Git(tmp_path)), old=old, new=new, read=["", "src"]) is holds

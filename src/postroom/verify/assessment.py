@@ -186,7 +186,7 @@ class Assessment:
             findings.append(Finding("clean_checkout"))
         for comparison in comparisons:
             findings += CheckFindings(comparison).verdict()
-        if self._head.is_clean and self._head.reuses_setup:
+        if self._head.reuses_setup:
             findings.append(Finding("setup_reused"))
         recipe = self._verifier.recipe
         uncovered = [path for path in self._changes.all if not is_checked(recipe, path)]

@@ -8,6 +8,7 @@ from fnmatch import translate
 from postroom.git.listings import Listings, TreeEntry
 from postroom.verify.inventory import parents
 from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.shell_syntax import find_programs, program_name
 
 _MANIFESTS = """
     *.lock *.lockb *.lockfile *.locked *-lock.* *.lock.* .tool-versions .*-version mise.toml .mise.toml
@@ -23,6 +24,14 @@ _MANIFEST = re.compile(f"(.*/)?({'|'.join(map(translate, _MANIFESTS.split()))})"
 _TEST_MODULE = re.compile(r"^test|[_.-](test|spec)\.|Tests?\.")
 _UNTRACED_QUERY = r"\b(wc +-\w*c|(du|stat) +\S|ls +-\w*[lsS]|getsize|st_size|statSync)| -size |test_[$%{]"
 """Asks for a file's size, or computes the name of a test module. Access times show neither."""
+_INSTALLER = re.compile(
+    r"uv|pip[\d.]*|venv|virtualenv|poetry|pdm|pipenv|hatch|npm|pnpm|yarn|bun|corepack|go|cargo|bundle|composer|make"
+    r"|cd|export|mkdir|echo"
+)
+"""Package managers and the commands around them. They list folders to find packages, and read what they build."""
+_PYTHON_MODULE = re.compile(r"\S*python[\d.]* +-m +")
+_RUNS_PROGRAM = re.compile(r" (run|exec|dlx|generate) ")
+_DATA_SUFFIXES = (".md", ".rst", ".txt", ".toml", ".cfg", ".json", ".yaml", ".lock")
 _MAX_SEARCHED_FILES = 1000
 
 
@@ -50,13 +59,47 @@ def setup_holds(recipe: Recipe, listings: Listings, *, old: str, new: str, read:
     if not all(is_test_module(path, recipe) for path in probed):
         return False
 
-    # Most changes add a test module. That counts only if setup has listed its folder, or read its name.
-    if any(posixpath.dirname(path) in read for path in probed):
-        return False
-    if re.search(_UNTRACED_QUERY, recipe.setup_script):
-        return False
-    names = [re.sub(r"[^\w-]", ".", posixpath.basename(path)) for path in probed]
-    return not _may_match(listings, old, files=before.keys() & read, patterns=[_UNTRACED_QUERY, *names])
+    return not _may_have_asked(recipe, listings, old, read=read, changed=changed, test_modules=probed)
+
+
+def _may_have_asked(
+    recipe: Recipe,
+    listings: Listings,
+    commit: str,
+    *,
+    read: Collection[str],
+    changed: Collection[str],
+    test_modules: Collection[str],
+) -> bool:
+    """Return whether setup may have asked for the size of a `changed` file, or for one of the `test_modules`.
+
+    There are countless ways to ask, but each needs the path. So it counts if setup can have learned that.
+    """
+    script = recipe.setup_script
+    only_installs = _only_installs(script)
+    if any(posixpath.dirname(path) in read for path in (test_modules if only_installs else changed)):
+        return True
+    in_any_file = [_UNTRACED_QUERY, *(_as_word(posixpath.basename(path)) for path in test_modules)]
+    in_programs = [_as_word(posixpath.basename(path)) for path in changed]
+    if not only_installs:  # a program can put a path together
+        in_programs += [_as_word(part) for path in changed for part in posixpath.splitext(path)[0].split("/")]
+    if any(re.search(pattern, script) for pattern in in_any_file + in_programs):
+        return True
+    files = listings.entries(commit).keys() & read
+    if _may_match(listings, commit, files=files, patterns=in_any_file):
+        return True
+    programs = [file for file in files if not file.endswith(_DATA_SUFFIXES)]
+    return _may_match(listings, commit, files=programs, patterns=set(in_programs))
+
+
+def _only_installs(script: str) -> bool:
+    programs = map(program_name, find_programs(_PYTHON_MODULE.sub("", script)))
+    return all(map(_INSTALLER.fullmatch, programs)) and not _RUNS_PROGRAM.search(script)
+
+
+def _as_word(name: str) -> str:
+    """Return a pattern that both Python and git understand."""
+    return r"(^|\W)" + re.sub(r"[^\w-]", ".", name) + r"(\W|$)"
 
 
 def has_manifest(paths: Iterable[str], command: str) -> bool:

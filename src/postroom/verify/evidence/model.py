@@ -46,7 +46,10 @@ MAX_NAME = 200
 _WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
-    "setup_reused": ("note", "Setup was not repeated, since no file that it was seen to use has changed"),
+    "setup_reused": (
+        "note",
+        "Setup was not repeated: no file that it read has changed, and other uses are not observed",
+    ),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
     "check_excused": ("note", "{check}: {number} {tests_pass}{skipped}, and only those fail that fail on {base} too"),
