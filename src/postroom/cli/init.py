@@ -38,6 +38,9 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
 @click.option("--install-tools/--no-install-tools", default=None, help="Download missing tools from conda-forge.")
 @click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
+@click.option(
+    "--write-recipe/--no-write-recipe", default=None, help="Write the checks into .postroom.toml, for you to commit."
+)
 @click.option("--remove", is_flag=True, help="Undo init for this repository. Unpushed work is kept.")
 @click.option("--show-settings", is_flag=True, help="Print the settings as TOML before they are written.")
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")

@@ -148,10 +148,19 @@ def parse_table(table: Mapping[str, Any], types: Mapping[str, Any]) -> dict[str,
     for name in table.get("environment", ()):
         if not (name.isascii() and name.isidentifier()):
             raise ValueError(f"{name[:100]!r} is not the name of a variable")
+    check_from_ci(table.get("from_ci", {}))
     check_only(table.get("only", ""))
     check_coverage(table.get("coverage", ""))
     check_command(table.get("check") or table.get("command", ""))
     return {name: check_directory(value) if name == "directory" else value for name, value in table.items()}
+
+
+def check_from_ci(ids: dict[str, str]) -> dict[str, str]:
+    for path, object_id in ids.items():
+        is_inside = {"", ".", ".."}.isdisjoint(path.split("/")) and _is_text(path)
+        if not (is_inside and re.fullmatch("[0-9a-f]{12}", object_id)):
+            raise ValueError("from_ci needs paths with their ids in git; remove it, and run postroom init --update")
+    return ids
 
 
 def check_only(command: str) -> str:

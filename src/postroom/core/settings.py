@@ -19,7 +19,7 @@ from pydantic import (
 )
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
-from postroom.core.checks import Check, check_command, check_coverage, check_only, parse_checks
+from postroom.core.checks import Check, check_command, check_coverage, check_from_ci, check_only, parse_checks
 from postroom.core.files import check_database_url, expand_path, parse_toml, read_text, write_atomically
 from postroom.core.hosts import Host
 from postroom.core.preview import Preview, parse_preview
@@ -196,6 +196,10 @@ class Runner(Table):
     """Folders, or patterns such as `*.js`, that no check tests. A pull request that changes them says so."""
     left_out: dict[str, str] = {}
     """Test files and steps of CI that the checks do not run, as patterns, each with its reason."""
+    from_ci: Annotated[dict[str, str], AfterValidator(check_from_ci)] = {}
+    """Written by `init`: the CI files that the checks were proved against. If they change, the proof is repeated."""
+    provisional: str = ""
+    """Written by `init`: unless you edit them, these commands give way to the next ones in `.postroom.toml`."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False

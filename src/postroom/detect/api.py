@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from pathlib import Path
 
+from postroom.detect.drift import compare_with_ci
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.search import search
 from postroom.detect.steps import Agent, TrialProgress, TrialSteps
@@ -36,6 +37,7 @@ def detect(
         )
         progress.report("result", f"at {steps.commit:.7}")
         outcome = search(steps, failed=failed)
+        outcome = compare_with_ci(steps, outcome)
         if outcome.has_passed and not interruption():
             steps.results.copy_to(Results(data))
     except (OSError, ValueError) as error:

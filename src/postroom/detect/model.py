@@ -115,6 +115,12 @@ class TrialOutcome:
     left_out: dict[str, str] = field(default_factory=dict)
     gaps: list[str] = field(default_factory=list)
     """What the strict proof misses, as sentences. A recipe that the user has written keeps its verdict."""
+    ci_ids: dict[str, str] = field(default_factory=dict)
+    """The value of `from_ci` for the base that was tried."""
+    is_behind_ci: bool = False
+    """Whether CI has changed since the recipe's `from_ci`, and the recipe does not hold for that."""
+    amended: dict[str, Any] = field(default_factory=dict)
+    """The recipe with CI's changes applied, if that alters it. It has not been tried."""
     missing: list[str] = field(default_factory=list)
     """The versions that the project names, and that cannot be had."""
     preview_gap: str = ""

@@ -49,7 +49,7 @@ def _connect_locally(checkout: Checkout, options: Options, settings: Settings, d
     if plan.changes:
         settings.data.mkdir(0o700, parents=True, exist_ok=True)
         document.store(plan.file, plan.changes)
-    course.record(outcome)
+    course.record(outcome, notes)
     invitation = 'Give it a task: postroom do "…"'
     return Connected(
         plan=plan, name=root.name, is_update=plan.has_runner, invitation=invitation, outcome=outcome, notes=notes
@@ -100,7 +100,7 @@ def _connect(checkout: Checkout, options: Options, settings: Settings, dialog: D
         plan.write(credential)
     label = tracker.source.trigger_label if tracker else plan.label
     where = f"of {tracker.place}" if tracker else f"at {access.repository.url}"
-    course.record(outcome)
+    course.record(outcome, notes)
     return Connected(
         plan=plan,
         name=location.repository,

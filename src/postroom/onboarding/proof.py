@@ -63,7 +63,7 @@ def prove(
     dialog.say(f"{task[search]} in a fresh checkout of {runner.base}{', inside the sandbox' * runner.sandbox}:")
     with dialog.waiting("preparing or cleaning up the workspace"):
         outcome = run_trial(
-            request, environment, agent, report=dialog.progress, ask=partial(_allow, dialog), failed=failed
+            request, environment, agent, report=dialog.progress, ask=partial(allow_ci_commands, dialog), failed=failed
         )
     _show_output([each for each in outcome.results if each.output and each.verdict != "proved"], dialog)
     return outcome
@@ -106,7 +106,7 @@ def find_unused_file(runner: Runner) -> str:
     return ""
 
 
-def _allow(dialog: Dialog, commands: str) -> bool:
+def allow_ci_commands(dialog: Dialog, commands: str) -> bool:
     """`--yes` was given before these commands were known, so it does not cover them."""
     if not dialog.may_ask:
         return False

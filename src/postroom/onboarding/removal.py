@@ -23,6 +23,7 @@ from postroom.sandbox.config import folders_of
 from postroom.sources import saved_tokens
 from postroom.sources.settings import Source
 from postroom.sources.settings_file import SettingsFile
+from postroom.verify.ci_record import CiProofs
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,6 +115,7 @@ class Removal:
         """Return warnings. No daemon may start runs of these runners any more."""
         for name in self.names:
             FailedTrial(self.data, name).file.unlink(missing_ok=True)
+            CiProofs(self.data, "", name).file.unlink(missing_ok=True)
         warnings = [warning for name in self.names for warning in disk.remove_runner(self.data, name)]
         warnings += [each for folder, found in self._list_pushed() for each in branches.delete_pushed(folder, found)]
         if not self.leaves_others:  # their runs may be about to use an empty folder

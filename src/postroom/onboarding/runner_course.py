@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, Commands, TrialOutcome
@@ -10,6 +11,7 @@ from postroom.onboarding import accounts, programs, proof, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.runner_plan import RunnerPlan
+from postroom.onboarding.sharing import Sharing
 from postroom.onboarding.workplace import Workplace, recipe_of
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.variants import name_of, variants
@@ -33,6 +35,7 @@ class Options:
     agent_minutes: float = Budget().minutes
     sandbox: bool | None = None
     update: bool = False
+    write_recipe: bool | None = None
     show_settings: bool = False
     token_file: str | None = None
     app_id: str | None = None
@@ -95,6 +98,17 @@ class RunnerCourse:
             return False
         return self.is_tried and (self.options.ask_agent or self.dialog.may_ask)
 
+    @cached_property
+    def _sharing(self) -> Sharing:
+        flags = {"setup": self.options.setup, "check": self.options.check}
+        return Sharing(
+            plan=self.plan,
+            settings=self.settings,
+            dialog=self.dialog,
+            flags={name: command for name, command in flags.items() if command is not None},
+            is_wanted=self.options.write_recipe,
+        )
+
     def begin(self, checkout: Checkout) -> None:
         if not self.plan.has_runner:
             self.plan.add_runner(checkout, program=self.options.program, commands=Commands())
@@ -141,19 +155,23 @@ class RunnerCourse:
 
     def prove(self, notes: list[str], *, fetch_variables: Mapping[str, str], token: str) -> TrialOutcome | None:
         """Add to `notes`. Raise Conflict if the user does not want what the trial has found."""
-        plan, outcome = self.plan, None
+        plan = self.plan
+        outcome = None
         if self.is_tried:
             outcome = self._workplace.prove(fetch_variables, token=token)
             notes += self._settle_tools()
         elif self.options.strict:
             outcome = proof.prove_again(plan.planned_runner, self.settings, self.dialog)
         notes[:0] = [*(outcome.notes if outcome else ()), proof.find_unused_file(plan.planned_runner)]
+        if "runner" in plan.tables:
+            notes.append(self._sharing.settle(outcome, token=token))
         if self.is_tried and outcome:
             _confirm_outcome(plan, outcome, notes, self.dialog, is_shown=self._show_settings())
         return outcome
 
-    def record(self, outcome: TrialOutcome | None) -> None:
-        """Call this once the settings are written."""
+    def record(self, outcome: TrialOutcome | None, notes: list[str]) -> None:
+        """Write the repository's file and the trial's record, once the settings are written. Add to `notes`."""
+        notes.append(self._sharing.write())
         if self.is_tried and outcome:
             proof.record(self.plan.planned_runner, outcome, self.settings)
 

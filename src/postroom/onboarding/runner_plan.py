@@ -14,7 +14,7 @@ from postroom.onboarding.commands import Commands
 from postroom.programs import KNOWN, Program, program_for
 from postroom.runners.variants import commands_of, program_of, variants
 from postroom.sources.settings import Source
-from postroom.verify.project import Project
+from postroom.verify.project import RECIPE_SETTINGS, Project
 from postroom.verify.recipe import Recipe
 
 NEWER_FOR_RUNNER = {"reuse_workspace": True, "clean_check": True, "evidence": True, "ci": True, "check_merge": True}
@@ -61,11 +61,15 @@ class RunnerPlan:
             key: value for key, value in table.items() if key == "name" or value != before.get(key)
         }
 
+    def set_recipe(self, recipe: Mapping[str, Any]) -> None:
+        """Plan these settings for setup and checks instead of all that the runner has."""
+        self.set_runner(**{name: recipe.get(name) for name in RECIPE_SETTINGS})
+
     def set_permissions(self, recipe: Recipe) -> None:
         """Allow what these commands need, unless the user has chosen the arguments."""
         runner, before = self.planned_runner, self.runner
         programs, (check, setup) = [program_of(each) for each in variants(runner)], _commands(recipe)
-        old = _commands(Recipe.of(Project.of(commands_of(before) if before else {})))
+        old = _commands(Recipe.of(Project.of_runner(commands_of(before) if before else {})))
 
         def suggest(program: Program) -> list[str]:
             is_chosen = (

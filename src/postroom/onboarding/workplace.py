@@ -1,23 +1,32 @@
 """Plan where and how a runner works: its commands, its sandbox and its permissions."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from shutil import which
+from typing import Any
 
 from postroom.core.checks import REPORT
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, Commands, TrialOutcome
-from postroom.git.repository import Git
+from postroom.git import remotes
+from postroom.git.repository import Repository
 from postroom.onboarding import boundary, commands, proof
+from postroom.onboarding.carry_over import carry_over
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.runner_plan import RunnerPlan
+from postroom.onboarding.sharing import project_of, read_project
 from postroom.runners.environment import Secrets
 from postroom.runners.variants import commands_of
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.project import RECIPE_SETTINGS, Project
+from postroom.verify.project_file import render
+from postroom.verify.provisional import is_superseded
+from postroom.verify.recipe import Recipe
 from postroom.verify.testing.commands import with_report
+
+Prove = Callable[..., TrialOutcome]
+"""`proof.prove`, with the arguments that all trials of one `init` share."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,16 +43,18 @@ class Workplace:
 
     def propose(self, sandbox: bool | None) -> None:
         """Plan what can be said without running anything."""
-        plan, runner = self.plan, self.plan.planned_runner
+        self._drop_superseded()
+        plan = self.plan
+        runner = plan.planned_runner
         if sandbox is not None or not (runner.wrapper or "sandbox" in runner.model_fields_set):
             is_on = boundary.choose_sandbox(sandbox, runner=runner, data=self.settings.data, dialog=self.dialog)
             plan.set_runner(sandbox=is_on or sandbox, **{"wrapper": None} if is_on else {})
-        project = _read_project(runner)
+        project = read_project(runner)
         guessed = commands.guess(runner.repository, runner.directory or project.directory or "", is_installed=which)
         if project.ci is not None:
             plan.tables["runner"].pop("ci", None)
         if self.check is not None:
-            plan.set_runner(only=None)
+            plan.set_runner(only=None, from_ci=None)
             if runner.coverage:
                 plan.set_runner(coverage=None)
         for name, guess in guessed._asdict().items():
@@ -73,22 +84,102 @@ class Workplace:
             learns_hosts=True,
             adds_report=True,
         )
-        runner, left_open = self.plan.planned_runner, self._left_open
-        unset = Runner(**runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open))
-        written = prove(runner) if self.plan.has_runner else None
-        if written and not (left_open and self._falls_short(written)):
-            outcome = written
-            is_found = False
-        else:
-            outcome = prove(unset, search="files", failed=written, budget=self.budget, is_agreed=self.ask_agent)
-            is_found = not written or (outcome.has_passed and outcome.rank < written.rank)
-            if written and not is_found:
-                outcome = _keep(written, outcome)
-        if outcome.verdict != "impossible":
-            if is_found:
-                self.plan.set_runner(**dict.fromkeys(left_open - {*Commands._fields}))
-            self._adopt(outcome, left_open)
+        runner = self.plan.planned_runner
+        if runner.provisional:
+            with suppress(OSError):  # the trial names the reason
+                git = Repository(runner.repository, **fetch_variables)
+                remotes.current_commit(git, runner.base, online=runner.fetch, warnings=[])
+            self._drop_superseded()
+        if not self.plan.has_runner:
+            return self._search(prove, None)
+        outcome = prove(self.plan.planned_runner)
+        if outcome.amended and self._falls_short(outcome):
+            outcome = self._follow_ci(prove, outcome)
+        if self._left_open and self._falls_short(outcome):
+            return self._search(prove, outcome)
+        self._adopt(outcome, self._left_open)
         return outcome
+
+    def _drop_superseded(self) -> None:
+        runner = self.plan.planned_runner
+        in_file = read_project(runner)
+        if is_superseded(commands_of(runner), in_file):
+            self.plan.set_recipe({})
+            self.plan.set_runner(provisional=None)
+            if in_file.ci is not None:
+                self.plan.set_runner(ci=None)
+
+    def _follow_ci(self, prove: Prove, written: TrialOutcome) -> TrialOutcome:
+        """Plan the recipe with CI's changes applied, if it passes."""
+        runner = self.plan.planned_runner
+        self.dialog.say("CI has changed since the recipe was proved.")
+        if not (runner.sandbox or proof.allow_ci_commands(self.dialog, render(written.amended))):
+            note = "CI's changes are not applied. Outside the sandbox, you have to agree to them: leave out --yes."
+            return replace(written, notes=[*written.notes, note])
+        outcome = self._try_recipe(prove, written.amended)
+        if not outcome.has_passed:
+            return replace(written, notes=[*written.notes, f"With CI's changes applied, {outcome.reason}."])
+        self.plan.set_recipe(self._masking_file(written.amended))
+        return outcome
+
+    def _search(self, prove: Prove, written: TrialOutcome | None) -> TrialOutcome:
+        """Plan what a search finds, if that is better than the `written` recipe's outcome."""
+        runner = self.plan.planned_runner
+        old = project_of(runner)
+        left_open = self._left_open
+        values = runner.model_dump(exclude_unset=True, by_alias=True, exclude=left_open)
+        replaces_file = bool(written and (old.from_ci or self.ask_agent) and left_open.issuperset(Commands._fields))
+        if replaces_file and old.from_ci:
+            values["from_ci"] = old.from_ci
+        outcome = prove(
+            Runner(**values),
+            search="files",
+            failed=written,
+            reads_file=not replaces_file,
+            budget=self.budget,
+            is_agreed=self.ask_agent,
+        )
+        if written and not (outcome.has_passed and outcome.rank < written.rank):
+            outcome = _keep(written, outcome)
+            self._adopt(outcome, left_open)
+        elif outcome.verdict != "impossible":
+            self.plan.set_runner(**dict.fromkeys(left_open - {*Commands._fields}))
+            self._adopt(outcome, left_open)
+            if replaces_file:
+                found = Project.of_runner(commands_of(self.plan.planned_runner))
+                self.plan.set_recipe(self._masking_file(replace(found, from_ci=old.from_ci).recipe_settings))
+                outcome = self._carry_over(prove, old, outcome)
+        return outcome
+
+    def _carry_over(self, prove: Prove, old: Project, outcome: TrialOutcome) -> TrialOutcome:
+        """Put back what only the `old` recipe had, if that does no harm. Show it, since commands are replaced."""
+        if not old.all_checks:
+            return outcome
+        found = project_of(self.plan.planned_runner)
+        merged = carry_over(old, found)
+        if Recipe.of(merged) != Recipe.of(found):
+            self.dialog.say("Adding what only the former recipe had.")
+            tried = self._try_recipe(prove, merged.recipe_settings)
+            if tried.verdict == outcome.verdict and len(tried.gaps) <= len(outcome.gaps):
+                self.plan.set_recipe(self._masking_file(merged.recipe_settings))
+                self._adopt(tried, set())
+                outcome = replace(outcome, results=tried.results, gaps=tried.gaps, is_behind_ci=tried.is_behind_ci)
+            else:
+                note = f"What only the former recipe had is not kept, since then: {tried.reason or tried.gaps[0]}"
+                outcome = replace(outcome, notes=[*outcome.notes, note])
+        self.dialog.say("The search has found a better recipe. The former one was:")
+        self.dialog.quote(render(old.recipe_settings).rstrip())
+        return outcome
+
+    def _try_recipe(self, prove: Prove, recipe: Mapping[str, Any]) -> TrialOutcome:
+        others = self.plan.planned_runner.model_dump(exclude_unset=True, by_alias=True, exclude=set(RECIPE_SETTINGS))
+        return prove(Runner(**others, **recipe), reads_file=False)
+
+    def _masking_file(self, recipe: Mapping[str, Any]) -> dict[str, Any]:
+        """Return a recipe that takes no setup from the base's file, as in its trial."""
+        if read_project(self.plan.planned_runner).setup:
+            return {"setup": "", **recipe}
+        return dict(recipe)
 
     @property
     def _left_open(self) -> set[str]:
@@ -108,7 +199,10 @@ class Workplace:
         return outcome.verdict not in ("proved", "unproved") or bool(outcome.gaps)
 
     def _adopt(self, outcome: TrialOutcome, left_open: set[str]) -> None:
-        plan, runner = self.plan, self.plan.planned_runner
+        if outcome.verdict == "impossible":
+            return
+        plan = self.plan
+        runner = plan.planned_runner
         if outcome.checks:
             plan.set_runner(setup=None, check=None, only=None, checks=outcome.checks)
         else:
@@ -137,13 +231,7 @@ class Workplace:
 
 
 def recipe_of(runner: Runner) -> Recipe:
-    return Recipe.of(combine(commands_of(runner), _read_project(runner))[0])
-
-
-def _read_project(runner: Runner) -> Project:
-    with suppress(OSError):  # the trial names the mistake
-        return Project.read(Git(runner.repository), runner.base)
-    return Project()
+    return Recipe.of(project_of(runner))
 
 
 def _keep(known: TrialOutcome, found: TrialOutcome) -> TrialOutcome:

@@ -12,8 +12,10 @@ from postroom.runners.environment import Secrets
 from postroom.runners.variants import commands_of, isolation_of, tried_commands
 from postroom.sandbox import services, toolchain
 from postroom.sandbox.tools import ToolProvider, requests_of
+from postroom.verify.ci_record import CiChange, CiProofs
 from postroom.verify.project import FILE, BrokenProject, Project
-from postroom.verify.recipe import Recipe, combine, needs_of
+from postroom.verify.provisional import is_provisional
+from postroom.verify.recipe import Recipe, combine, list_overridden, needs_of
 
 
 @dataclass(frozen=True)
@@ -29,7 +31,9 @@ class Gap:
 def find_gaps(runner: Runner, data: Path) -> list[Gap]:
     """Return a runner's gaps, by its base as last fetched. This blocks, but installs and downloads nothing."""
     try:
-        project, _ = combine(commands_of(runner), Project.read(Git(runner.repository), runner.base))
+        in_file = Project.read(Git(runner.repository), runner.base)
+        project, _ = combine(commands_of(runner), in_file)
+        change = find_ci_change(runner, project, data)
     except BrokenProject as error:
         fix = f"postroom runner try {runner.name}  # once {FILE} is corrected on {runner.base}"
         return [Gap(f"{runner.name} cannot read {error}", fix, stops_runs=True)]
@@ -38,7 +42,39 @@ def find_gaps(runner: Runner, data: Path) -> list[Gap]:
     recipe = Recipe.of(project)
     fix = f"postroom runner try {runner.name}  # once that is corrected"
     typos = [Gap(f"{runner.name}: {typo}", fix) for typo in recipe.typos]
-    return [*_find_unmet(runner, recipe, data), *typos, *_find_unchecked(runner, project, data)]
+    return [
+        *_find_unmet(runner, recipe, data),
+        *typos,
+        *_describe_ci_change(runner, change),
+        *_find_overridden(runner, in_file, project),
+        *_find_unchecked(runner, project, data),
+    ]
+
+
+def find_ci_change(runner: Runner, project: Project, data: Path) -> CiChange | None:
+    """Return the change of CI for which a runner's recipe is not known to hold; raise OSError."""
+    return CiProofs(data, runner.repository, runner.name).find_change(Recipe.of(project, base=runner.base))
+
+
+def _describe_ci_change(runner: Runner, change: CiChange | None) -> Iterator[Gap]:
+    if not change:
+        return
+    what = f"CI has changed ({', '.join(change.paths)}), and the checks of {runner.name}"
+    if change.problems:
+        fix = f"postroom init --update  # in {runner.repository}"
+        yield Gap(f"{what} no longer match it. {' '.join(change.problems)}", fix)
+    else:
+        yield Gap(f"{what} were not proved again yet", f"postroom runner try {runner.name}  # or wait for the daemon")
+
+
+def _find_overridden(runner: Runner, in_file: Project, project: Project) -> Iterator[Gap]:
+    names = ", ".join(list_overridden(in_file, project))
+    if not names:
+        return
+    fix = f"postroom init --update --write-recipe  # in {runner.repository}, and merge the file"
+    if not is_provisional(commands_of(runner)):
+        fix += "; or remove the runner's own commands"
+    yield Gap(f"{runner.name} has settings that override {names} in {FILE}", fix)
 
 
 def _find_unmet(runner: Runner, recipe: Recipe, data: Path) -> Iterator[Gap]:

@@ -143,7 +143,7 @@ class Recheck:
             marker=marker_of(self._name),
         )
         results = Results(Path(config.data), is_shared=not quarantine)
-        return Verifier(recipe=Recipe.of(project), workspace=workspace, shell=shell, results=results)
+        return Verifier(recipe=Recipe.of(project, base=base), workspace=workspace, shell=shell, results=results)
 
     def _check_merge(self, git: Repository, verifier: Verifier) -> RecheckResult:
         request = self.request

@@ -4,7 +4,7 @@ import asyncio
 import json
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from tempfile import TemporaryFile
@@ -32,6 +32,7 @@ class Rechecker:
 
     def __init__(self, scheduler: Scheduler) -> None:
         self._scheduler = scheduler
+        self._rechecking: list[str] = []
 
     def available(self) -> dict[str, Runner]:
         """Return the runners that can do a recheck now."""
@@ -44,24 +45,26 @@ class Rechecker:
                 runners[name] = runner
         return runners
 
+    def would_disturb(self, runner: Runner) -> bool:
+        """Whether further commands could collide with those of a run or a recheck."""
+        busy = [*self._rechecking, *(run.runner for run in self._scheduler.running.values())]
+        return runner.name in busy and not _keeps_apart(runner)
+
     async def perform(
         self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]
     ) -> RecheckResult | None:
         """Return the result, or None if the recheck has given way to a run. Each of its commands has a deadline."""
         recheck = await asyncio.to_thread(self._plan, runner, request, credentials)
-        with TemporaryFile() as output:
-            process = _start(output)
-            assert process.stdin
-            with suppress(BrokenPipeError), process.stdin as pipe:
-                await asyncio.to_thread(print, json.dumps(asdict(recheck)), file=pipe, flush=True)
-                while process.poll() is None:
-                    if runner.name not in self.available():
-                        return None
-                    await asyncio.sleep(POLL_S)
-            if process.returncode != 0:
-                return RecheckResult(problem="Postroom's process has failed; see the daemon's log")
-            output.seek(0)
-            return TypeAdapter(RecheckResult).validate_json(output.read())
+        self._rechecking.append(runner.name)
+        try:
+            process = await run_process(Recheck.__module__, asdict(recheck), lambda: runner.name in self.available())
+        finally:
+            self._rechecking.remove(runner.name)
+        if not process:
+            return None
+        if process.returncode != 0:
+            return RecheckResult(problem="Postroom's process has failed; see the daemon's log")
+        return TypeAdapter(RecheckResult).validate_json(process.stdout)
 
     async def add_screenshots(self, tx: Transaction, run_id: str, findings: Sequence[Finding]) -> None:
         """Complete the evidence of a run that has left its screenshots for later."""
@@ -87,10 +90,27 @@ def _keeps_apart(runner: Runner) -> bool:
     return runner.sandbox and not any(Host.parse(host).is_loopback for host in runner.allow_hosts)
 
 
-def _start(output: IO[bytes]) -> subprocess.Popen[str]:
+async def run_process(
+    module: str, request: object, may_go_on: Callable[[], bool]
+) -> subprocess.CompletedProcess[bytes] | None:
+    """Run a module that reads its request as JSON, and ends when its input closes. Return None if it had to stop."""
+    with TemporaryFile() as output:
+        process = _start(module, output)
+        assert process.stdin
+        with suppress(BrokenPipeError), process.stdin as pipe:
+            await asyncio.to_thread(print, json.dumps(request), file=pipe, flush=True)
+            while process.poll() is None:
+                if not may_go_on():
+                    return None
+                await asyncio.sleep(POLL_S)
+        output.seek(0)
+        return subprocess.CompletedProcess(module, 0 if process.returncode == 0 else 1, output.read())
+
+
+def _start(module: str, output: IO[bytes]) -> subprocess.Popen[str]:
     """Start the process. A thread collects it, so that it can end its commands after the caller has left."""
     process = subprocess.Popen(
-        [sys.executable, "-P", "-m", Recheck.__module__],
+        [sys.executable, "-P", "-m", module],
         env=supervisor_variables(),
         stdin=subprocess.PIPE,
         stdout=output,

@@ -21,6 +21,7 @@ from postroom.runners.launch import Launcher
 from postroom.runners.model import DailyCost, Run, RunnerView, StartDecision, Unroutable, list_authors
 from postroom.runners.rechecking import Rechecker
 from postroom.runners.reports import Reports
+from postroom.runners.reproving import Reprover
 from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.takes import Takes
@@ -63,6 +64,7 @@ class Runners:
         self._secrets = RunSecrets(self._scheduler)
         self.takes = Takes(self._scheduler)
         self.rechecker = Rechecker(self._scheduler)
+        self.reprover = Reprover(self._scheduler, self.rechecker)
         self.reports = Reports(self._scheduler, self._secrets, self.takes)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose

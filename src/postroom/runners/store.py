@@ -51,7 +51,7 @@ class RunStore:
                 repository=job.config.repository,
                 workspace=job.workspace,
                 base=job.config.base,
-                check_command=Recipe.of(Project.of(job.config.commands)).summary or None,
+                check_command=Recipe.of(Project.of_runner(job.config.commands)).summary or None,
                 protocol=job.config.protocol,
                 taken_by=job.take.person if job.take else None,
                 has_foreign_code=job.start.has_foreign_code,

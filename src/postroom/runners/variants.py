@@ -13,7 +13,7 @@ from postroom.runners.job import RunnerConfig
 from postroom.sandbox.config import folders_of
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.kinds import isolation_for
-from postroom.verify.project import COMMAND_SETTINGS
+from postroom.verify.project import RUNNER_SETTINGS
 
 
 def variants(runner: Runner) -> list[Runner]:
@@ -77,7 +77,7 @@ def isolation_of(runner: Runner, data: Path) -> type[Isolation]:
 
 def commands_of(runner: Runner) -> dict[str, Any]:
     """Return the settings for setup and checks that the user has written."""
-    return runner.model_dump(include=set(COMMAND_SETTINGS), exclude_unset=True)
+    return runner.model_dump(include=RUNNER_SETTINGS, exclude_unset=True)
 
 
 def tried_commands(runner: Runner) -> Commands:

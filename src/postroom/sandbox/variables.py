@@ -27,7 +27,7 @@ def filter_variables(
     """Leave out the model's keys and, unless the user has configured them, other secrets and places outside."""
     variables = {}
     for name, value in given.items():
-        if name in CREDENTIALS or (len(value) >= _SHORTEST_KEY and value.strip() in model_keys):
+        if name in CREDENTIALS or is_model_key(value, model_keys):
             continue
         if name in configured or not (_SECRET.fullmatch(name) or _OUTSIDE.fullmatch(name)):
             variables[name] = value
@@ -53,3 +53,7 @@ def proxy_variables(given: Mapping[str, str], home: Path, hosts: Sequence[str]) 
         "JAVA_TOOL_OPTIONS": " ".join([given.get("JAVA_TOOL_OPTIONS", ""), *java]).strip(),
         "HOME": str(home),
     }
+
+
+def is_model_key(value: str, model_keys: Collection[str]) -> bool:
+    return len(value) >= _SHORTEST_KEY and value.strip() in model_keys

@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 
 from starlette.requests import Request
 
@@ -23,6 +24,7 @@ from postroom.core.db import Database
 from postroom.core.http.limits import Admission
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
+from postroom.issues import fetching
 from postroom.issues.ledger.service import Board
 from postroom.issues.publishing.service import register_handlers
 from postroom.issues.rechecks import Rechecks
@@ -162,6 +164,7 @@ class Services(CoreServices):
                 "mail delivery": self.dispatcher.run,
                 "runners": self.runners.run,
                 "rechecks": self.rechecks.run,
+                "proofs": partial(self.runners.reprover.run, partial(fetching.variables, self.sources, origin=None)),
                 "polling": self.polling.run,
                 "outbox": OutboxWorker(self.outbox, lambda: self.sources.all).run,
                 "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,

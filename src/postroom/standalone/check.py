@@ -18,6 +18,8 @@ from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.recipes import ChosenRecipe, RecipeChooser
 from postroom.standalone.revisions import find_revisions
 from postroom.verify.api import verify
+from postroom.verify.project import Project
+from postroom.verify.provisional import in_force
 from postroom.verify.recipe import Recipe
 from postroom.verify.report import ChangeReport
 from postroom.verify.results import digest
@@ -65,7 +67,7 @@ class BranchCheck:
         flags = {"setup": self.options.setup, "check": self.options.check}
         written = {name: command for name, command in flags.items() if command is not None}
         if "check" not in written:
-            written = self.configuration.commands | written
+            written = in_force(self.configuration.commands, Project.read(self.git, revisions.base.commit)) | written
         knows_hosts = self.configuration.sandbox.sandbox
         return RecipeChooser(
             git=self.git,

@@ -8,7 +8,7 @@ from postroom.core.address import data_folder
 from postroom.git.repository import GitError, Repository
 from postroom.runners.environment import Secrets
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.verify.project import COMMAND_SETTINGS
+from postroom.verify.project import RUNNER_SETTINGS
 
 if TYPE_CHECKING:
     from postroom.core.settings import Settings
@@ -47,7 +47,7 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
             command_limit_s=runner.command_limit_s,
         ),
         environment=secrets.environment(runner.environment),
-        commands=runner.model_dump(include=set(COMMAND_SETTINGS), exclude_unset=True),
+        commands=runner.model_dump(include=RUNNER_SETTINGS, exclude_unset=True),
         base=None if runner.base == "HEAD" else runner.base,
         withheld=runner.copy_paths,
     )

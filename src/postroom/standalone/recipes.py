@@ -18,6 +18,7 @@ from postroom.onboarding.dialog import Dialog
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.standalone.model import CannotCheck
 from postroom.verify.api import lock_workspace
+from postroom.verify.ci_record import CI_PATHS, CiProofs
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import COMMAND_SETTINGS, FILE, Project
 from postroom.verify.recipe import Recipe, combine
@@ -26,7 +27,7 @@ from postroom.verify.setups import is_manifest
 
 SHOWN_LINES = 15
 _NOT_FOUND = re.compile(r"\A/bin/sh: (line )?(\d+: )?[\w.-]+: (command )?not found\Z")
-_DEFINITIONS = (FILE, ".github/workflows/", ".gitea/workflows/", ".forgejo/workflows/", ".gitlab-ci.yml")
+_DEFINITIONS = (FILE, *CI_PATHS)
 """With the manifests, these are what a recipe is derived from."""
 
 
@@ -62,7 +63,11 @@ class RecipeChooser:
         for typo in recipe.typos:
             self.dialog.warn(typo)
         searches = self.completes or not recipe.checks
-        if not (searches or self.learns_hosts):
+        change = CiProofs(self.config.data, self.config.repository, self.config.name).find_change(recipe)
+        if change and (change.needs_proof or redetect):
+            self.dialog.say(f"CI has changed since the checks were proved: {', '.join(change.paths)}.")
+            redetect = True
+        elif not (searches or self.learns_hosts):
             return ChosenRecipe(recipe, [])
 
         remembered = None if redetect else self._recall()
@@ -82,7 +87,7 @@ class RecipeChooser:
 
     def _recipe(self, settings: dict[str, Any]) -> Recipe:
         project, _ = combine(settings | {"ci": True}, Project.read(self.git, self.base.commit))
-        return Recipe.of(project)
+        return Recipe.of(project, base=self.base.commit)
 
     def _run_trial(self, *, searches: bool) -> TrialOutcome:
         """Run a trial in the emptied check workspace, so that the change finds it set up."""
@@ -105,7 +110,9 @@ class RecipeChooser:
             is_quarantined=True,
             tries_preview=False,
         )
-        task = "Looking for the checks" if searches else "Learning which hosts the checks need"
+        task = "Learning which hosts the checks need" if self.learns_hosts else "Proving the checks"
+        if searches:
+            task = "Looking for the checks"
         self.dialog.say(f"{task} on {self.base.name}, which will be remembered:")
         progress = TrialProgress(self.dialog.progress, ask)
         with self.dialog.waiting("preparing the workspace"), lock_workspace(self.config, is_quarantined=True) as folder:

@@ -68,7 +68,7 @@ def verify(
             raise GitError(f"the change conflicts with {base} in {paths}; merge {base} into it, or rebase it") from None
         fork = Base(base_commit, base)
 
-    recipe = recipe or Recipe.of(Project.read(git, base_commit))
+    recipe = recipe or Recipe.of(Project.read(git, base_commit), base=base_commit)
     if not recipe.checks:
         raise BrokenProject(f"there is no check to run; name one in {FILE} on {base}")
     recipe.require_directories(git, base_commit)

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from postroom.verify.ci_record import CiProofs
 from postroom.verify.coverage.lines import account_lines
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
@@ -192,7 +193,17 @@ class Assessment:
         uncovered = [path for path in self._changes.all if not is_checked(recipe, path)]
         if recipe.checks and uncovered:
             findings.append(Finding.about("uncovered", uncovered))
-        return findings + self._trees.unobserved
+        return findings + self._recipe_findings + self._trees.unobserved
+
+    @cached_property
+    def _recipe_findings(self) -> list[Finding]:
+        config = self._verifier.shell.isolation.config
+        change = CiProofs(config.data, config.repository, config.name).find_change(self._verifier.recipe)
+        if not change:
+            return []
+        if change.problems:
+            return [Finding.about("recipe_outdated", change.paths, output="\n".join(change.problems))]
+        return [Finding.about("recipe_unproved", change.paths)]
 
     def _about_tests(self) -> list[Finding]:
         changes = self._changes

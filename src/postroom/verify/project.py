@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from postroom.core.checks import Check, parse_checks, parse_table
+from postroom.core.checks import Check, as_table, parse_checks, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
 from postroom.core.preview import Preview, parse_preview
 from postroom.git.repository import Git
@@ -24,9 +24,13 @@ COMMAND_SETTINGS = {
     "unchecked": list[str],
     "left_out": dict[str, str],
     "preview": None,
+    "from_ci": dict[str, str],
     "ci": bool,
 }
 """What both a runner and the file can set."""
+RECIPE_SETTINGS = [name for name in COMMAND_SETTINGS if name != "ci"]
+"""What `init` writes into the file."""
+RUNNER_SETTINGS = {*COMMAND_SETTINGS, "provisional"}
 
 
 class BrokenProject(OSError):
@@ -45,6 +49,7 @@ class Project:
     unchecked: list[str] | None = None
     left_out: dict[str, str] | None = None
     preview: Preview | None = None
+    from_ci: dict[str, str] | None = None
     ci: bool | None = None
     directory: str | None = None
     instructions: str | None = None
@@ -77,3 +82,50 @@ class Project:
         values = parse_table(table, COMMAND_SETTINGS | {"instructions": str})
         parsers = {"checks": parse_checks, "preview": parse_preview}
         return cls(**values | {name: parse(values[name]) for name, parse in parsers.items() if name in values})
+
+    @classmethod
+    def of_runner(cls, written: Mapping[str, Any]) -> Self:
+        return cls.of({name: value for name, value in written.items() if name != "provisional"})
+
+    @property
+    def names_check(self) -> bool:
+        return self.check is not None or self.checks is not None
+
+    @property
+    def recipe_settings(self) -> dict[str, Any]:
+        """The recipe as a person would write it."""
+        settings = {name: getattr(self, name) for name in RECIPE_SETTINGS if getattr(self, name) is not None}
+        if self.checks:
+            settings["checks"] = [as_table(check) for check in self.checks]
+        if self.preview:
+            settings["preview"] = as_table(self.preview)
+        return settings
+
+    @property
+    def first_entry(self) -> Check:
+        """The settings outside of `checks`, as one entry."""
+        return Check(
+            directory=self.directory or "",
+            setup=self.setup or "",
+            command=self.check or "",
+            only=self.only or "",
+            coverage=self.coverage or "",
+            tests=self.tests or [],
+        )
+
+    @property
+    def all_checks(self) -> list[Check]:
+        return [entry for entry in (self.first_entry, *(self.checks or ())) if entry.command]
+
+    def with_checks(self, checks: list[Check]) -> Self:
+        """Return the settings with others for `all_checks`. `check` moves into the list only if it has to."""
+        if not self.check:
+            return replace(self, checks=checks)
+        first, *others = checks
+        plain = replace(
+            self, setup=first.setup or self.setup, check=first.command, only=first.only or None, checks=others or None
+        )
+        if plain.first_entry == first:
+            return plain
+        coverage = "" if self.coverage == "" else None  # an empty one turns measuring off
+        return replace(self, setup=None, check=None, only=None, coverage=coverage, tests=None, checks=checks)

@@ -1,11 +1,35 @@
-"""The text of a `.postroom.toml`."""
+"""Write and edit the text of a `.postroom.toml`."""
 
+import re
+import tomllib
 from collections.abc import Mapping
 from typing import Any
 
 import tomlkit
+from tomlkit.items import AoT, Table
 
 from postroom.core import toml_editing
+
+HEADER = """\
+# How Postroom sets up and checks this repository. It reads this file from the base branch.
+# In a command, {report} is the path for a test report, and {files} are the changed test files.
+"""
+NEEDS_0_6 = "# Needs Postroom 0.6 or newer.\n"
+_COMMENTS = {
+    "unchecked": "No check tests these files.",
+    "left_out": "What the checks do not run, and why.",
+    "preview": "Starts the application for screenshots.",
+    "from_ci": "The CI that this was proved against. `postroom init --update` follows its changes.",
+}
+_KEYS_OF_0_5 = {
+    "": {"setup", "check", "only", "directory", "tests", "checks", "unchecked", "preview", "instructions"},
+    "checks": {"name", "directory", "setup", "prepare", "command", "only", "tests", "environment", "tools", "services"},
+    "services": {"name", "command", "port", "host", "user", "password", "database"},
+    "tools": {"python", "node"},
+    "preview": {"command", "port", "directory"},
+}
+_VERSION_OF_0_5 = re.compile(r"\d{1,3}(\.\d{1,3})?")
+_STRING_OR_COMMENT = re.compile(r"""(?s)"{3}(?:\\.|[^\\])*?"{3,5}|'{3}.*?'{3,5}|"(?:\\.|[^"\\])*"|'[^']*'|(#[^\n]*)""")
 
 
 def render(settings: Mapping[str, Any]) -> str:
@@ -13,3 +37,79 @@ def render(settings: Mapping[str, Any]) -> str:
     document = tomlkit.document()
     toml_editing.update(document, settings)
     return tomlkit.dumps(document).strip() + "\n"
+
+
+def edit(text: str, changes: Mapping[str, Any]) -> str:
+    """Return a file's text with these settings, and without those that are None; raise ValueError.
+
+    All comments and other settings stay. An empty text becomes a new file.
+    """
+    before = tomllib.loads(text)
+    expected = {name: value for name, value in {**before, **changes}.items() if value is not None}
+    if text.strip():
+        document = tomlkit.parse(text)
+        _edit_table(document, before, expected)
+        edited = tomlkit.dumps(document).rstrip() + "\n"
+    else:
+        edited = _render_with_comments(expected)
+    kept = _list_comments(edited)
+    displaced = [comment for comment in _list_comments(text) if comment not in kept]
+    if displaced:
+        edited += "\n" + "\n".join(displaced) + "\n"
+    if not needs_0_6(expected):
+        edited = edited.replace(NEEDS_0_6, "")
+    elif NEEDS_0_6 not in edited:
+        edited = NEEDS_0_6 + edited
+    if tomllib.loads(edited) != expected:
+        raise ValueError("its tables are spread over the file")
+    return edited
+
+
+def needs_0_6(value: Any, key: str = "") -> bool:
+    """Return whether release 0.5 refuses these settings, or the value of one `key` in them."""
+    if key not in _KEYS_OF_0_5:
+        return False
+    if isinstance(value, list):
+        return any(needs_0_6(item, key) for item in value)
+    table = {"name": value} if isinstance(value, str) else value
+    if table.keys() - _KEYS_OF_0_5[key]:
+        return True
+    if key == "tools":
+        return not all(map(_VERSION_OF_0_5.fullmatch, table.values()))
+    if key == "services":
+        return not table.get("command") and table["name"] not in ("postgresql", "redis", "mysql")
+    return any(needs_0_6(item, name) for name, item in table.items())
+
+
+def _render_with_comments(settings: Mapping[str, Any]) -> str:
+    plain = {name: value for name, value in settings.items() if name not in (*_COMMENTS, "checks")}
+    blocks = [HEADER, render(plain)]
+    for name, comment in _COMMENTS.items():
+        if name in settings:
+            blocks.append(f"# {comment}\n{render({name: settings[name]})}")
+    blocks.append(render({"checks": settings.get("checks")}))
+    return "\n".join(block for block in blocks if block.strip())
+
+
+def _edit_table(table: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> None:
+    """Change only the values that differ, so that comments stay in their places."""
+    for name in {**before, **after}:
+        old: Any = before.get(name)
+        new: Any = after.get(name)
+        if old == new:
+            continue
+        if isinstance(table.get(name), Table) and new:
+            _edit_table(table[name], old, new)
+        elif isinstance(table.get(name), AoT) and new and len(new) >= len(old):
+            for entry, old_entry, new_entry in zip(table[name], old, new, strict=False):
+                _edit_table(entry, old_entry, new_entry)
+            for new_entry in new[len(old) :]:
+                entry = tomlkit.table()
+                toml_editing.update(entry, new_entry)
+                table[name].append(entry)
+        else:
+            toml_editing.update(table, {name: new})
+
+
+def _list_comments(text: str) -> list[str]:
+    return [comment.rstrip() for comment in _STRING_OR_COMMENT.findall(text) if comment]

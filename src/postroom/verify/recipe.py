@@ -12,10 +12,11 @@ from postroom.core.checks import Check, find_typos, port_of
 from postroom.core.preview import Preview
 from postroom.git.repository import Git
 from postroom.sandbox.needs import Needs
+from postroom.verify import provisional
 from postroom.verify.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
 from postroom.verify.testing.commands import without_report
 
-_THE_CHECK = {"check", "only", "coverage", "checks", "unchecked", "left_out"}
+_THE_CHECK = {"check", "only", "coverage", "checks", "unchecked", "left_out", "from_ci"}
 """These belong together, so a runner that names its check takes none of them from the repository."""
 _TEST = re.compile(
     r"(.*/)?((tests?|specs?|testdata|e2e|test-d|__(tests?|snapshots|mocks|fixtures)__)/.*"
@@ -38,21 +39,17 @@ class Recipe:
     ci: bool = False
     """Whether the checks get `CI=true`. Setup, the preview and an agent's turns do not."""
     left_out: Mapping[str, str] = field(default_factory=dict)
+    from_ci: Mapping[str, str] = field(default_factory=dict)
+    base: str = field(default="", compare=False)
+    """The revision for which it was read, if its CI is to be compared with `from_ci`."""
 
     @classmethod
-    def of(cls, project: Project) -> Self:
+    def of(cls, project: Project, *, base: str = "") -> Self:
         """Return the recipe of a project's settings.
 
         `setup`, `check`, `only`, `coverage`, `directory` and `tests` are one entry, before those of `checks`.
         """
-        first = Check(
-            directory=project.directory or "",
-            setup=project.setup or "",
-            command=project.check or "",
-            only=project.only or "",
-            coverage=project.coverage or "",
-            tests=project.tests or [],
-        )
+        first = project.first_entry
         entries = list(project.checks or [])
         if first.setup or first.command or first.tests:
             entries.insert(0, first)
@@ -64,6 +61,8 @@ class Recipe:
             project.preview,
             ci=bool(project.ci),
             left_out=project.left_out or {},
+            from_ci=project.from_ci or {},
+            base=base,
         )
 
     @property
@@ -196,17 +195,22 @@ def _matches(name: str, pattern: str) -> bool:
 
 def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:
     """Return a repository's settings with those `written` in the runner over them, and warnings about mistakes."""
+    written = provisional.in_force(written, project)
     overrides = Project.of(written)
     names = set(written)
     if "check" in written or "checks" in written:
         names |= _THE_CHECK
     combined = replace(project, **{name: getattr(overrides, name) for name in names})
     warnings = Recipe.of(combined).typos
-    for name in COMMAND_SETTINGS:
-        if getattr(project, name) in (None, getattr(combined, name)):
-            continue
+    for name in list_overridden(project, combined):
         if name in written:
             warnings.append(f"The runner's `{name}` is used instead of the one in {FILE}.")
         else:
             warnings.append(f"`{name}` in {FILE} is not used, since the runner names its own check.")
     return combined, warnings
+
+
+def list_overridden(in_file: Project, combined: Project) -> list[str]:
+    """Return the settings of the repository that a runner does not use."""
+    names = [name for name in COMMAND_SETTINGS if name != "from_ci"]
+    return [name for name in names if getattr(in_file, name) not in (None, getattr(combined, name))]

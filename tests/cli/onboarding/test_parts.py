@@ -7,7 +7,7 @@ from unittest.mock import MagicMock
 import pytest
 
 from postroom.core import settings
-from postroom.detect.model import PartResult, TrialOutcome
+from postroom.detect.model import Budget, PartResult, TrialOutcome
 from postroom.errors import Invalid
 from postroom.forges.model import Location
 from postroom.onboarding import document, proof, summary
@@ -48,14 +48,16 @@ def file(tmp_path):
 def update(file, monkeypatch):
     """Update the runner with the outcomes of its trials. Return the outcome, the text shown, and what is written."""
 
-    def run(*outcomes, may_ask=False):
+    def run(*outcomes):
         left = list(outcomes)
         monkeypatch.setattr(proof, "run_trial", lambda *_, **__: left.pop(0))
         loaded = settings.load({"data": file.parent}, {})
         location = Location(kind="github", url="https://github.com", repository="acme/shop")
         plan = Plan(file=file, data=file.parent, location=location)
         plan.offer_newer_settings()
-        workplace = Workplace(plan=plan, settings=loaded, setup=None, check=None, dialog=MagicMock(may_ask=may_ask))
+        workplace = Workplace(
+            plan=plan, settings=loaded, setup=None, check=None, dialog=MagicMock(), ask_agent=False, budget=Budget()
+        )
         outcome = workplace.prove({}, token="token")
         assert left == []
         plan.write(Credential(token="token", origin="gh", reference="gh"))
@@ -78,7 +80,7 @@ def test_a_part_is_searched_for_until_it_is_proved(update):
     assert outcome.results == [PASSED, FAILED]
     assert runner["checks"] == [BACKEND]
 
-    _, _, runner = update(AS_WRITTEN, PARTIAL, WHOLE, may_ask=True)  # the agent does better
+    _, _, runner = update(AS_WRITTEN, WHOLE)
     assert runner["checks"] == WHOLE.checks
     assert runner["preview"] == WHOLE.preview
     assert "unchecked" not in runner
@@ -88,6 +90,25 @@ def test_a_part_is_searched_for_until_it_is_proved(update):
     _, _, runner = update(TrialOutcome(verdict="red"), TrialOutcome(verdict="proved", check="make test"))
     assert runner["check"] == "make test"
     assert "checks" not in runner
+
+
+@pytest.mark.parametrize("verdict", ["proved", "red"])
+def test_a_better_recipe_keeps_what_only_the_former_one_had_if_that_passes(update, file, verdict):
+    licences = {"command": "make licences"}
+    old = {"checks": [BACKEND, licences], "left_out": {"e2e": "slow"}, "from_ci": {"ci.yml": "0123456789ab"}}
+    document.store(file, {"runner": {"name": "shop", "check": None, **old}})
+    found = {"name": "backend", "setup": "uv sync", "command": "pytest all"}
+    outcome, _, runner = update(
+        TrialOutcome(verdict="proved", gaps=["A test file is in no report."]),
+        TrialOutcome(verdict="proved", checks=[found]),
+        TrialOutcome(verdict=verdict, reason="make fails"),
+    )
+    if verdict == "proved":
+        assert runner["checks"] == [BACKEND | {"command": "pytest all"}, licences]
+        assert runner["left_out"] == old["left_out"]
+    else:
+        assert runner["checks"] == [found]
+        assert "make fails" in outcome.notes[-1]
 
 
 def test_the_summary_has_each_part_and_its_remedy(update, file):

@@ -95,7 +95,7 @@ class Preparation:
         try:
             prepared = self._check_out(replaced)
             project = self._read_project(prepared)
-            recipe = Recipe.of(project)
+            recipe = Recipe.of(project, base=prepared.base)
             recipe.require_directories(self._git, prepared.base)
         except BrokenProject as error:
             return obstructed(str(error))

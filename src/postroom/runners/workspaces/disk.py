@@ -112,6 +112,10 @@ class CheckFolder:
         return cls(places.choose(Path(config.data), "checks").resolve() / config.runner / "_recheck")
 
     @classmethod
+    def for_proofs(cls, config: RunnerConfig) -> "CheckFolder":
+        return cls(cls.for_rechecks(config).folder.with_name("_proof"))
+
+    @classmethod
     def find(cls, data: Path, runner: str = "*") -> list["CheckFolder"]:
         folders = []
         for root in places.search(data, "checks"):

@@ -21,6 +21,7 @@ Kind = Literal[
     "review_clean", "review_remarks", "review_unobserved",
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
+    "recipe_unproved", "recipe_outdated",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
@@ -88,6 +89,14 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
     "other_files_not_run": ("note", "Unchanged test files that are in no test report: {paths}"),
     "uncovered": ("warning", "No check covers {paths}"),
+    "recipe_unproved": (
+        "warning",
+        "CI has changed ({paths}), and the checks were not proved again yet; to do that now, run {update}",
+    ),
+    "recipe_outdated": (
+        "warning",
+        "CI has changed ({paths}), and the checks no longer match it; to follow it, run {update}",
+    ),
     "no_tests": ("note", "No test file has changed"),
     "only_tests": ("note", "Only tests have changed ({paths})"),
     "ignored_files": ("warning", "The check ran beside ignored files of the agent, which a clone lacks ({paths})"),
@@ -220,6 +229,7 @@ class Finding:
             "reason": literal(self.reason) if self.reason else "",
             "check": literal(self.check) if self.check else unnamed_check,
             "base": literal(self.base) if self.base else "the base",
+            "update": literal("postroom init --update"),
             "commit": self.commit[:7],
             "number": f"{self.number:,}",
             "skipped": f" ({self.skipped:,} skipped)" if self.skipped else "",

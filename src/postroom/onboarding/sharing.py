@@ -1,0 +1,141 @@
+"""Decide where a recipe is kept: in the repository, in the runner, or in the runner until the repository has it."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from postroom.core.settings import Runner, Settings
+from postroom.detect.model import TrialOutcome
+from postroom.git.repository import Git
+from postroom.onboarding.dialog import Dialog
+from postroom.onboarding.recipe_file import RecipeFile
+from postroom.onboarding.runner_plan import RunnerPlan
+from postroom.runners.environment import Secrets
+from postroom.runners.variants import commands_of
+from postroom.verify import provisional
+from postroom.verify.project import FILE, Project
+from postroom.verify.recipe import combine
+
+COMMAND = "postroom init --update --write-recipe"
+
+
+def read_project(runner: Runner) -> Project:
+    """Return the settings in the base's file, as last fetched."""
+    with suppress(OSError):  # the trial names the mistake
+        return Project.read(Git(runner.repository), runner.base)
+    return Project()
+
+
+def project_of(runner: Runner) -> Project:
+    """Return the settings that a run would use."""
+    project, _ = combine(commands_of(runner), read_project(runner))
+    return project
+
+
+@dataclass(kw_only=True)
+class Sharing:
+    """Offers to write the planned recipe into the clone, and keeps the runner's copy from outliving it."""
+
+    plan: RunnerPlan
+    settings: Settings
+    dialog: Dialog
+    flags: Mapping[str, str]
+    """The commands from `--setup` and `--check`."""
+    is_wanted: bool | None
+    """None if no flag says whether to write the file."""
+    _file: RecipeFile | None = None
+
+    def settle(self, outcome: TrialOutcome | None, *, token: str) -> str:
+        """Complete the plan, once its commands are final. Return a note, if any."""
+        runner = self.plan.planned_runner
+        in_file = read_project(runner)
+        project = project_of(runner)
+        own = Project.of_runner(commands_of(runner))
+        recipe = project.recipe_settings
+        by_hand = self._written_by_hand()
+        is_in_file = recipe == in_file.recipe_settings
+        if "check" in self.flags:
+            recipe.pop("from_ci", None)
+        elif outcome and outcome.has_passed and not outcome.is_behind_ci:
+            recipe["from_ci"] = outcome.ci_ids
+            if not outcome.ci_ids:
+                del recipe["from_ci"]
+        if project.check and not project.checks:
+            recipe.setdefault("setup", "")  # or a colleague's `init` would search for one
+
+        note = ""
+        if not project.all_checks or (outcome and not outcome.has_passed):
+            if self.is_wanted:
+                note = f"{FILE} was not written, since there is no working check."
+        elif self.is_wanted or (self.is_wanted is None and not is_in_file):
+            note = self._offer(recipe, in_file, by_hand=by_hand, token=token)
+
+        if is_in_file and not self._file and (self.is_wanted or not by_hand):
+            self.plan.set_recipe({})
+            self.plan.set_runner(provisional=None)
+        elif self._file or (own.names_check and not by_hand):
+            self._keep_copy(recipe, in_file)
+        elif own.names_check:
+            self.plan.set_runner(from_ci=recipe.get("from_ci"), provisional=None)
+        else:
+            for name, value in own.recipe_settings.items():
+                if name not in by_hand and value == in_file.recipe_settings.get(name):
+                    self.plan.set_runner(**{name: None})
+        return note
+
+    def write(self) -> str:
+        """Write the file, if that was agreed. Return a note, if any."""
+        try:
+            return self._file.write() if self._file else ""
+        except (OSError, ValueError) as error:
+            return _describe_refusal(error)
+
+    def _offer(self, recipe: dict[str, Any], in_file: Project, *, by_hand: Mapping[str, Any], token: str) -> str:
+        if recipe == in_file.recipe_settings:
+            return ""
+        if not (self.is_wanted or self.dialog.may_ask):
+            return f"To share the recipe with colleagues in {FILE}: {COMMAND}"
+        is_pending = provisional.is_provisional(self._before)
+        file = RecipeFile(
+            runner=self.plan.planned_runner,
+            recipe=recipe,
+            on_base=in_file.recipe_settings,
+            pending=Project.of_runner(self._before).recipe_settings if is_pending else recipe,
+        )
+        secrets = Secrets.of(self.settings)
+        secrets.learn({"token": token})
+        try:
+            file.refuse_private(secrets, data=self.settings.data, by_hand=by_hand)
+            text = file.render()
+        except (OSError, ValueError) as error:
+            return _describe_refusal(error)
+        if not self.is_wanted:
+            self.dialog.say(f"With this {FILE} in the repository, colleagues and `postroom verify` need no search:")
+            self.dialog.quote(text.rstrip())
+            if not self.dialog.confirm("Write it into your clone?", default=True):
+                return ""
+        self._file = file
+        return ""
+
+    def _keep_copy(self, recipe: dict[str, Any], in_file: Project) -> None:
+        if self._file:
+            self.plan.set_recipe(recipe)
+        else:
+            self.plan.set_runner(from_ci=recipe.get("from_ci"))
+        own = Project.of_runner(commands_of(self.plan.planned_runner))
+        self.plan.set_runner(provisional=provisional.mark(own, in_file))
+
+    @property
+    def _before(self) -> dict[str, Any]:
+        return commands_of(self.plan.runner) if self.plan.runner else {}
+
+    def _written_by_hand(self) -> dict[str, Any]:
+        """Return the runner's settings that may override the file on purpose."""
+        if provisional.is_provisional(self._before):
+            return dict(self.flags)
+        return Project.of_runner(self._before).recipe_settings | dict(self.flags)
+
+
+def _describe_refusal(error: Exception) -> str:
+    return f"{FILE} was not written: {error}. Then run: {COMMAND}"
