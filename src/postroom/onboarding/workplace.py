@@ -72,7 +72,7 @@ class Workplace:
             self.plan.set_runner(check=check, only=only or None)
 
     def prove(self, fetch_variables: Mapping[str, str], *, token: str) -> TrialOutcome:
-        """Replace the proposal by what a trial finds. An existing runner's commands are tried first."""
+        """Replace the proposal by what a trial finds. A recipe that exists already is tried first."""
         secrets = Secrets.of(self.settings)
         secrets.learn({"token": token})
         prove = partial(
@@ -90,12 +90,15 @@ class Workplace:
                 git = Repository(runner.repository, **fetch_variables)
                 remotes.current_commit(git, runner.base, online=runner.fetch, warnings=[])
             self._drop_superseded()
-        if not self.plan.has_runner:
+        in_file = read_project(runner)
+        is_shared = bool(in_file.checks or (in_file.check and in_file.setup is not None))
+        if not (self.plan.has_runner or is_shared):
             return self._search(prove, None)
         outcome = prove(self.plan.planned_runner)
-        if outcome.amended and self._falls_short(outcome):
+        may_change = self.plan.has_runner or self.ask_agent
+        if may_change and outcome.amended and self._falls_short(outcome):
             outcome = self._follow_ci(prove, outcome)
-        if self._left_open and self._falls_short(outcome):
+        if may_change and self._left_open and self._falls_short(outcome):
             return self._search(prove, outcome)
         self._adopt(outcome, self._left_open)
         return outcome
@@ -173,7 +176,7 @@ class Workplace:
 
     def _try_recipe(self, prove: Prove, recipe: Mapping[str, Any]) -> TrialOutcome:
         others = self.plan.planned_runner.model_dump(exclude_unset=True, by_alias=True, exclude=set(RECIPE_SETTINGS))
-        return prove(Runner(**others, **recipe), reads_file=False)
+        return prove(Runner(**others, **self._masking_file(recipe)), reads_file=False)
 
     def _masking_file(self, recipe: Mapping[str, Any]) -> dict[str, Any]:
         """Return a recipe that takes no setup from the base's file, as in its trial."""
@@ -221,7 +224,7 @@ class Workplace:
             plan.set_runner(left_out=outcome.left_out)
         if outcome.preview and (outcome.is_from_agent or not recipe_of(runner).preview):
             plan.set_runner(preview=outcome.preview)
-        if learned := [each for each in outcome.reached if each not in runner.allow_hosts]:
+        if learned := [host for host in outcome.reached if host not in runner.allow_hosts]:
             plan.set_runner(allow_hosts=[*runner.allow_hosts, *learned])
         self._allow()
 
@@ -236,9 +239,11 @@ def recipe_of(runner: Runner) -> Recipe:
 
 def _keep(known: TrialOutcome, found: TrialOutcome) -> TrialOutcome:
     """A search has done no better. It may still know why a part has no check, and its notes are passed on."""
-    failed = {each.name: each for each in found.results if not each.has_passed}
-    results = [failed.get(each.name, each) if each.verdict == "no_check" else each for each in known.results]
-    reasons = [f"{each.name}: {each.reason}".removeprefix(": ") for each in results if each.verdict != "proved"]
-    reason = "; ".join(reasons)
-    news = [f"The search found nothing better: {found.reason}."] * (found.reason not in reason)
-    return replace(known, results=results, reason=reason, notes=[*known.notes, *found.notes, *news])
+    failed = {result.name: result for result in found.results if not result.has_passed}
+    results = [failed.get(result.name, result) if result.verdict == "no_check" else result for result in known.results]
+    unproved = [result for result in results if result.verdict != "proved"]
+    reason = "; ".join(f"{result.name}: {result.reason}".removeprefix(": ") for result in unproved)
+    notes = [*known.notes, *found.notes]
+    if found.reason not in reason:
+        notes.append(f"The search found nothing better: {found.reason}.")
+    return replace(known, results=results, reason=reason, notes=notes)

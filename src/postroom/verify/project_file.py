@@ -1,7 +1,6 @@
 """Write and edit the text of a `.postroom.toml`."""
 
 import re
-import tomllib
 from collections.abc import Mapping
 from typing import Any
 
@@ -9,6 +8,7 @@ import tomlkit
 from tomlkit.items import AoT, Table
 
 from postroom.core import toml_editing
+from postroom.core.files import parse_toml
 
 HEADER = """\
 # How Postroom sets up and checks this repository. It reads this file from the base branch.
@@ -44,7 +44,7 @@ def edit(text: str, changes: Mapping[str, Any]) -> str:
 
     All comments and other settings stay. An empty text becomes a new file.
     """
-    before = tomllib.loads(text)
+    before = parse_toml(text)
     expected = {name: value for name, value in {**before, **changes}.items() if value is not None}
     if text.strip():
         document = tomlkit.parse(text)
@@ -60,7 +60,7 @@ def edit(text: str, changes: Mapping[str, Any]) -> str:
         edited = edited.replace(NEEDS_0_6, "")
     elif NEEDS_0_6 not in edited:
         edited = NEEDS_0_6 + edited
-    if tomllib.loads(edited) != expected:
+    if parse_toml(edited) != expected:
         raise ValueError("its tables are spread over the file")
     return edited
 

@@ -115,6 +115,23 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     assert "ours fails in" in output
 
 
+@pytest.mark.matrix
+def test_a_plain_check_in_the_file_becomes_a_list_without_repeating_its_setup(begin, change, tmp_path):
+    require("bwrap")
+    file = tmp_path / "shop" / FILE
+    begin(SHOP | {FILE: f'setup = "true"\ncheck = "{RUN}"\n'}, "--sandbox", "--write-recipe")
+    text = file.read_text()
+    git(file.parent, "checkout", FILE)
+    change({FILE: text} | CHANGES["STRICT"])
+    _, runner = begin({}, "--update")
+    project = project_of(Runner(**runner))
+    assert not project.setup
+    assert project.checks[0].setup == "true"
+    assert project.checks[0].environment == {"STRICT": "1"}
+    assert file.read_text() == text
+    assert "--write-recipe" in gaps(tmp_path)
+
+
 def test_verify_proves_the_recipe_once_and_its_report_says_what_is_missing(connect, change, init, tmp_path):
     connect("file", "--no-sandbox")
     change(CHANGES["STRICT"])

@@ -41,6 +41,7 @@ def test_a_colleague_gets_no_copy_and_an_override_is_shown(begin, tmp_path):
     output, runner = begin(files, "--no-sandbox")
     assert not runner.keys() & {"setup", "check", "left_out", "provisional"}
     assert "--write-recipe" not in output
+    assert "Looking for checks" not in output
     _, runner = begin({}, "--update", "--no-trial", "--check", "make mine")
     assert recipe_of(Runner(**runner)).summary == "make mine"
     [gap] = find_gaps(Runner(**runner), tmp_path / "d")
