@@ -6,7 +6,14 @@ from typing import NamedTuple
 
 from postroom.git.repository import Git
 
-_HUNK = re.compile(rb"@@ -(\d+)(?:,\d+)? \+(\d+)")
+_HUNK = re.compile(rb"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
+
+
+class Hunk(NamedTuple):
+    """Lines, and those that replace them. An empty range starts at the line that follows."""
+
+    old: range
+    new: range
 
 
 class OldPosition(NamedTuple):
@@ -15,6 +22,18 @@ class OldPosition(NamedTuple):
     path: str
     line: int | None
     """None for an added line."""
+
+
+def parse_hunk(line: bytes) -> Hunk | None:
+    """Return the hunk that a line of a patch begins, if any."""
+    match = _HUNK.match(line)
+    return Hunk(_to_range(match[1], match[2]), _to_range(match[3], match[4])) if match else None
+
+
+def _to_range(start: bytes, count: bytes | None) -> range:
+    length = int(count or 1)
+    first = int(start) if length else int(start) + 1
+    return range(first, first + length)
 
 
 def shown_lines(git: Git, base: str, commit: str, paths: Collection[str]) -> dict[tuple[str, int], OldPosition]:
@@ -35,9 +54,9 @@ def _old_numbers(patch: bytes) -> dict[int, int | None]:
     old = 0
     new = 0  # stays so in the header, and in a file without lines
     for line in patch.split(b"\n")[:-1]:
-        if hunk := _HUNK.match(line):
-            old = int(hunk[1])
-            new = int(hunk[2])
+        if hunk := parse_hunk(line):
+            old = hunk.old.start
+            new = hunk.new.start if hunk.new else 0
         elif line.startswith(b"-"):
             old += 1
         elif new and line.startswith(b"+"):

@@ -14,7 +14,6 @@ from pathlib import Path
 from threading import Thread
 
 from postroom.git import remotes
-from postroom.git.copies import check_copy_paths
 from postroom.git.files import delete
 from postroom.git.repository import GitError, Repository
 from postroom.runners.job import RunFiles, RunnerConfig, marker_of
@@ -25,11 +24,10 @@ from postroom.sandbox.cleanup import adopt_orphans, end_processes
 from postroom.sandbox.config import Environment
 from postroom.sandbox.isolation import Unavailable
 from postroom.sandbox.kinds import isolation_for
-from postroom.sandbox.model import Interrupted
+from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
-from postroom.sandbox.shell import Shell
+from postroom.verify.api import build_verifier
 from postroom.verify.assessment import Assessment
-from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.merge import prepare_merge
 from postroom.verify.model import Verification
@@ -86,7 +84,8 @@ class Recheck:
                 if not git.resolve(commit) and (failure := remotes.fetch(git, url, "--end-of-options", commit)):
                     raise GitError(failure[0])
             with self._hold_folder() as folder:
-                verifier = self._build_verifier(git, folder, redactor, interruption)
+                verifier = self._build_verifier(git, folder, interruption)
+                redactor = verifier.shell.redactor
                 return self._photograph(verifier) if self.request.pages else self._check_merge(git, verifier)
         except (OSError, Interrupted) as error:
             problem = redactor.text(str(error)).replace(f"{Path.home()}/", "~/")
@@ -109,41 +108,31 @@ class Recheck:
     def _name(self) -> str:
         return f"recheck-{digest(self.config.data, self.config.runner)[:12]}"
 
-    def _build_verifier(
-        self, git: Repository, folder: Path, redactor: Redactor, interruption: Callable[[], str | None]
-    ) -> Verifier:
+    def _build_verifier(self, git: Repository, folder: Path, interruption: Callable[[], str | None]) -> Verifier:
         """Return a verifier with the recipe of the runner's base, as a run has."""
         config = self.config
-        environment = self.environment
         base = remotes.current_commit(git, config.base, online=config.fetch and not self.request.pages, warnings=[])
         project, _ = combine(config.commands, Project.read(git, base))
-        copied = check_copy_paths(config.repository, config.copy)
-        redactor.learn(secret_files.read(git, copied=copied, commits=[base, self.request.commit], warnings=[]))
         quarantine = None
         if self.request.has_foreign_code:
             if not config.is_isolated:
                 raise Unavailable("code from a fork runs only in a sandbox")
-            config = replace(config, copy=[])
             quarantine = folder / "quarantine"
             quarantine.mkdir(0o700, parents=True)
-        isolation = isolation_for(config.sandbox_config)(
-            config=config.sandbox_config,
-            variables=environment.variables | {"POSTROOM_RUN": self._name, "POSTROOM_DATA": str(folder)},
-            configured=environment.configured,
-            model_keys=self.model_keys,
-            home=folder / HOME,
+        variables = self.environment.variables | {"POSTROOM_RUN": self._name, "POSTROOM_DATA": str(folder)}
+        verifier = build_verifier(
+            config.sandbox_config,
+            Recipe.of(project, base=base),
+            folder,
+            base=base,
+            environment=replace(self.environment, variables=variables),
+            log=Log(),
             quarantine=quarantine,
+            model_keys=self.model_keys,
         )
-        workspace = CheckWorkspace(folder, isolation, base=base, credentials=environment.fetch_variables)
-        shell = Shell(
-            isolation=isolation,
-            area=workspace.area,
-            redactor=redactor,
-            interruption=interruption,
-            marker=marker_of(self._name),
-        )
-        results = Results(Path(config.data), is_shared=not quarantine)
-        return Verifier(recipe=Recipe.of(project, base=base), workspace=workspace, shell=shell, results=results)
+        shell = replace(verifier.shell, interruption=interruption, marker=marker_of(self._name))
+        shell.redactor.learn(secret_files.read(git, copied=[], commits=[self.request.commit], warnings=[]))
+        return replace(verifier, shell=shell, results=Results(Path(config.data), is_shared=not quarantine))
 
     def _check_merge(self, git: Repository, verifier: Verifier) -> RecheckResult:
         request = self.request

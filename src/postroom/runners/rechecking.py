@@ -15,7 +15,6 @@ from pydantic import TypeAdapter
 from pydantic_core import to_json
 
 from postroom.core.db import Transaction
-from postroom.core.hosts import Host
 from postroom.core.settings import Runner
 from postroom.runners.launch import supervisor_variables
 from postroom.runners.model import Run
@@ -41,14 +40,17 @@ class Rechecker:
         runners = {}
         for name, member in scheduler.fleet.members.items():
             runner = member.settings
-            if runner.clean_check and (name not in busy or _keeps_apart(runner)):
+            if runner.clean_check and (name not in busy or self._keeps_apart(runner)):
                 runners[name] = runner
         return runners
 
     def would_disturb(self, runner: Runner) -> bool:
         """Whether further commands could collide with those of a run or a recheck."""
         busy = [*self._rechecking, *(run.runner for run in self._scheduler.running.values())]
-        return runner.name in busy and not _keeps_apart(runner)
+        return runner.name in busy and not self._keeps_apart(runner)
+
+    def _keeps_apart(self, runner: Runner) -> bool:
+        return config_of(runner, self._scheduler.data, private=()).sandbox_config.keeps_apart()
 
     async def perform(
         self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]
@@ -83,11 +85,6 @@ class Rechecker:
         return Recheck(
             request=request, config=config, environment=environment, model_keys=list(keys), compare=runner.evidence
         )
-
-
-def _keeps_apart(runner: Runner) -> bool:
-    """Whether a recheck can go on beside a run, without sharing a port or a test database with it."""
-    return runner.sandbox and not any(Host.parse(host).is_loopback for host in runner.allow_hosts)
 
 
 async def run_process(

@@ -63,9 +63,7 @@ class Sandbox(Isolation):
 
     @property
     def keeps_apart(self) -> bool:
-        """False if a port of this machine is allowed, since that may be a test database."""
-        hosts = map(Host.parse, self.config.allow_hosts)
-        return not any(host.is_loopback and host not in self._tools.local_mirrors for host in hosts)
+        return self.config.keeps_apart(self._tools.local_mirrors)
 
     @property
     def provisioned_files(self) -> Collection[str]:

@@ -1,10 +1,12 @@
 """The settings and variables under which commands run."""
 
 import shlex
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
+
+from postroom.core.hosts import Host
 
 
 class Folders(NamedTuple):
@@ -51,6 +53,11 @@ class SandboxConfig:
     @property
     def folders(self) -> Folders:
         return folders_of(Path(self.data), self.name)
+
+    def keeps_apart(self, mirrors: Collection[Host] = ()) -> bool:
+        """Whether commands can run side by side. A local port may be a test database, unless it is a known mirror."""
+        hosts = map(Host.parse, self.allow_hosts)
+        return self.sandbox and not any(host.is_loopback and host not in mirrors for host in hosts)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,7 +1,7 @@
 """Check a change between two commits of a repository, without a daemon, a runner or an agent program."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -9,7 +9,7 @@ from pathlib import Path
 from postroom.git import partial, places
 from postroom.git.copies import check_copy_paths
 from postroom.git.files import locked
-from postroom.git.merging import MergeConflict, merge_commit
+from postroom.git.merging import merge_commit
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.config import Environment, SandboxConfig
@@ -43,7 +43,7 @@ def verify(
 ) -> ChangeReport:
     """Check the revision `head` in a clean checkout, and compare it with the commit where it forks from `base`.
 
-    With `merge`, check its merge into `base` instead, and compare that with the tip of `base`.
+    With `merge`, check its merge into `base` instead, and compare that with the tip of `base`, or raise MergeConflict.
 
     With the name of a `quarantine`, such as its branch, the change gets what a fork's code gets, and its setup serves
     only later calls with that name.
@@ -61,11 +61,7 @@ def verify(
     partial.complete(git, base=base_commit, tips=[commit, fork.commit])
     checked = commit
     if merge and fork.commit != commit:
-        try:
-            checked = merge_commit(git, base_commit, commit)
-        except MergeConflict as conflict:
-            paths = ", ".join(conflict.paths)
-            raise GitError(f"the change conflicts with {base} in {paths}; merge {base} into it, or rebase it") from None
+        checked = merge_commit(git, base_commit, commit)
         fork = Base(base_commit, base)
 
     recipe = recipe or Recipe.of(Project.read(git, base_commit), base=base_commit)
@@ -99,23 +95,39 @@ def open_verifier(
     config: SandboxConfig, recipe: Recipe, *, base: str, environment: Environment, log: Log, quarantine: str = ""
 ) -> Iterator[Verifier]:
     """Lock the repository's check workspace, which stays warm between calls. `base` is the last trusted commit."""
+    with lock_workspace(config, is_quarantined=bool(quarantine)) as place:
+        folder = place / digest(quarantine) if quarantine else None
+        yield build_verifier(config, recipe, place, base=base, environment=environment, log=log, quarantine=folder)
+
+
+def build_verifier(
+    config: SandboxConfig,
+    recipe: Recipe,
+    folder: Path,
+    *,
+    base: str,
+    environment: Environment,
+    log: Log,
+    quarantine: Path | None,
+    model_keys: Sequence[str] = (),
+) -> Verifier:
+    """Return a verifier whose check workspace is in `folder`, which the caller has locked."""
     if quarantine:
         config = replace(config, copy=[])
-    with lock_workspace(config, is_quarantined=bool(quarantine)) as place:
-        isolation = isolation_for(config)(
-            config=config,
-            variables=environment.variables,
-            configured=environment.configured,
-            home=place / HOME,
-            quarantine=place / digest(quarantine) if quarantine else None,
-        )
-        workspace = CheckWorkspace(place, isolation, base=base, credentials=environment.fetch_variables)
-        copied = check_copy_paths(config.repository, config.copy)
-        secrets = secret_files.read(Repository(config.repository), copied=copied, commits=[base], warnings=[])
-        shell = Shell(
-            isolation=isolation, area=workspace.area, redactor=Redactor(environment.secrets | secrets), log=log
-        )
-        yield Verifier(recipe=recipe, workspace=workspace, shell=shell, results=Results(Path(config.data)))
+    isolation = isolation_for(config)(
+        config=config,
+        variables=environment.variables,
+        configured=environment.configured,
+        model_keys=model_keys,
+        home=folder / HOME,
+        quarantine=quarantine,
+    )
+    workspace = CheckWorkspace(folder, isolation, base=base, credentials=environment.fetch_variables)
+    git = Repository(config.repository, **environment.fetch_variables)
+    copied = check_copy_paths(config.repository, config.copy)
+    secrets = secret_files.read(git, copied=copied, commits=[base], warnings=[])
+    shell = Shell(isolation=isolation, area=workspace.area, redactor=Redactor(environment.secrets | secrets), log=log)
+    return Verifier(recipe=recipe, workspace=workspace, shell=shell, results=Results(Path(config.data)))
 
 
 @contextmanager

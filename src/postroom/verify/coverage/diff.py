@@ -4,20 +4,13 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import IO, NamedTuple
+from typing import IO
 
+from postroom.git.diff_lines import Hunk, parse_hunk
 from postroom.git.repository import Git
 
 _MAX_LINE_BYTES = 16 * 1024
 _INDEX = re.compile(rb"index (\w+)\.\.(\w+)")
-_HUNK = re.compile(rb"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
-
-
-class Hunk(NamedTuple):
-    """Lines, and those that replace them. An empty range starts at the line that follows."""
-
-    old: range
-    new: range
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,8 +48,8 @@ def read_diff(git: Git, old: str, new: str) -> list[FileDiff]:
             if match := _INDEX.match(line):
                 blobs = (match[1].decode(), match[2].decode())
                 hunks[blobs] = []
-            elif match := _HUNK.match(line):
-                hunks[blobs].append(Hunk(_to_range(match[1], match[2]), _to_range(match[3], match[4])))
+            elif hunk := parse_hunk(line):
+                hunks[blobs].append(hunk)
             elif line.startswith(b"Binary files "):
                 binaries.add(blobs)
 
@@ -89,9 +82,3 @@ def read_lines(file: IO[bytes]) -> Iterator[bytes]:
         if is_start:
             yield part
         is_start = part.endswith(b"\n")
-
-
-def _to_range(start: bytes, count: bytes | None) -> range:
-    length = int(count or 1)
-    first = int(start) if length else int(start) + 1
-    return range(first, first + length)
