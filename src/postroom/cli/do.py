@@ -148,6 +148,9 @@ class _Watch:
             return f"queued, while its queue is paused: postroom queue set {todo['queue']} --resume"
         agents = [each for each in _get("/v1/runners") if each["runner"] == self._runner]
         is_free = todo["state"] == "claimed" or any(each["status"] == "idle" for each in agents)
+        pause = agents[0]["pause"] if agents else None
+        if pause and pause["cause"] == "broken_base" and not is_free:
+            return f"queued, since {pause['reason']}. To start anyway: postroom runner start {short(self._id)}"
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
 
     def _answer(self, question: str) -> None:

@@ -251,6 +251,14 @@ def resume(name: str) -> None:
 
 
 @runner.command()
+@click.argument("todo", type=Id("todo"))
+def start(todo: str) -> None:
+    """Start a todo although the base is broken, for example the one that repairs it."""
+    runners = call("POST", f"/v1/todos/{todo}/start")
+    output.answer(runners, f"{short(todo)} and its follow-ups no longer wait for the base.")
+
+
+@runner.command()
 @click.option("--days", type=click.IntRange(1, 366), default=30, show_default=True, help="Days to include.")
 @click.option("--by-program", is_flag=True, help="One row for each program, with its done and failed runs.")
 def costs(days: int, by_program: bool = False) -> None:

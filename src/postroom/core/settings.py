@@ -208,6 +208,8 @@ class Runner(Table):
     """Whether checks run in a clean checkout of the commit, which no agent enters, instead of the agent's workspace."""
     check_merge: bool = False
     """Whether a change is checked as merged into its target branch, and again when that moves. Needs `clean_check`."""
+    pause_on_broken_base: bool = False
+    """Whether no agent starts while much of the suite fails on the base, or cannot run. Needs `clean_check`."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
     evidence: bool = False
@@ -257,6 +259,8 @@ class Runner(Table):
             raise ValueError("sandbox and wrapper exclude each other")
         if self.check_merge and not self.clean_check:
             raise ValueError("check_merge needs clean_check = true")
+        if self.pause_on_broken_base and not self.clean_check:
+            raise ValueError("pause_on_broken_base needs clean_check = true")
         return self
 
     @property

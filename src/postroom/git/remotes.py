@@ -191,6 +191,13 @@ def current_commit(
     return local
 
 
+def branch_name(git: Repository, revision: str) -> str:
+    """Return what people call a base, or "" for a detached HEAD."""
+    if upstream := find_upstream(git, revision):
+        return upstream.branch
+    return git.query("symbolic-ref", "--quiet", "--short", "HEAD") if revision == "HEAD" else revision
+
+
 def find_upstream(git: Repository, revision: str) -> Upstream | None:
     """Return the remote and its branch that a revision names or tracks."""
     if not _names(git):

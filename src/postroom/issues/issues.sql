@@ -220,3 +220,9 @@ join ledger_issues on ledger_issues.subject = issues.subject
 join todos on todos.id = waiting_id and state <> 'done' and reason is null
 where blockers <> '' and blockers = 'cycle' -- the first half selects the index
 order by name;
+
+-- name: waiting_in
+select * from todos
+where queue = :queue and state = 'pending' and trusted and source is not null and id > :after
+order by id
+limit :limit;

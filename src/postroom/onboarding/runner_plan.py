@@ -17,7 +17,14 @@ from postroom.sources.settings import Source
 from postroom.verify.project import RECIPE_SETTINGS, Project
 from postroom.verify.recipe import Recipe
 
-NEWER_FOR_RUNNER = {"reuse_workspace": True, "clean_check": True, "evidence": True, "ci": True, "check_merge": True}
+NEWER_FOR_RUNNER = {
+    "reuse_workspace": True,
+    "clean_check": True,
+    "evidence": True,
+    "ci": True,
+    "check_merge": True,
+    "pause_on_broken_base": True,
+}
 
 
 class RunnerPlan:
@@ -39,6 +46,7 @@ class RunnerPlan:
         newer = NEWER_FOR_RUNNER | host
         if _written(self.runner).get("clean_check") is False:
             del newer["check_merge"]
+            del newer["pause_on_broken_base"]
         self._offer("runner", self.runner, newer)
 
     def _offer(self, kind: str, table: Runner | Source | None, newer: Mapping[str, Any]) -> None:

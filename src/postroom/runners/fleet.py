@@ -20,6 +20,7 @@ from postroom.git.repository import Repository
 from postroom.programs import Account
 from postroom.runners.environment import Secrets, find_unset, resolve_value
 from postroom.runners.gaps import Gap, find_gaps
+from postroom.runners.job import base_holder_of
 from postroom.runners.model import Pause
 from postroom.runners.variants import agents_of, find_account, isolation_of, name_of, tried_commands, variants
 from postroom.runners.workspaces import disk
@@ -93,7 +94,7 @@ class Member:
     @property
     def holders(self) -> list[str]:
         """Names all pauses that concern the runner."""
-        holders = [self.settings.name]
+        holders = [self.settings.name, base_holder_of(self.settings.name)]
         for program in self.programs:
             holders += [program.account_holder, program.own_holder]
         return holders
@@ -106,6 +107,14 @@ class Member:
         return None
 
     def pause(self, pauses: Mapping[str, Pause]) -> Pause | None:
+        """Return why the runner does not take the next todo."""
+        return self.full_pause(pauses) or self.base_pause(pauses)
+
+    def base_pause(self, pauses: Mapping[str, Pause]) -> Pause | None:
+        """Return the pause for a broken base, from which a person can exempt a subject."""
+        return pauses.get(base_holder_of(self.settings.name)) if self.settings.pause_on_broken_base else None
+
+    def full_pause(self, pauses: Mapping[str, Pause]) -> Pause | None:
         """Return the runner's own pause or, if no program can work, that of the first one to come back."""
         runner_pause = pauses.get(self.settings.name)
         if self.choose(pauses):

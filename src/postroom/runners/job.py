@@ -80,6 +80,7 @@ class Policy:
     disk_limit_bytes: int = 20 * 10**9
     clean_check: bool = False
     check_merge: bool = False
+    pause_on_broken_base: bool = False
     check_rounds: int = 1
     evidence: bool = False
     secret_scanner: str = ""
@@ -109,6 +110,7 @@ class Start:
     target: str = ""
     target_name: str = ""
     has_foreign_code: bool = False
+    accepts_broken_base: bool = False
     superseded_runs: list[str] = field(default_factory=list)
     """The subject's unfinished attempts that a later run has made up for."""
     expired_runs: list[str] = field(default_factory=list)
@@ -201,6 +203,11 @@ class Job:
         return self.start.has_foreign_code and self.config.is_isolated
 
     @property
+    def needs_working_base(self) -> bool:
+        """Whether a broken base ends the run. With a fork's code, the base may only lack the secrets."""
+        return self.policy.pause_on_broken_base and not (self.start.accepts_broken_base or self.start.has_foreign_code)
+
+    @property
     def files(self) -> "RunFiles":
         return RunFiles(Path(self.config.data), self.id)
 
@@ -268,6 +275,11 @@ class Directive:
     note: str = ""
     retry: bool = True
     screenshots: list[str] | None = None
+
+
+def base_holder_of(runner: str) -> str:
+    """Name the pause for a runner's broken base, which lasts beside its other pauses."""
+    return f"{runner} base"
 
 
 def marker_of(run_id: str) -> Marker:

@@ -18,7 +18,7 @@ from postroom.verify.evidence.model import Finding, fails_check
 Phase = Literal["prepare", "setup", "agent", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
 PauseCause = Literal[
-    "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget"
+    "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget", "broken_base"
 ]  # fmt: skip
 TAKE = "take"
 """The claim key of a todo that a person has taken over, and the kind of one that was made for that."""
@@ -133,6 +133,8 @@ class Pause:
 
     @property
     def until(self) -> str:
+        if self.cause == "broken_base":
+            return "its base is repaired"
         return f"{to_datetime(self.ends_at):%Y-%m-%d %H:%M} UTC"
 
 
@@ -279,6 +281,8 @@ class StartDecision:
     """Its branch on the forge."""
     has_foreign_code: bool = False
     """Whether the branch has commits from a fork, which must get no secrets and leave nothing for other runs."""
+    accepts_broken_base: bool = False
+    """Whether a person wants the work done although the base is broken."""
 
 
 class Progress(Input):

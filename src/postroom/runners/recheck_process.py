@@ -1,4 +1,4 @@
-"""The process that checks a published commit again, or takes its screenshots. No agent takes part.
+"""The process that checks a published commit or a broken base again, or takes screenshots. No agent takes part.
 
 It reads one line of JSON, and prints its result. It ends early when its input is closed, as by the daemon's death.
 """
@@ -28,6 +28,7 @@ from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
 from postroom.verify.api import build_verifier
 from postroom.verify.assessment import Assessment
+from postroom.verify.base_health import check_base
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.merge import prepare_merge
 from postroom.verify.model import Verification
@@ -54,6 +55,21 @@ class RecheckRequest:
     urls: dict[str, str]
     """Where each of the two commits can be fetched."""
     has_foreign_code: bool
+    is_for_base: bool = False
+    """Whether only `tip` is checked. If it is broken, that is the result's `problem`."""
+
+    @classmethod
+    def for_base(cls, base: Base) -> "RecheckRequest":
+        return cls(
+            run_id="",
+            commit=base.commit,
+            tip=base.commit,
+            base_name=base.name,
+            pages=[],
+            urls={},
+            has_foreign_code=False,
+            is_for_base=True,
+        )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -86,6 +102,8 @@ class Recheck:
             with self._hold_folder() as folder:
                 verifier = self._build_verifier(git, folder, interruption)
                 redactor = verifier.shell.redactor
+                if self.request.is_for_base:
+                    return self._check_base(verifier)
                 return self._photograph(verifier) if self.request.pages else self._check_merge(git, verifier)
         except (OSError, Interrupted) as error:
             problem = redactor.text(str(error)).replace(f"{Path.home()}/", "~/")
@@ -133,6 +151,10 @@ class Recheck:
         shell = replace(verifier.shell, interruption=interruption, marker=marker_of(self._name))
         shell.redactor.learn(secret_files.read(git, copied=[], commits=[self.request.commit], warnings=[]))
         return replace(verifier, shell=shell, results=Results(Path(config.data), is_shared=not quarantine))
+
+    def _check_base(self, verifier: Verifier) -> RecheckResult:
+        base = Base(self.request.tip, self.request.base_name)
+        return RecheckResult(problem=check_base(verifier, base, trusts_store=False))
 
     def _check_merge(self, git: Repository, verifier: Verifier) -> RecheckResult:
         request = self.request

@@ -1,9 +1,10 @@
-"""Let a runner check a published commit again. That is no run: it takes no agent, and counts against no limit."""
+"""Let a runner check a commit again. That is no run: it takes no agent, and counts against no limit."""
 
 import asyncio
 import json
 import subprocess
 import sys
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
@@ -31,7 +32,8 @@ class Rechecker:
 
     def __init__(self, scheduler: Scheduler) -> None:
         self._scheduler = scheduler
-        self._rechecking: list[str] = []
+        self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        """By runner, since its rechecks share a workspace."""
 
     def available(self) -> dict[str, Runner]:
         """Return the runners that can do a recheck now."""
@@ -46,8 +48,8 @@ class Rechecker:
 
     def would_disturb(self, runner: Runner) -> bool:
         """Whether further commands could collide with those of a run or a recheck."""
-        busy = [*self._rechecking, *(run.runner for run in self._scheduler.running.values())]
-        return runner.name in busy and not self._keeps_apart(runner)
+        has_run = any(run.runner == runner.name for run in self._scheduler.running.values())
+        return (has_run or self._locks[runner.name].locked()) and not self._keeps_apart(runner)
 
     def _keeps_apart(self, runner: Runner) -> bool:
         return config_of(runner, self._scheduler.data, private=()).sandbox_config.keeps_apart()
@@ -57,11 +59,8 @@ class Rechecker:
     ) -> RecheckResult | None:
         """Return the result, or None if the recheck has given way to a run. Each of its commands has a deadline."""
         recheck = await asyncio.to_thread(self._plan, runner, request, credentials)
-        self._rechecking.append(runner.name)
-        try:
+        async with self._locks[runner.name]:
             process = await run_process(Recheck.__module__, asdict(recheck), lambda: runner.name in self.available())
-        finally:
-            self._rechecking.remove(runner.name)
         if not process:
             return None
         if process.returncode != 0:

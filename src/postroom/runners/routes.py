@@ -53,6 +53,13 @@ async def resume(name: AgentName, runners: Service) -> list[RunnerView]:
     return await runners.resume(name)
 
 
+@router.post("/todos/{id}/start")
+async def start_todo(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)]) -> list[RunnerView]:
+    """Let runners start a todo, and its follow-ups, although their base is broken."""
+    await runners.base_pauses.exempt(caller, id)
+    return runners.list_runners()
+
+
 @router.post("/runners/verify")
 async def verify_work(request: Request, caller: Annotated[Caller, Depends(identify)]) -> WorkReport:
     """For the agent of a run: check its present files, and wait up to 50 seconds for the report."""

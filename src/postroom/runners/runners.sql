@@ -156,6 +156,21 @@ where excluded.ends_at > runner_pauses.ends_at;
 delete from runner_pauses
 where holder {in holders} and cause <> :kept;
 
+-- name: renew_pause
+update runner_pauses set reason = :reason, ends_at = {now} + :length_ms
+where holder = :holder;
+
+-- name: exempt
+insert into pause_exemptions (holder, subject)
+select holder, :subject from runner_pauses
+where holder {in holders} and ends_at > {now}
+on conflict (holder, subject) do update set subject = excluded.subject
+returning holder;
+
+-- name: exemptions
+select subject from pause_exemptions
+where holder = :holder;
+
 -- name: last_outcomes
 select outcome, subject from runs
 where runner = :runner and ended_at is not null and taken_by is null
@@ -199,7 +214,7 @@ select priority, id, repository from (
   from todos
   where queue = :queue and state = 'pending' and available_at is null and trusted and (assignee is null or assignee = :agent)
 ) as waiting
-where not (repository {in skipped})
+where not (repository {in skipped}) and (:takes_all or coalesce(subject, 'todo:' || id) {in exempt})
   and not exists (select 1 from runs where ended_at is null and subject = coalesce(waiting.subject, 'todo:' || waiting.id))
 order by priority desc, id
 limit 1;
@@ -211,7 +226,7 @@ select priority, id, repository from (
   from todos
   where queue = :queue and state = 'pending' and available_at is null and trusted and (assignee is null or assignee = :agent)
 ) as waiting
-where not (repository {in skipped})
+where not (repository {in skipped}) and (:takes_all or coalesce(subject, 'todo:' || id) {in exempt})
   and not exists (select 1 from runs where ended_at is null and subject = coalesce(waiting.subject, 'todo:' || waiting.id))
 order by priority desc, id
 limit 1;

@@ -156,12 +156,17 @@ class Scheduler:
         """Return the agents that can start a run, with their runners."""
         idle: dict[str, Member] = {}
         for member in fleet.members.values():
-            if not (member.fault or member.pause(self.pauses)):
+            if not (member.fault or member.full_pause(self.pauses)):
                 idle |= {agent: member for agent in member.agents if agent not in self.running}
         return idle
 
     async def _claim(self, agent: Caller, member: Member, queues: set[str]) -> Todo | None:
         """Claim the most urgent todo that a runner may take."""
+        takes_all = not member.base_pause(self.pauses)
+        exempt = [] if takes_all else await self.store.exemptions(member.settings.name)
+        if not (takes_all or exempt):
+            return None
+        find_next = partial(self.db.run, "runners.next", agent=agent.name, takes_all=takes_all, exempt=exempt)
         candidates = []
         for queue in queues.intersection(member.settings.queues):
             skipped = {
@@ -169,7 +174,7 @@ class Scheduler:
                 for name in self._skipped_repositories[queue]
                 if not self.fleet.takes(member, queue=queue, repository=name)
             }
-            while rows := await self.db.run("runners.next", queue=queue, agent=agent.name, skipped=skipped):
+            while rows := await find_next(queue=queue, skipped=skipped):
                 [(priority, id, repository)] = rows
                 if self.fleet.takes(member, queue=queue, repository=repository):
                     candidates.append((-priority, id, queue))
@@ -212,6 +217,8 @@ class Scheduler:
     ) -> str | None:
         """Start a run for a claimed todo, or return why that is refused."""
         runner = program.settings
+        if runner.pause_on_broken_base and (take or todo.thread in await self.store.exemptions(runner.name)):
+            decision = replace(decision, accepts_broken_base=True)
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
         job = build_job(

@@ -15,6 +15,7 @@ from postroom.errors import Conflict, NotFound
 from postroom.git.authorship import Authorship
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Todo
+from postroom.runners.base_pauses import BasePauses
 from postroom.runners.fleet import Fleet
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
@@ -65,6 +66,7 @@ class Runners:
         self.takes = Takes(self._scheduler)
         self.rechecker = Rechecker(self._scheduler)
         self.reprover = Reprover(self._scheduler, self.rechecker)
+        self.base_pauses = BasePauses(self._scheduler, self.rechecker)
         self.reports = Reports(self._scheduler, self._secrets, self.takes)
         auth.identify_run = self.reports.identify
         blocking.todos.intercept = self.reports.propose

@@ -10,7 +10,7 @@ from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
-from postroom.runners.job import Inherited, Job
+from postroom.runners.job import Inherited, Job, base_holder_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
 from postroom.runners.variants import name_of
 from postroom.verify.project import Project
@@ -18,6 +18,8 @@ from postroom.verify.recipe import Recipe
 
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""
+BASE_PAUSE_MS = 30 * 86_400_000
+"""A recheck ends the pause for a broken base, or renews it."""
 MAX_FAILURES = 3
 """On how many subjects runs must fail in a row. Failures on fewer say more about those than about the runner."""
 RECENT_RUNS = 100
@@ -36,7 +38,9 @@ class RunStore:
 
         async def start(tx: Transaction) -> str | None:
             pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
-            holders = () if job.take else (runner.name, job.slot.account_holder, job.slot.own_holder)
+            holders = [] if job.take else [runner.name, job.slot.account_holder, job.slot.own_holder]
+            if job.needs_working_base:
+                holders.append(base_holder_of(runner.name))
             if any(holder in holders for holder, *_ in pauses):
                 return "its runner is paused"
             started = await tx.run(
@@ -164,6 +168,19 @@ class RunStore:
             for (runner, day), programs in shares.items()
         ]
 
+    async def renew_base_pause(self, runner: str, reason: str) -> None:
+        """Store why a base is still broken, unless its pause has ended meanwhile."""
+        await self.db.run("runners.renew_pause", holder=base_holder_of(runner), reason=reason, length_ms=BASE_PAUSE_MS)
+
+    async def exempt(self, runners: Collection[str], subject: str) -> bool:
+        """Let a subject pass the pauses for these runners' bases. Return False if there is none."""
+        holders = [base_holder_of(runner) for runner in runners]
+        return bool(await self.db.run("runners.exempt", holders=holders, subject=subject))
+
+    async def exemptions(self, runner: str) -> list[str]:
+        """Return the subjects that a runner works on in spite of its broken base."""
+        return [subject for (subject,) in await self.db.run("runners.exemptions", holder=base_holder_of(runner))]
+
     async def resume(self, holders: Collection[str], *, kept: str = "") -> None:
         """End pauses, except for those with the cause `kept`."""
         await self.db.run("runners.resume", holders=holders, kept=kept)
@@ -196,5 +213,5 @@ async def _pause(tx: Transaction, runner: str, pause: PauseRequest) -> None:
         cause=pause.cause,
         reason=" ".join(pause.reason.split()),
         ends_at=int(1000 * min(max(pause.resets_at or 0, 0), 1e12)),
-        default_ms=PAUSE_MS,
+        default_ms=BASE_PAUSE_MS if pause.cause == "broken_base" else PAUSE_MS,
     )

@@ -25,6 +25,7 @@ from postroom.core.http.limits import Admission
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.issues import fetching
+from postroom.issues.base_notices import BaseNotices
 from postroom.issues.ledger.service import Board
 from postroom.issues.publishing.service import register_handlers
 from postroom.issues.rechecks import Rechecks
@@ -99,6 +100,9 @@ class Services(CoreServices):
             notifications=self.notifications,
         )
         self.rechecks = Rechecks(outbox=self.outbox, runners=self.runners, sources=self.sources)
+        base_notices = BaseNotices(
+            todos=self.todos, pauses=self.runners.base_pauses, outlets=self.issues.outlets, replies=self.issues.replies
+        )
         self.board = Board(self.todos, self.runners.list_runners)
 
         receivers = Receivers(settings.webhook, self.agents, database)
@@ -121,6 +125,7 @@ class Services(CoreServices):
             self.todos.tick,
             self.webhooks.tick,
             self.runners.tick,
+            base_notices.tick,
             self.notices.tick,
             self.dispatcher.tick,
             receivers.tick,
@@ -157,6 +162,7 @@ class Services(CoreServices):
         """Tick once, then do the background work and serve the terminal socket."""
         with suppress(Unavailable):  # a database may come later
             await self.tick()
+        credentials = partial(fetching.variables, self.sources, origin=None)
         self.background.start(
             {
                 "tick": self.ticker.run,
@@ -164,7 +170,8 @@ class Services(CoreServices):
                 "mail delivery": self.dispatcher.run,
                 "runners": self.runners.run,
                 "rechecks": self.rechecks.run,
-                "proofs": partial(self.runners.reprover.run, partial(fetching.variables, self.sources, origin=None)),
+                "proofs": partial(self.runners.reprover.run, credentials),
+                "broken bases": partial(self.runners.base_pauses.watch, credentials),
                 "polling": self.polling.run,
                 "outbox": OutboxWorker(self.outbox, lambda: self.sources.all).run,
                 "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,

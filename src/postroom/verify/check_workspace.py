@@ -175,6 +175,10 @@ class CheckWorkspace:
         self._last_base_file.write_text(commit)
         return True
 
+    def forget_setup(self) -> None:
+        """Let the next tree start from nothing but the caches."""
+        self._state_file.unlink(missing_ok=True)
+
     def renew(self) -> bool:
         delete(self._folder)
         return True

@@ -49,6 +49,8 @@ class Results:
         if verification.unmet or any(
             result.step == "setup" or result.command.refusal for result in verification.failures.values()
         ):
+            with suppress(OSError):
+                (self._folder / key).unlink()  # an earlier pass no longer holds
             return
         with suppress(OSError):  # a full disk only costs another check
             self._folder.mkdir(exist_ok=True)

@@ -47,7 +47,7 @@ def register_handlers(
         outbox=outbox, runners=runners, connections=connections, pusher=pusher, notifications=notifications
     )
     cleaner = cleanup.Cleanup(outbox=outbox, runners=runners, connections=connections)
-    sender = _Sender(outbox=outbox, connections=connections)
+    sender = _Sender(outbox=outbox, runners=runners, connections=connections)
     outbox.register(PUBLISH, handler(publisher.perform, timeout_s=4 * PUSH_TIMEOUT_S))
     outbox.register(CLEANUP, handler(cleaner.perform, timeout_s=cleanup.TIMEOUT_S))
     refresher = refreshing.Refresher(outbox=outbox, runners=runners, connections=connections, replies=replies)
@@ -62,11 +62,12 @@ class _Sender:
     """Performs the effects that write to an issue or thread."""
 
     outbox: Outbox
+    runners: Runners
     connections: Connections
 
     async def status(self, attempt: Attempt) -> dict[str, str]:
         origin = Origin.model_validate(attempt.payload)
-        status = await read_status(self.outbox.todos, origin)
+        status = await read_status(self.outbox.todos, origin, self.runners.base_pauses)
         reply = PostedReply(self.outbox.db, origin, STATUS)
         return {"outcome": await reply.send(self.connections, status.message, edit_only=status.edit_only)}
 

@@ -15,7 +15,7 @@ from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import Placement
 from postroom.runners.supervision.recipe_rules import describe_recipe
-from postroom.runners.supervision.state_machine import Verdict, obstructed
+from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed
 from postroom.runners.supervision.target import Target
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.workspace import Prepared, Workspace
@@ -24,7 +24,9 @@ from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.lookup import CommandLookup
 from postroom.sandbox.shell import Shell
+from postroom.verify.base_health import check_base
 from postroom.verify.conditions import versions_of
+from postroom.verify.evidence.model import Base
 from postroom.verify.model import CheckResult
 from postroom.verify.project import BrokenProject, Project
 from postroom.verify.recipe import Recipe, combine, needs_of
@@ -113,6 +115,21 @@ class Preparation:
             return obstructed(obstacle)
         return self._prepare_commands(shell, lookup, recipe, prepared, instructions=project.instructions or "")
 
+    def recheck_base(self, placement: Placement) -> Verdict | None:
+        """Return a verdict if the base or the machine has broken since the base's result was stored."""
+        config = self._job.config
+        with suppress(OSError):  # then the failure counts as the change's
+            commit = remotes.current_commit(self._git, config.base, online=config.fetch, warnings=[])
+            return self._check_base(placement, commit, trusts_store=False)
+        return None
+
+    def _check_base(self, placement: Placement, commit: str, *, trusts_store: bool) -> Verdict | None:
+        if not (self._job.needs_working_base and placement.in_place.recipe.checks):
+            return None
+        base = Base(commit, remotes.branch_name(self._git, self._job.config.base))
+        reason = check_base(placement.clean, base, trusts_store=trusts_store)
+        return awaiting_repair(self._job, reason) if reason else None
+
     def _prepare_commands(
         self, shell: Shell, lookup: CommandLookup, recipe: Recipe, prepared: Prepared, *, instructions: str
     ) -> PreparedRun | Verdict:
@@ -126,6 +143,8 @@ class Preparation:
             has_checks=bool(recipe.checks) and not self._job.policy.clean_check,
         )
         placement = self._build_placement(workspace, shell, recipe, prepared)
+        if verdict := self._check_base(placement, prepared.base, trusts_store=True):
+            return verdict
         failed_setups = self._set_up(placement.in_place, workspace)
         if placement.needs_new_workspace(failed_setups):
             self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
@@ -237,9 +256,13 @@ class Preparation:
         workspace.record_later_setups(key)
         return failures
 
+    def _may_repair(self, prepared: Prepared) -> bool:
+        """Whether a broken command is the agent's to repair: its branch may be the cause, or a person has asked."""
+        return prepared.commit != prepared.base_commit or self._job.start.accepts_broken_base
+
     def _report_setup(self, failures: list[CheckResult], prepared: Prepared) -> Verdict | None:
-        """Warn of failed setups. If the branch cannot be the cause, end the run instead."""
-        if failures and prepared.commit == prepared.base_commit:
+        """Warn of failed setups. Unless the agent may repair them, end the run instead."""
+        if failures and not self._may_repair(prepared):
             command = failures[0].command
             return obstructed(failures[0].reason, output=f"{command.tail}\n{command.refusal}".strip())
         self._journal.warn([f"{failure.reason}." for failure in failures])
@@ -252,7 +275,7 @@ class Preparation:
         if missing := shell.isolation.find_missing(self._job.config.program, lookup.look_up):
             reason, _, output = missing.partition("\n")
             return obstructed(reason, output=output, holder=self._job.slot.own_holder)
-        if prepared.commit != prepared.base_commit:  # the branch may have removed the command, and can restore it
+        if self._may_repair(prepared):
             return None
         for check in recipe.checks:
             if check.prepare or check.services or check.environment.get("PATH"):  # these may provide the command

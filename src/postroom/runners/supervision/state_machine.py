@@ -13,10 +13,11 @@ If a person has taken the run over, PersonTurn replaces AgentTurn.
 
 import math
 from dataclasses import dataclass, replace
+from typing import Literal
 
 from postroom.programs import Trouble, TroubleKind
 from postroom.programs.turn import Turn
-from postroom.runners.job import Directive, Ending, Job
+from postroom.runners.job import Directive, Ending, Job, base_holder_of
 from postroom.runners.supervision.person import Decision
 from postroom.runners.workspaces.workspace import Saved
 
@@ -69,7 +70,7 @@ REFUSED = "the agent was not allowed a tool that it needs"
 class Obstacle:
     """Trouble that would hit any todo, and so pauses the runner, or one of its programs."""
 
-    cause: TroubleKind
+    cause: TroubleKind | Literal["broken_base"]
     reason: str
     resets_at: float | None = None
     holder: str = ""
@@ -262,6 +263,12 @@ def obstructed(
     last_line = output.rpartition("\n")[2][:300]
     pause = Obstacle(cause=cause, reason=f"{reason}: {last_line}" if output else reason, holder=holder)
     return Verdict(outcome="released", note=f"{reason}\n{output}".strip(), pause=pause)
+
+
+def awaiting_repair(job: Job, reason: str) -> Verdict:
+    """Release the todo without using an attempt, and pause the runner until its base works again."""
+    pause = Obstacle(cause="broken_base", reason=reason, holder=base_holder_of(job.config.runner))
+    return Verdict(outcome="released", note=reason, pause=pause)
 
 
 def proposal_for(job: Job, decision: Decision, *, changed: bool) -> Directive:

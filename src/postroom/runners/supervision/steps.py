@@ -41,9 +41,10 @@ from postroom.runners.supervision.state_machine import (
 from postroom.runners.workspaces.workspace import Saved, Workspace
 from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
+from postroom.verify.base_health import find_breakage
 
 _WITHOUT_SERVICE = """
-In your workspace, {failure}, so this turn runs without it. It works on the base, and the checks need it.
+In your workspace, {failure}, so this turn runs without it. The checks need it.
 Its output is data:
 {output}
 """
@@ -241,11 +242,14 @@ class Steps:
                 return turn
             if run.lookahead:
                 run.lookahead.wait(self._journal)
-            if not run.placement.services_work_on_base():
+            if not self._may_repair_services():
                 return turn
             self._journal.announce(f"going on, although {turn.obstacle.failure}")
             notes += _WITHOUT_SERVICE.format(failure=turn.obstacle.failure, output=turn.obstacle.tail)
             recipe = remaining
+
+    def _may_repair_services(self) -> bool:
+        return self.job.start.accepts_broken_base or self._run.placement.services_work_on_base()
 
     def _run_person_turn(self, problem: str) -> TurnResult:
         """Let the person work and decide. They may also edit from outside, so save before and after each question."""
@@ -290,8 +294,12 @@ class Steps:
         if run.lookahead:
             run.lookahead.wait(self._journal)
         verification = run.checks.run(commit, keep_edits=keep_edits)
+        suspects_base = self.job.needs_working_base and find_breakage(verification)
+        if suspects_base and (verdict := self._preparation.recheck_base(run.placement)):
+            self.has_unsaved_work = keep_edits and bool(verification.edits)
+            return verdict
         unmet = verification.unmet
-        if unmet and not (unmet.step == "service" and run.placement.services_work_on_base()):
+        if unmet and not (unmet.step == "service" and self._may_repair_services()):
             return obstructed(unmet.reason, output=unmet.command.tail)
         if keep_edits and (verification.edits or not self.job.policy.clean_check):
             saved = self._save_for_checks("Apply the changes made by the check")

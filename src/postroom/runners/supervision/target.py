@@ -89,7 +89,4 @@ class Target:
 
     @cached_property
     def _base_name(self) -> str:
-        base = self._job.config.base
-        if upstream := remotes.find_upstream(self._git, base):
-            return upstream[1]
-        return self._git.query("symbolic-ref", "--quiet", "--short", "HEAD") if base == "HEAD" else base
+        return remotes.branch_name(self._git, self._job.config.base)

@@ -92,8 +92,7 @@ class Comparison:
                 return False
         if not (on_base.passed and on_head.failing):
             return False
-        is_many = len(on_head.failing) > max(FEW_FAILURES, FEW_FAILURES_SHARE * len(on_head.tests))
-        if is_many and not self.excuses_many:
+        if has_many_failures(on_head) and not self.excuses_many:
             return False
         no_longer_passing = on_base.count("passed", "function") - on_head.count("passed", "function")
         return on_head.failing == self.old_failures and not no_longer_passing
@@ -164,6 +163,10 @@ class Comparison:
         old_lines = sum(map(len, self.old_declarations.bodies_of(test)))
         new_lines = sum(map(len, self.new_declarations.bodies_of(test)))
         return self.is_edited(test) and new_lines > old_lines
+
+
+def has_many_failures(tally: Tally) -> bool:
+    return len(tally.failing) > max(FEW_FAILURES, FEW_FAILURES_SHARE * len(tally.tests))
 
 
 def end_of(output: str) -> str:

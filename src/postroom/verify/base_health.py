@@ -1,0 +1,56 @@
+"""Decide whether the base is so broken that its checks can say nothing about a change."""
+
+from postroom.verify.check_workspace import CheckWorkspace
+from postroom.verify.evidence.comparison import FEW_FAILURES_SHARE, has_many_failures
+from postroom.verify.evidence.model import Base
+from postroom.verify.evidence.tally import Tally
+from postroom.verify.model import CheckResult, Verification
+from postroom.verify.verifier import Verifier
+
+MAX_REASON = 500
+
+
+def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> str:
+    """Return why the base is broken, or "". The verifier must have a check workspace.
+
+    The base counts as broken only after a run with a new setup, since an old one may be the cause.
+    """
+    if trusts_store and not find_breakage(verifier.verify(base.commit, name="the base")):
+        return ""
+    assert isinstance(verifier.workspace, CheckWorkspace)
+    verifier.workspace.forget_setup()
+    verification = verifier.run(base.commit, name="the base")
+    verifier.results.put(verifier.key(base.commit, None), verification)
+    breakage = find_breakage(verification)
+    if not breakage:
+        return ""
+    reason = verifier.sanitize(f"on {base.name or 'the base'} at {base.commit:.7}, {breakage}")
+    return reason if len(reason) <= MAX_REASON else f"{reason[:MAX_REASON]}…"
+
+
+def find_breakage(verification: Verification) -> str:
+    """Return a sentence about the first check that cannot run, or of whose tests many fail, or else ""."""
+    for name, result in verification.failures.items():
+        if breakage := _describe(name, result):
+            return " ".join(f"{breakage} {result.command.refusal}".split())
+    return ""
+
+
+def _describe(name: str, result: CheckResult) -> str:
+    if result.step != "check" or result.command.was_cut_off or result.report_problem:
+        return _with_cause(result.reason, result.command.tail.strip().rpartition("\n")[2])
+    if not result.report:  # an exit code does not tell one failure from many
+        return ""
+    tally = Tally(result.report, {})
+    if len(tally.unloaded) > FEW_FAILURES_SHARE * (len(tally.files) + len(tally.unloaded)):
+        case = tally.unloaded[0]
+        return _with_cause(f"`{name}` cannot load {case.file or case.function}", case.message)
+    if has_many_failures(tally):
+        counts = f"{len(tally.failing):,} of {len(tally.tests):,}"
+        return _with_cause(f"{counts} tests of `{name}` fail", tally[min(tally.failing)].message)
+    return ""
+
+
+def _with_cause(text: str, message: str) -> str:
+    first_line = message.strip().partition("\n")[0]
+    return f"{text}: {first_line}" if first_line else text
