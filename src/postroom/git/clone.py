@@ -164,6 +164,9 @@ class Clone:
         objects += [directory.parent / "lfs/objects" for directory in objects]  # Git LFS borrows from them too
         return [path for path in objects if path.exists()]
 
+    def relative(self, paths: Iterable[Path]) -> set[str]:
+        return {str(path.relative_to(self.folder)) for path in paths}
+
     def reclaim(self) -> None:
         """Take the git directory over from the agent, so that no path in it leads elsewhere."""
         self.files.reclaim()

@@ -45,7 +45,7 @@ def open_check_workspace(
             base=base,
             credentials=credentials,
             source=workspace.source,
-            apply_edits=workspace.apply_edits,
+            apply_edits=workspace.command_files.apply_edits,
         )
         try:
             yield replace(in_place, workspace=check_workspace, shell=replace(in_place.shell, isolation=isolation))

@@ -4,19 +4,20 @@ All calls block, and raise OSError (usually GitError) with a reason for the user
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.core.untrusted import UntrustedFolder
-from postroom.git import generated, remotes, submodules
-from postroom.git.clone import Clone, Settings, ignore
-from postroom.git.copies import check_copy_paths, copy_files
+from postroom.git import generated, remotes
+from postroom.git.clone import Clone, Settings
+from postroom.git.copies import check_copy_paths
 from postroom.git.files import delete, locked
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.runners.job import Inherited
-from postroom.runners.workspaces import linked, rewrites
+from postroom.runners.workspaces import linked, recovery
+from postroom.runners.workspaces.building import AUTHOR, Prepared, WorkspaceBuilder
+from postroom.runners.workspaces.command_files import CommandFiles
 from postroom.runners.workspaces.diffs import (
     DIFF_TIMEOUT_S,
     MAX_DIFF_BYTES,
@@ -30,10 +31,9 @@ from postroom.runners.workspaces.removal import TRASH, Removal
 from postroom.runners.workspaces.replacement import KeptFiles
 from postroom.runners.workspaces.saving import Saved, Saver
 from postroom.runners.workspaces.setups import SetupRecords
-from postroom.runners.workspaces.starting_point import StartingPoint, StartingPointFinder
+from postroom.runners.workspaces.starting_point import StartingPointFinder
 from postroom.runners.workspaces.state import WorkspaceState
 from postroom.runners.workspaces.temporary_checkout import TemporaryCheckout
-from postroom.runners.workspaces.warm import Leftover
 from postroom.sandbox import secret_files
 
 __all__ = [
@@ -53,23 +53,6 @@ METADATA = ".postroom"
 """Suffix of the folder beside a workspace that has its state and git directory."""
 IDLE = "idle.json"
 """A file there, while no run uses the workspace. See `disk.py`."""
-_AUTHOR = "postroom"
-
-
-class Prepared(NamedTuple):
-    """What a workspace has after its preparation."""
-
-    commit: str
-    base_commit: str
-    conflict: str | None
-    """The merge that is left for the agent to resolve and its files, as a sentence for the prompt."""
-    warnings: list[str]
-    notice: str = ""
-    """What the agent should know about a rewritten branch."""
-    base: str = ""
-    """The newest commit of the base, which the branch may lack."""
-    is_warm: bool = False
-    """Whether the folder has an earlier run's ignored files."""
 
 
 class Mounts(NamedTuple):
@@ -150,6 +133,10 @@ class Workspace:
         return TemporaryCheckout(self._clone, self._state_file)
 
     @property
+    def command_files(self) -> CommandFiles:
+        return CommandFiles(clone=self._clone, state_file=self._state_file, load=self._load)
+
+    @property
     def setups(self) -> SetupRecords:
         return SetupRecords(clone=self._clone, state_file=self._state_file, load=self._load, is_reusable=self._reuse)
 
@@ -161,7 +148,7 @@ class Workspace:
             idle_file=self.idle_file,
             exists=self.exists,
             load=self._load,
-            save=lambda message, advance: self._save(message, _AUTHOR, advance=advance),
+            save=lambda message, advance: self._save(message, AUTHOR, advance=advance),
         )
 
     def exists(self) -> bool:
@@ -212,32 +199,18 @@ class Workspace:
                 warnings=warnings,
             )
         self._required = start.required
-
-        clone = self._clone
-        self._check_out(start, leftover, copy=copy)
-        notices = start.notices + [rewrites.replay(clone, branch, author=_AUTHOR) for branch in start.stale]
-        refs = start.refs
-        if start.stale:
-            clone.settle()
-            refs = refs | self.source.refs("refs/heads")
-        conflict = self._merge(start.merges, warnings)
-        head = clone.files.refs().head if start.stale or start.merges else start.commit
-
-        merged = list(start.merges.values())
-        state = WorkspaceState(
-            base=start.base, start=head, tip=head, refs=refs, merged=merged, counterpart=self._counterpart
+        builder = WorkspaceBuilder(
+            clone=self._clone,
+            branch=self.branch,
+            counterpart=self._counterpart,
+            settings=self._settings,
+            committer=self._committer,
+            credentials=self._credentials,
+            state_file=self._state_file,
+            scratch=self._scratch,
         )
-        self._provision(state, leftover, copy=copy, warnings=warnings)
-        state.write(self._state_file)
-        return Prepared(
-            commit=head,
-            base_commit=clone.fork(start.base, head),
-            conflict=conflict,
-            warnings=list(dict.fromkeys(warnings)),
-            notice="" if is_merged else " ".join(dict.fromkeys(notices)),
-            base=start.base,
-            is_warm=bool(leftover),
-        )
+        prepared = builder.build(start, leftover, copy=copy, warnings=warnings)
+        return prepared._replace(notice="") if is_merged else prepared
 
     @contextmanager
     def replacing(self, warn: Callable[[Sequence[str]], None]) -> Iterator[None]:
@@ -273,40 +246,10 @@ class Workspace:
         return [name for name, required in self._required.items() if not self._clone.git.contains(commit, required)]
 
     def begin_command(self, *, is_saved: bool = True) -> None:
-        """Note that what changes from now on is not the agent's work. Say whether all of that `is_saved`."""
-        state = self._load()
-        state.generated = generated.untouched(self.folder, state.generated)
-        state.in_command = True
-        state.unsaved = [] if is_saved else sorted(self._relative(generated.Unstaged().search(self._clone).files))
-        state.write(self._state_file)
+        self.command_files.begin(is_saved=is_saved)
 
     def end_command(self, *, keep_edits: bool = False, is_shared: bool = False) -> list[str]:
-        """Leave the command's files out of saves until the agent writes or stages them, and return the new ones.
-
-        With `keep_edits`, its changes to tracked files count as work. If the folder `is_shared` with processes that
-        still run, its git directory is only read.
-        """
-        state = self._load()
-        if not is_shared:
-            self._clone.reclaim()
-        unstaged = generated.Unstaged(is_shared=is_shared).search(self._clone, tracked=not keep_edits)
-        state.environments = sorted({*state.environments, *self._relative(unstaged.environments)})
-        omitted = tuple(f"{path}/" for path in state.omitted)
-        paths = self._relative(unstaged.files) - {*state.generated, *state.unsaved}
-        new = sorted(path for path in paths if not f"{path}/".startswith(omitted))
-        state.generated = {path: generated.stamp(self.folder / path) for path in (*state.generated, *new)}
-        state.in_command = False
-        state.write(self._state_file)
-        return new
-
-    def apply_edits(self, checkout: UntrustedFolder, paths: Sequence[str]) -> None:
-        """Copy files from another checkout of the last save, except for those that a person has changed since."""
-        changed = self._relative(generated.Unstaged(is_shared=True).search(self._clone).files)
-        changed -= generated.untouched(self.folder, self._load().generated).keys()
-        files = self._clone.work_tree
-        for path in paths:
-            if path not in changed and checkout.is_file(path) and files.is_file(path):
-                checkout.copy_to(files, path)
+        return self.command_files.end(keep_edits=keep_edits, is_shared=is_shared)
 
     def ignored_files(self, since_ns: int) -> list[str]:
         """Return the ignored files that were modified since a time, without copies, installed packages and caches."""
@@ -364,9 +307,9 @@ class Workspace:
         state = self._load()
         clone = self._clone
         if not clone.index.exists():
-            self._take_over(state)
+            recovery.take_over(clone, state)
         if not clone.work_tree.entries(""):
-            self._restore_vanished(state)
+            recovery.restore_vanished(clone, state)
         elif state.own_head:
             self.temporary_checkout.end()
             state = self._load()
@@ -385,94 +328,6 @@ class Workspace:
             scratch=self._scratch,
         )
         return saver.save(advance=advance), saver
-
-    def _restore_vanished(self, state: WorkspaceState) -> None:
-        """Check out the agent's last commit in place of a folder that is empty or gone."""
-        clone = self._clone
-        state.warnings.append(f"{self.folder} had vanished; only committed work is saved.")
-        clone.work_tree.delete("")
-        clone.work_tree.make_folder("")
-        clone.reclaim()
-        if state.own_head:
-            clone.files.write("HEAD", f"{state.own_head}\n")
-            state.own_head = ""
-        head = clone.files.refs().head or state.tip
-        try:
-            clone.intake.take(head)
-        except GitError:  # the save reports this
-            head = state.tip
-        clone.check_out(head)
-        delete(clone.git_dir / "MERGE_HEAD")
-
-    def _take_over(self, state: WorkspaceState) -> None:
-        """Continue a workspace of release 0.4 or before, which kept Postroom's index and commits among the agent's."""
-        clone = self._clone
-        clone.reclaim()
-        for commit in (state.start, state.tip, *state.snapshots.values()):
-            with suppress(GitError):  # some belong to submodules
-                clone.intake.take(commit)
-        clone.index.parent.mkdir(exist_ok=True)
-        clone.source.using(GIT_INDEX_FILE=str(clone.index))("read-tree", state.tip)
-
-    def _check_out(self, start: StartingPoint, leftover: Leftover | None, *, copy: list[str]) -> None:
-        """Write a new git directory, and the files of the starting commit."""
-        clone = self._clone
-        index = None
-        if leftover:
-            self._state_file.unlink()  # from here on, the folder holds no work
-            leftover.make_way(start.tips, copy=copy, is_rewritten=bool(start.stale))
-            index = leftover.switch(clone, start.commit)
-        ref = f"refs/heads/{self.branch}"
-        refs = start.refs | {ref: start.commit}
-        clone.create(head=f"ref: {ref}", refs=refs, settings=self._settings, committer=self._committer)
-        clone.check_out(start.commit, index=index)
-
-    def _provision(
-        self, state: WorkspaceState, leftover: Leftover | None, *, copy: list[str], warnings: list[str]
-    ) -> None:
-        """Add submodules and copies to the checked-out files, and take over what an earlier setup made."""
-        clone = self._clone
-        reuse = leftover.switch if leftover else None
-        clone.ignore_byproducts()
-        ignore(clone.git_dir, copy)
-        inner_clones = submodules.populate(
-            clone, base=state.base, warnings=warnings, credentials=self._credentials, reuse=reuse
-        )
-        for inner in inner_clones:
-            refs = inner.files.refs()
-            state.known += [refs.head, *refs.named.values()]
-            state.objects.append(str(inner.source.git_dir / "objects"))
-        state.setup_inputs = leftover.setup_inputs if leftover else []
-        if leftover:
-            state.environments = sorted(self._relative(leftover.sweep()))
-            state.copied = leftover.copied
-            state.generated = generated.untouched(self.folder, leftover.generated)
-            state.setup = None if leftover.has_lost_files else leftover.setup
-            delete(self._scratch)
-        missing = [path for path in copy if path not in state.copied]
-        state.copied += copy_files(self.source.folder, self.folder, missing, warnings)
-
-    def _relative(self, paths: list[Path]) -> set[str]:
-        return {str(path.relative_to(self.folder)) for path in paths}
-
-    def _merge(self, commits: dict[str, str], warnings: list[str]) -> str | None:
-        """Merge commits until one has conflicts, and return a sentence about those."""
-        git = self._clone.as_new(_AUTHOR)
-        conflict = None
-        for name, commit in commits.items():
-            if conflict:
-                if name not in self._required:  # those get a round of their own
-                    warnings.append(f"{name} is not merged, because an earlier merge has conflicts.")
-                continue
-            try:
-                git("merge", "--quiet", "--ff", "-m", f"Merge {name} into {self._counterpart or self.branch}", commit)
-            except GitError:
-                paths = git.records("diff-files", "--name-only", "--diff-filter=U")
-                if not paths:
-                    raise
-                conflict = f"Merging {name} left conflicts in {', '.join(paths)}."
-            self._clone.settle()
-        return conflict
 
     def _load(self) -> WorkspaceState:
         if not self._state_file.exists():
