@@ -1,14 +1,18 @@
+import shutil
 import textwrap
 from types import SimpleNamespace
 
 import pytest
 
+from detect.trial import Trial
 from postroom.core.checks import as_table
 from postroom.detect import ci
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.model import Notes
 from postroom.detect.parts import find_parts
+from postroom.detect.proof.ci_steps import account_for_steps
 from postroom.detect.proposals import CheckProposer
+from postroom.verify.recipe import Recipe
 
 
 @pytest.fixture
@@ -25,13 +29,27 @@ def propose(tmp_path):
         proposer = CheckProposer(root=root, parts=parts, jobs=runs, toolbox=None, has_services=sandbox, notes=notes)
         options = {each.name: proposer.options(each, uses_ci=True) for each in parts}
         first = {name: each.tests[0].check if each.tests else None for name, each in options.items()}
+        unused = account_for_steps(ci.read_all(root, files, Notes()), Recipe([]), root, directory="")
+        for reason, names in unused.excused.items():
+            notes.leave_out(", ".join(dict.fromkeys(names)), reason)
         return SimpleNamespace(
             runs=runs,
             options=options,
             tests={name: check and as_table(check) for name, check in first.items()},
-            linters={name: [*map(as_table, proposer.linters(each, first[name]))] for name, each in options.items()},
+            linters={
+                name: [as_table(check) for _, check in proposer.linters(each, first[name])]
+                for name, each in options.items()
+            },
             origins={origin for each in options.values() for _, origin in each.tests} - {""},
             notes=" ".join(notes.sentences),
         )
 
     return write_and_propose
+
+
+@pytest.fixture
+def trial(tmp_path, monkeypatch):
+    which = shutil.which
+    # Whether the developer has uv would change what is proposed.
+    monkeypatch.setattr(shutil, "which", lambda name, **options: None if name == "uv" else which(name, **options))
+    return Trial(tmp_path)

@@ -108,9 +108,7 @@ def test_each_part_gets_what_its_job_has(propose, save):
     assert [each["command"] for each in found.linters["frontend"]] == ["npm run types"]
     assert found.options["frontend"].tests[1].check.prepare == "npm run build"
     assert (found.runs[0].definition.tools, found.options["backend"].packages) == ({"python": "3.10"}, ["libpq-dev"])
-    assert (
-        found.notes == "Not used from CI, since it has no counterpart here: elasticsearch:8 of job backend in ci.yml."
-    )
+    assert "it has no counterpart here: elasticsearch:8" in found.notes
 
 
 @pytest.mark.parametrize(

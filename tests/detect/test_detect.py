@@ -1,25 +1,16 @@
 """A trial finds checks, and proves that they pass on the base and fail on broken code."""
 
 import json
-import shutil
 import sys
 
 import pytest
 import tomlkit
 
 from detect.projects import CASE, IMPORT_CART, NODE, PYTHON, SHOP, WORKFLOW, under, workflow
-from detect.trial import Trial
 from requirements import require
 
+LINT = "python3 -m ast cart.py"
 QUICK_NPM = 'case $1 in ci) echo "npm error stale lock file"; exit 1;; test) exec node cart.js;; esac'
-
-
-@pytest.fixture
-def trial(tmp_path, monkeypatch):
-    which = shutil.which
-    # Whether the developer has uv would change what is proposed.
-    monkeypatch.setattr(shutil, "which", lambda name, **options: None if name == "uv" else which(name, **options))
-    return Trial(tmp_path)
 
 
 def test_a_check_is_found_and_its_result_is_stored(trial):
@@ -110,7 +101,7 @@ def test_a_check_of_the_users_gets_a_verdict_for_each_part(trial):
 
 
 def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
-    for name, script in {"mypy": "true", "flake8": "echo error: too long; false", "pylint": "echo >> cart.py"}.items():
+    for name, script in {"mypy": LINT, "flake8": "echo error: too long; false", "pylint": "echo >> cart.py"}.items():
         trial.install(name, script)
     trial.install("pytest", IMPORT_CART)
     part = PYTHON | {"requirements.txt": ""}
@@ -123,8 +114,10 @@ def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     assert [check["name"] for check in outcome.checks] == ["api tests", "web tests", "web mypy"]
     assert {result.origin for result in outcome.results} == {WORKFLOW}
     assert [result.linters for result in outcome.results] == [[], ["mypy"]]
-    assert "`web flake8` is left out, since it fails on the base: error: too long" in outcome.notes
-    assert "`web pylint` is left out, since it changes the files of the base." in outcome.notes
+    assert outcome.left_out == {
+        "flake8": "it fails on the base: error: too long",
+        "pylint": "it changes the files of the base",
+    }
 
 
 def test_tests_that_ci_starts_beside_the_code_are_not_tried(trial):
@@ -190,22 +183,67 @@ def test_the_users_pre_commit_hook_becomes_a_check(trial):
     assert "+breakpoint()" in outcome.results[0].output
 
 
-def test_the_agent_is_told_the_failure_and_what_it_installs_proves_nothing(trial):
-    trial.commit(SHOP | {"Makefile": "test:\n\techo no printer; false\n", ".gitignore": "tool\n"})
-    failed = trial.run()
-    trial.agent.script = "echo I give up"
-    assert "agent proposed no commands: I give up" in trial.run(failed=failed).reason
-    assert "no printer" in trial.agent.prompts[0]
-
-    trial.agent.script = """touch tool; echo 'check = "cat tool"' > .postroom.toml"""
-    outcome = trial.run(failed=failed)
-    assert outcome.check == "cat tool"
-    assert outcome.verdict == "red"
-
-
 def test_a_failed_setup_is_not_repeated_for_another_check(trial):
     calls = trial.folder / "calls"
     trial.install("bundle", f"echo $1 >> {calls}; exit 1")
     trial.commit({"Gemfile": "", "Rakefile": "", "cart.rb": "1", "spec/cart_spec.rb": "", "test/cart_test.rb": ""})
     assert trial.run().verdict == "no_setup"
     assert calls.read_text().split() == ["config"]
+
+
+def test_a_base_on_which_most_tests_fail_is_not_excused(trial):
+    failing = "".join(f"    def test_{number}(self): self.fail('no Redis')\n" for number in range(9))
+    trial.commit(PYTHON | {"test_cart.py": CASE + failing})
+    outcome = trial.run(setup="", check="python3 -m unittest")
+    assert outcome.verdict == "red"
+    assert "9 of 10 tests" in outcome.reason
+
+
+def test_one_shard_is_partly_proved_and_in_the_users_own_recipe_that_is_a_note(trial):
+    job = {
+        "strategy": {"matrix": {"shard": ["cart", "tax"]}},
+        "steps": [{"run": "python -m unittest test_${{ matrix.shard }}"}],
+    }
+    trial.commit(PYTHON | {"test_tax.py": CASE, WORKFLOW: json.dumps({"on": "push", "jobs": {"test": job}})})
+    trial.allows_ci = True
+    guessed = trial.run()
+    assert guessed.verdict == "partial"
+    assert "test_tax.py" in guessed.reason
+
+    written = trial.run(setup=guessed.setup, check=guessed.check)
+    assert written.verdict == "proved"
+    assert "test_tax.py" in written.gaps[0]
+
+
+def test_a_linter_is_kept_only_if_it_can_fail_and_a_right_guess_runs_once(trial):
+    trial.install("flake8", LINT)
+    trial.install("mypy", LINT)
+    trial.commit(PYTHON | workflow("python -m unittest", "set -o pipefail\nflake8 | tail -n 50", "mypy || true"))
+    trial.allows_ci = True
+    outcome = trial.run()
+    assert outcome.is_complete
+    assert [check["name"] for check in outcome.checks] == ["tests", "flake8"]
+    assert outcome.left_out == {"mypy || true": "it was not seen to fail on broken code"}
+    assert trial.steps.count("setup") == 1
+    assert trial.steps.count("check tests") == 1
+
+
+def test_a_folder_without_tests_is_not_tried_and_is_named_as_unchecked(trial):
+    theme = {f"theme/color{number}.py": "" for number in range(5)} | {
+        "theme/pyproject.toml": "# pytest",
+        "theme/tests/__init__.py": "",
+    }
+    trial.commit(under("api", PYTHON | {"requirements.txt": ""}) | theme)
+    outcome = trial.run()
+    assert outcome.is_complete
+    assert outcome.unchecked == ["theme"]
+    assert trial.steps.count("setup") == 1
+
+
+def test_failing_tests_cause_no_other_installer(trial):
+    require("node")
+    trial.install("npm", "test $1 = ci || exec node --test")
+    failing = "require('node:test')('port', () => { throw Error('closed') })\n"
+    trial.commit(NODE | {"package-lock.json": "{}", "port.test.js": failing})
+    assert trial.run().results[0].old_failures == ["port"]
+    assert trial.steps.count("setup") == 1

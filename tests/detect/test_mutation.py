@@ -16,6 +16,6 @@ from postroom.detect import mutation
 )
 def test_the_broken_line_is_formatted_like_its_file(tmp_path, name, code, ending):
     (file := tmp_path / name).write_text(code)
-    with mutation.broken(tmp_path, [name]):
+    with mutation.broken(tmp_path, [name], mutation.failing_line):
         assert file.read_text() == code + ending
     assert file.read_text() == code

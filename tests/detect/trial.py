@@ -1,11 +1,13 @@
 """Try a repository through `detect`."""
 
 import os
+import re
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import mkdtemp
 
+from postroom.detect.agent.model import AgentTurn
 from postroom.detect.api import detect
 from postroom.detect.model import TrialRequest
 from postroom.detect.steps import TrialProgress
@@ -34,9 +36,12 @@ class ScriptedAgent:
     def model_keys(self, variables, logins):
         return []
 
-    def take_turn(self, shell, prompt, *, directory):
+    def take_turn(self, shell, prompt, *, session, budget, show):
+        """Run the script, with the number of the turn in $turn and the agent's command in $recipe."""
         self.prompts.append(prompt)
-        return shell.run(self.script, directory=directory).tail
+        command = re.search(r"(\S*/recipe) prove|$", self.prompts[0])[1] or ""
+        output = shell.run(f"turn={len(self.prompts)}; recipe={command}; {self.script}").tail
+        return AgentTurn(output, session="session", cost_usd=1)
 
 
 class Trial:
@@ -49,6 +54,7 @@ class Trial:
         self.allows_ci = False
         self.questions = []
         self.warnings = []
+        self.steps = []
         git(folder, "init", "--quiet", "--template=", self.repository)
         (folder / "bin").mkdir()
         self.install("python3", QUICK_PYTHON)
@@ -65,14 +71,19 @@ class Trial:
         git(self.repository, "add", ".")
         git(self.repository, "commit", "--quiet", "-m", "Change files")
 
-    def run(self, *, sandbox=False, failed=None, **commands):
-        """Search as `init` does. After an outcome that has `failed`, ask the agent."""
+    def run(self, *, sandbox=False, budget=None, **commands):
+        """Search as `init` does. With a `budget`, the agent may go on."""
         config = SandboxConfig(
             name="shop", data=f"{self.folder}/data", repository=str(self.repository), sandbox=sandbox
         )
-        search = "agent" if failed else "files"
         request = TrialRequest(
-            config=config, base="HEAD", commands=commands, search=search, learns_hosts=True, adds_report=True
+            config=config,
+            base="HEAD",
+            commands=commands,
+            search="files",
+            budget=budget,
+            learns_hosts=True,
+            adds_report=True,
         )
         variables = {
             "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
@@ -86,13 +97,14 @@ class Trial:
             Environment(variables=variables, secrets={}),
             self.agent,
             scratch=Path(mkdtemp(dir=self.folder)),
-            progress=TrialProgress(self._report, self._ask),
-            failed=failed,
+            progress=TrialProgress(self._report, self._ask, offer_agent=lambda _: True),
         )
 
     def _report(self, kind, text):
         if kind == "warning":
             self.warnings.append(text)
+        elif kind == "step":
+            self.steps.append(text.partition(":")[0])
 
     def _ask(self, commands):
         self.questions.append(commands)

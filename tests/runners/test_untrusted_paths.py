@@ -55,7 +55,7 @@ def build_codex_arguments(root: Path) -> object:
 
 
 def break_sources(root: Path) -> None:
-    with mutation.broken(root, ["app/cart.py"]):
+    with mutation.broken(root, ["app/cart.py"], mutation.failing_line):
         pass
 
 

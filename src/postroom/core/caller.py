@@ -12,6 +12,8 @@ from urllib.parse import quote
 
 from postroom.core.process import Process, lineage, read_directory, read_process
 
+TRIAL_RUN = "trial"
+"""The value of POSTROOM_RUN in a trial, which has no daemon."""
 PROGRAMS = re.compile(
     r"(?:^|/)(claude|codex|opencode|gemini|qwen|copilot|aider|goose|amp|crush|cursor-agent)(?:\.js)?$"
 )

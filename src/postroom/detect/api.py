@@ -3,10 +3,11 @@
 from collections.abc import Callable
 from pathlib import Path
 
+from postroom.detect.agent.model import Agent
 from postroom.detect.drift import compare_with_ci
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.search import search
-from postroom.detect.steps import Agent, TrialProgress, TrialSteps
+from postroom.detect.steps import TrialProgress, TrialSteps
 from postroom.sandbox.config import Environment
 from postroom.sandbox.wrapper import SHARED_SOCKET
 from postroom.verify.results import Results

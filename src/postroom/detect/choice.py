@@ -1,81 +1,96 @@
-"""Try what is proposed for a part, until a check is proved."""
+"""Decide which of a part's proposals is tried next. Nothing is executed."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from postroom.core.checks import Check
-from postroom.detect import proof, reporting
-from postroom.detect.model import PartResult, best_of
-from postroom.detect.parts import ProjectPart
-from postroom.detect.proposals import Options, Proposal
+from postroom.detect.model import PartResult
+from postroom.detect.proof.prover import is_about
+from postroom.detect.proposals import Options
 from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_remedy
-from postroom.detect.steps import TrialSteps
+from postroom.verify.recipe import setup_of
 
 MAX_CANDIDATES = 8
 
 
 class Attempt(NamedTuple):
-    """A check that was tried, with a result for each part. It has no check if there was none to try."""
+    """A check that was tried."""
 
-    check: Check | None
-    results: list[PartResult]
+    check: Check
+    result: PartResult
+    has_run_tests: bool
+    """Whether some have passed, which shows that the installation works."""
+
+
+class Choice:
+    """The search for the check of one part."""
+
+    def __init__(self, options: Options, *, max_setups: int) -> None:
+        self.options = options
+        self.part = options.part
+        self.attempts: list[Attempt] = []
+        self._max_setups = max_setups
+        self._waiting = [test for test in options.tests if not self.part.sources or is_about(test.check, self.part)]
 
     @property
-    def best(self) -> PartResult:
-        return best_of(self.results)
+    def is_open(self) -> bool:
+        return bool(self._waiting)
 
+    @property
+    def check(self) -> Check | None:
+        """The proposal to try now or, at the end, the check that has passed."""
+        if self._waiting:
+            return self._waiting[0].check
+        return self.best.check if self.attempts and self.best.result.has_passed else None
 
-def choose(steps: TrialSteps, options: Options, parts: Sequence[ProjectPart]) -> Attempt:
-    """Return the best attempt, with a result for each of `parts`."""
-    part = options.part
-    proposals = options.tests
-    if part.sources:
-        proposals = [proposal for proposal in proposals if proof.is_about(proposal.check, part)]
-    if not proposals:
-        return Attempt(None, [_explain_missing_check(options)])
-    if part.name:
-        steps.progress.report("part", part.name)
-    attempts = _try_in_order(steps, proposals, parts)
-    chosen = min(attempts, key=lambda attempt: attempt.best.rank)
-    steps.notes += _explain_change(attempts[0], chosen, options)
-    if chosen.best.has_passed:
-        steps.notes += map(as_sentence, options.missing)
-    results = [
-        replace(result, remedy=find_remedy(result, missing=options.missing, packages=options.packages))
-        for result in chosen.results
-    ]
-    return Attempt(chosen.check, results)
+    @property
+    def best(self) -> Attempt:
+        return min(self.attempts, key=lambda attempt: attempt.result.rank)
 
+    def record(self, check: Check, result: PartResult, *, has_run_tests: bool = False) -> None:
+        """Take the result of the present proposal. One clean pass ends the search, as do two with failing tests."""
+        proposed, origin = self._waiting[0]
+        self.attempts.append(Attempt(replace(check, name=""), replace(result, origin=origin), has_run_tests))
+        self._waiting = [test for test in self._waiting if test.check != proposed and self._is_promising(test.check)]
+        passed = [attempt.result for attempt in self.attempts if attempt.result.has_passed]
+        if len(passed) > 1 or (passed and not passed[0].old_failures) or len(self.attempts) == MAX_CANDIDATES:
+            self._waiting = []
 
-def _try_in_order(steps: TrialSteps, proposals: Sequence[Proposal], parts: Sequence[ProjectPart]) -> list[Attempt]:
-    """Try proposals until one passes without failing tests, or two pass with some."""
-    attempts: list[Attempt] = []
-    for number, (proposed, origin) in enumerate(proposals):
-        is_duplicate = any(earlier.check == proposed for earlier in proposals[:number])
-        if is_duplicate or any(_rules_out(attempt, proposed) for attempt in attempts):
-            continue
-        check = reporting.add_report(steps, replace(proposed, tests=steps.project.tests or []))
-        results = proof.prove(steps, proof.recipe_of(check), parts)
-        attempts.append(Attempt(check, [replace(result, origin=origin) for result in results]))
-        passed = [attempt.best for attempt in attempts if attempt.best.has_passed]
-        if len(passed) > 1 or (passed and not passed[0].old_failures) or len(attempts) == MAX_CANDIDATES:
-            break
-    return attempts
+    def record_failed_setup(self, result: PartResult) -> None:
+        """Take the failure of the setup of `check`, which may have passed beside other setups."""
+        assert self.check
+        if self.is_open:
+            self.record(self.check, result)
+        else:
+            self.attempts = [Attempt(self.check, result, has_run_tests=False)]
 
+    def _is_promising(self, check: Check) -> bool:
+        """Return whether a proposal differs from the last attempt in what has failed."""
+        last, result, has_run_tests = self.attempts[-1]
+        setups = {repr(setup_of(attempt.check)) for attempt in self.attempts}
+        if len(setups | {repr(setup_of(check))}) > self._max_setups:
+            return False
+        is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
+        if result.step == "service":
+            return last.services != check.services
+        if result.step in ("setup", "tool"):
+            return not is_same_setup
+        has_other_conditions = (last.prepare, last.services) != (check.prepare, check.services)
+        if result.has_passed:
+            return has_other_conditions and bool(check.prepare or check.services)
+        return is_same_setup or has_other_conditions or not (has_run_tests and result.verdict == "red")
 
-def _rules_out(earlier: Attempt, check: Check) -> bool:
-    """Return whether an earlier attempt shows that a check is not worth trying.
+    @property
+    def result(self) -> PartResult:
+        options = self.options
+        if not self.attempts:
+            return _explain_missing_check(options)
+        result = self.best.result
+        return replace(result, remedy=find_remedy(result, missing=options.missing, packages=options.packages))
 
-    A setup that has failed is not repeated. After a pass with failing tests, only other conditions may do better.
-    """
-    other = earlier.check
-    result = earlier.best
-    assert other
-    if result.step == "service":
-        return other.services == check.services
-    is_alike = result.has_passed and (other.prepare, other.services) == (check.prepare, check.services)
-    return (other.setup, other.tools) == (check.setup, check.tools) and (is_alike or result.step == "setup")
+    @property
+    def notes(self) -> list[str]:
+        return _explain_change(self.attempts[0], self.best, self.options) if self.attempts else []
 
 
 def _explain_missing_check(options: Options) -> PartResult:
@@ -92,9 +107,7 @@ def _explain_missing_check(options: Options) -> PartResult:
 
 def _explain_change(first: Attempt, chosen: Attempt, options: Options) -> list[str]:
     """Say why the project's own way is not used."""
-    assert first.check
-    assert chosen.check
-    result = first.best
+    result = first.result
     error = f": {as_sentence(find_error(result.output))}" if result.step else "."
     cause = as_sentence(result.reason)[:-1] + error
     if result.verdict == "no_setup" and chosen.check.setup != first.check.setup:

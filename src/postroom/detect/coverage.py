@@ -1,20 +1,20 @@
 """Give each check of tests a `coverage` command, and see that it works."""
 
 import re
-from collections.abc import Sequence
+from collections import Counter
 from dataclasses import replace
 
 from postroom.core.checks import Check
 from postroom.detect.candidates.folder import Folder, table
 from postroom.detect.ci.roles import examine
-from postroom.detect.parts import ProjectPart, folder_of
+from postroom.detect.parts import folder_of
+from postroom.detect.proof.prover import Prover
 from postroom.detect.remedies import find_error
-from postroom.detect.steps import TrialSteps
 from postroom.git.listings import Listings
 from postroom.git.objects import read_blobs
 from postroom.verify.coverage import launchers
 from postroom.verify.coverage.languages import language_of
-from postroom.verify.coverage.measuring import is_as_good, measure_check
+from postroom.verify.coverage.measuring import can_select_files, is_as_good, measure_check
 from postroom.verify.coverage.sources import MAX_SOURCE_BYTES
 from postroom.verify.project import FILE, Project
 from postroom.verify.recipe import Recipe, covers
@@ -33,10 +33,11 @@ C8_ARGUMENTS = "--check-coverage=false -r lcovonly -o {coverage} {tests}"
 GO_OPTIONS = "-coverpkg=./... -coverprofile={coverage}"
 
 
-def add_coverage(steps: TrialSteps, project: Project, parts: Sequence[ProjectPart]) -> Project:
+def add_coverage(prover: Prover, project: Project) -> Project:
     """Return the settings with the commands that work. Those that the user has written are tried, and kept."""
+    steps = prover.steps
     recipe = Recipe.of(project)
-    sources = [path for part in parts for path in part.sources if language_of(path)]
+    sources = [path for part in prover.survey.parts for path in part.sources if language_of(path)]
     has_written_check = bool(steps.project.check or steps.project.checks)
     is_from_project = has_written_check and not steps.request.commands.keys() & {"check", "checks"}
     may_propose = steps.request.adds_report and project.coverage != ""
@@ -45,10 +46,10 @@ def add_coverage(steps: TrialSteps, project: Project, parts: Sequence[ProjectPar
         covered = [path for path in sources if covers(check, path)]
         command = check.coverage
         if command and covered:
-            if fault := _find_fault(steps, recipe, check, covered):
+            if fault := _find_fault(prover, recipe, check, covered):
                 steps.progress.report("warning", f"`coverage` does not work for `{check.name}`: {fault}")
         elif may_propose and covered:
-            command = _find_command(steps, recipe, check, covered)
+            command = _find_command(prover, recipe, check, covered)
             if command and is_from_project:
                 steps.notes.append(f"To measure `{check.name}`, add this to it in {FILE}: coverage = '{command}'")
                 command = ""
@@ -87,7 +88,8 @@ def propose(command: str, folder: Folder) -> str:
     return COVERAGE_PY if "python" in purpose.languages or calls("pytest|unittest") else ""
 
 
-def _find_command(steps: TrialSteps, recipe: Recipe, check: Check, sources: list[str]) -> str:
+def _find_command(prover: Prover, recipe: Recipe, check: Check, sources: list[str]) -> str:
+    steps = prover.steps
     folder = folder_of(steps.root, check.directory)
     purpose = examine(check.command, folder)
     if purpose.role == "lint" or not runs_tests(purpose.text):
@@ -95,7 +97,7 @@ def _find_command(steps: TrialSteps, recipe: Recipe, check: Check, sources: list
     command = propose(check.command, folder)
     fault = "no coverage tool is known for it"
     if command:
-        fault = _find_fault(steps, recipe, replace(check, coverage=command), sources)
+        fault = _find_fault(prover, recipe, replace(check, coverage=command), sources)
     if not fault:
         return command
     steps.notes.append(
@@ -104,21 +106,28 @@ def _find_command(steps: TrialSteps, recipe: Recipe, check: Check, sources: list
     return ""
 
 
-def _find_fault(steps: TrialSteps, recipe: Recipe, check: Check, sources: list[str]) -> str:
-    """Measure the base's tests, and return what is wrong."""
+def _find_fault(prover: Prover, recipe: Recipe, check: Check, sources: list[str]) -> str:
+    """Measure one test file that imports a source, or else all tests, and return what is wrong."""
+    steps = prover.steps
+    usual = prover.base.run(recipe).results[check.name]
     sample = sources[:: len(sources) // MAX_SOURCES + 1]
+    test_files = []
+    importers = prover.find_importers(usual, sources)
+    if importers and can_select_files(check):
+        [(test_file, _)] = Counter(importers.values()).most_common(1)
+        test_files = [test_file]
+        sample += [source for source in importers if importers[source] == test_file]
     entries = Listings(steps.git).entries(steps.commit)
     contents = read_blobs(steps.git, [entries[path].id for path in sample], limit=MAX_SOURCE_BYTES)
     wanted = {path: content.count(b"\n") + 1 for path, content in zip(sample, contents, strict=True)}
     verifier = steps.verifier(recipe)
-    usual = verifier.verify(steps.commit).results[check.name]
-    result, measurement = measure_check(verifier, check, steps.commit, wanted=wanted)
+    result, measurement = measure_check(verifier, check, steps.commit, wanted=wanted, test_files=test_files)
     if measurement.problem:
         error = "" if result.has_passed else find_error(result.command.tail)
         return f"{measurement.problem}: {error}" if error else measurement.problem
     if not any(measurement.run.values()):
         return "no source file was seen to run; the tests may use a built or installed copy"
-    if not is_as_good(result, usual):
+    if not test_files and not is_as_good(result, usual):
         steps.notes.append(
             f"Some tests of `{check.name}` do not pass with coverage, so lines that do not run count as not measured."
         )

@@ -3,7 +3,7 @@
 import os
 import re
 import shlex
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from pathlib import Path
 
 from postroom.core.checks import Check
@@ -36,6 +36,10 @@ def find_hook(git: Repository, tracked: Collection[str]) -> Check | None:
     if "lefthook" in text:
         return Check(name=NAME, command="lefthook run pre-commit --all-files")
     return Check(name=NAME, command=_script_command(os.path.relpath(file, git.folder), text, tracked))
+
+
+def is_among(checks: Iterable[Check]) -> bool:
+    return any(re.search("pre-commit|prek|lefthook", f"{check.name} {check.command}") for check in checks)
 
 
 def _script_command(path: str, text: str, tracked: Collection[str]) -> str:

@@ -41,8 +41,8 @@ class TrialRequest:
     fetch: bool = False
     commands: dict[str, Any] = field(default_factory=dict)
     """The settings for setup and checks that the user has written. `.postroom.toml` supplies the others."""
-    search: Literal["none", "files", "agent"]
-    """What may supply the commands that are still open: the project's files, or the agent program."""
+    search: Literal["none", "files"]
+    """Whether the project's files may supply the commands that are still open."""
     learns_hosts: bool
     adds_report: bool = False
     """Whether the check may be given the option for a test report, an `only` and a `coverage`."""
@@ -72,12 +72,17 @@ class PartResult:
     """How to fix it, as a sentence, if that is known."""
     output: str = ""
     """The end of the failed command's output."""
+    messages: str = ""
+    """Those of the first tests that fail."""
     origin: str = ""
     """The CI file that the commands come from, if any."""
     uses: list[str] = field(default_factory=list)
     """Its tools and services, such as `Python 3.12` and `postgresql`."""
     tests: int = 0
     """How many pass, if a report says so."""
+    skipped: int = 0
+    broken: list[str] = field(default_factory=list)
+    """The source files that were broken one at a time, and have made it fail."""
     old_failures: list[str] = field(default_factory=list)
     """The tests that fail on the base. They do not keep a check from being proved."""
     linters: list[str] = field(default_factory=list)
@@ -85,7 +90,7 @@ class PartResult:
 
     @property
     def has_passed(self) -> bool:
-        return self.verdict in ("proved", "unproved", "partial")
+        return self.verdict in ("proved", "unproved")
 
     @property
     def rank(self) -> tuple[int, int]:
@@ -125,6 +130,8 @@ class TrialOutcome:
     """The versions that the project names, and that cannot be had."""
     preview_gap: str = ""
     """Why pull requests would lack useful screenshots, as a clause."""
+    written: dict[str, Any] = field(default_factory=dict)
+    """The settings that the user has written, in the runner or in `.postroom.toml`."""
     is_from_agent: bool = False
     caveats: list[str] = field(default_factory=list)
     """What the agent has said about its recipe."""
@@ -158,7 +165,7 @@ class TrialOutcome:
         return (
             not self.is_complete,
             not self.has_passed,
-            -sum(result.verdict in ("proved", "partial") for result in self.results),
+            -sum(result.verdict == "proved" for result in self.results),
             0 if self.is_complete else -sum(result.tests for result in self.results),
             len(self.gaps),
             get_args(TrialVerdict).index(self.verdict),
@@ -199,7 +206,7 @@ class FailedTrial:
         That fixes neither a check that cannot fail, nor a part without one, so those records stay.
         """
         _, verdict, _ = self._read()
-        if verdict not in (None, "blind", "partial"):
+        if verdict not in (None, "blind", "unsound", "partial"):
             self.file.unlink(missing_ok=True)
 
     def _read(self) -> tuple[Commands | None, TrialVerdict | None, str | None]:

@@ -1,7 +1,7 @@
-"""Break a project's source files for a moment, to see that its check can fail."""
+"""Break a project's files for a moment, to see that its checks can fail."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
@@ -13,9 +13,12 @@ TREE = "broken code"
 _PRODUCT = "9973 * 9967"
 MARKER = str(9973 * 9967)
 """Only running a broken file prints this. A linter can quote the line, but does not multiply."""
+_SCRIPTS = ".js .mjs .cjs .jsx .ts .mts .cts .tsx"
+_DOCUMENTS = (".md", ".rst", ".html", ".css", ".scss", ".less", ".vue", ".svelte", ".po", ".sql")
+_CONFIGURATION = re.compile(r"(^|/)(\.|scripts/|(setup|noxfile|manage|gulpfile|Gruntfile)\.)|\.conf(ig)?\.")
 _FAILING = {
     ".py": f"raise RuntimeError({_PRODUCT})",
-    ".js .mjs .cjs .jsx .ts .mts .cts .tsx": f"throw new Error(String({_PRODUCT}))",
+    _SCRIPTS: f"throw new Error(String({_PRODUCT}))",
     ".rb": f"raise String({_PRODUCT})",
     ".rs .go .java .kt .scala .swift .cs .c .cc .cpp .php .ex .hs .zig": ") broken on purpose (",
 }
@@ -55,22 +58,51 @@ def can_print_marker(sources: Sequence[str]) -> bool:
     return len(runnable) >= len(sources) / 2
 
 
-@contextmanager
-def broken(folder: Path, sources: Sequence[str]) -> Iterator[None]:
-    """Append a failing line to the source files, and restore them afterwards.
+def find_lintable(paths: Sequence[str]) -> list[str]:
+    """Return code, tests and documents, but no configuration, without which a linter could not even start."""
+    return [path for path in paths if path.endswith((*_LINES, *_DOCUMENTS)) and not _CONFIGURATION.search(path)]
 
-    Break all of them, since no single file is sure to be tested. Commands may have left links, which are skipped.
-    """
+
+@contextmanager
+def broken(folder: Path, paths: Sequence[str], edit: Callable[[str, bytes], bytes]) -> Iterator[None]:
+    """Edit files, and restore them afterwards. Commands may have left links, which are skipped."""
     checkout = UntrustedFolder(folder)
     originals = {}
-    for path in filter(checkout.is_file, sources):
+    for path in filter(checkout.is_file, paths):
         with checkout.open(path) as file:
             originals[path] = file.read()
     for path, content in originals.items():
-        checkout.rewrite(path, _with_last_line(content, _LINES[PurePosixPath(path).suffix]))
+        checkout.rewrite(path, edit(path, content))
     yield
-    for path, content in originals.items():
-        checkout.rewrite(path, content)
+    for path in filter(checkout.is_file, originals):
+        checkout.rewrite(path, originals[path])
+
+
+def failing_line(path: str, content: bytes) -> bytes:
+    """Return a file's content with a last line that fails when the file is loaded."""
+    return _with_last_line(content, _LINES[PurePosixPath(path).suffix])
+
+
+def can_add_test(path: str) -> bool:
+    return path.endswith((".py", *_SCRIPTS.split()))
+
+
+def failing_test(path: str, content: bytes) -> bytes:
+    """Return a test file's content with a test that fails."""
+    if not path.endswith(".py"):
+        function = "it" if re.search(rb"\bit ?\(", content) else "test"
+        return _with_last_line(content, f'{function}("is broken", () => {{ {_LINES[".js"]} }});')
+    main = re.search(rb"(?m)^if __name__ ==|\Z", content)
+    assert main
+    test = f'class BrokenTest(__import__("unittest").TestCase):\n    def test_broken(self):\n        {_LINES[".py"]}'
+    return _with_last_line(content[: main.start()], test) + content[main.start() :]
+
+
+def nonsense(path: str, content: bytes) -> bytes:
+    """Return a file's content with what every linter should object to: its syntax, spelling, spaces or imports."""
+    if path.endswith(".py"):
+        content += b"\nimport sys, os\n"
+    return content + b"\n\n\n\n) teh  brokn line </p> {% ( \t\n\n"
 
 
 def _with_last_line(content: bytes, line: str) -> bytes:
@@ -82,6 +114,6 @@ def _with_last_line(content: bytes, line: str) -> bytes:
     if line.startswith("throw") and re.search(rb"(?m);\r?$", code):
         line += ";"
     if code:
-        is_after_block = line.startswith("raise") and code.rpartition(b"\n")[2][:1].isspace()
+        is_after_block = line.startswith(("raise", "class")) and code.rpartition(b"\n")[2][:1].isspace()
         code += b"\n\n\n" if is_after_block else b"\n\n"
     return code + line.encode() + b"\n"

@@ -87,9 +87,10 @@ class CheckProposer:
             options.further += self._usable(linters)
         return options
 
-    def linters(self, options: Options, test: Check | None) -> list[Check]:
-        """Return the further checks. Those in the folder of the part's `test` share its setup."""
+    def linters(self, options: Options, test: Check | None) -> list[tuple[str, Check]]:
+        """Return CI's further commands with their checks. Those in the folder of the part's `test` share its setup."""
         linters: list[Check] = []
+        steps = []
         for job, command in options.further:
             check = checks.check_of(job, command, self.root, is_whole=False)
             if check.services and command.purpose.role == "lint" and "makemigrations" not in command.purpose.text:
@@ -100,10 +101,11 @@ class CheckProposer:
             check = replace(check, tools=test.tools if test else self._tools(options, job))
             if not any(other.command == check.command and other.directory == check.directory for other in linters):
                 linters.append(check)
-        return linters
+                steps.append(command.text)
+        return list(zip(steps, linters, strict=True))
 
     def _add_ci_tests(self, options: Options, tests: list[JobCommand], guesses: list[Check]) -> None:
-        """Put the best of CI's tests before the guesses, and note what is left out."""
+        """Put the best of CI's tests before the guesses."""
         job, command = tests[0]
         as_in_ci = []
         for is_whole in (False, True):
@@ -114,13 +116,7 @@ class CheckProposer:
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests
         options.packages = job.packages
-        for name in job.definition.omitted:
-            self.notes.leave_out(f"{name} of {job.definition.title}", "it has no counterpart here")
-        for test in tests[1:]:
-            if test.job is job:
-                options.further.append(test)
-            else:
-                self.notes.leave_out(test.job.definition.title, "another job tests the same part")
+        options.further += [test for test in tests[1:] if test.job is job]
 
     def _commands_for(self, part: ProjectPart, role: str) -> list[JobCommand]:
         """Return a part's commands of this role, each job in its most fitting combination."""
@@ -217,7 +213,7 @@ class CheckProposer:
         """
         folder = self._folder(part)
         is_alone = len(self.parts) == 1
-        has_tests = any(is_test(str(file), Recipe([])) for file in folder.files)
+        has_tests = any(_has_tests(folder, str(file), part.language) for file in folder.files)
         if not (is_alone or has_tests or part.language in ("compiled", "")):
             return []
         if part.language:
@@ -256,3 +252,7 @@ class CheckProposer:
         variables = services.read_variables(folder, ".env")
         variants = [replace(guess, services=needed, prepare=prepare, environment=variables) for guess in guesses[:2]]
         return [first, *variants, *others]
+
+
+def _has_tests(folder: Folder, path: str, language: str) -> bool:
+    return is_test(path, Recipe([])) and candidates.language_of(path) == language and bool(folder.text(path).strip())

@@ -1,101 +1,88 @@
-"""Direct a trial: find the project's parts, and for each a check that can be proved."""
+"""Direct a trial: the rules guess a recipe, the agent goes on where they fall short, and one proof judges both."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
-from posixpath import join
 
 from postroom.core.checks import Check, as_table
-from postroom.detect import ci, coverage, hook, previews, proof, reporting
-from postroom.detect.choice import choose
+from postroom.core.preview import parse_preview
+from postroom.detect import ci, coverage, hook, previews, reporting
+from postroom.detect.agent.loop import AgentLoop
+from postroom.detect.choice import MAX_CANDIDATES, Choice
 from postroom.detect.ci.model import Notes
-from postroom.detect.combination import combine
-from postroom.detect.model import Commands, PartResult, TrialOutcome, TrialVerdict, best_of
-from postroom.detect.parts import ProjectPart, find_parts
+from postroom.detect.ci.roles import examine
+from postroom.detect.guess import Guess
+from postroom.detect.model import Commands, PartResult, TrialOutcome
+from postroom.detect.outcomes import Candidate, conclude, with_checks
+from postroom.detect.parts import ProjectPart, folder_of
+from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
-from postroom.detect.remedies import find_remedy
 from postroom.detect.steps import TrialSteps
+from postroom.detect.survey import Survey
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 
 MAX_PARTS = 12
-_DOUBTFUL = ("partial", "unproved", "blind")
-"""With these, a run's checks could pass without testing the change."""
-_RUNS_HOOK = re.compile(r"pre-commit|prek|lefthook")
+MAX_SETUPS = 2
+"""For one part, if the agent can go on from there."""
 
 
 def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOutcome:
-    """Return the best outcome. `failed` is what the agent program is told, if it is asked."""
+    """Return the best outcome. `failed` is that of the user's present recipe, of which the agent is told."""
     request = steps.request
     project = steps.project
     trial = _Trial(steps)
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.commands]
-    if request.search == "agent" and failed:
-        proposed = steps.ask_agent(failed)
-        settings = {name: getattr(proposed, name) for name in ("setup", "check", "checks") if name not in fixed}
-        outcome = trial.prove(replace(project, **settings))
-    elif request.search != "files" or len(fixed) == len(Commands._fields) or project.check == "":
-        outcome = trial.prove(project)
+    if request.search == "none" or len(fixed) == len(Commands._fields) or project.check == "":
+        candidate = trial.prove_written()
     elif fixed:
-        outcome = trial.complete(is_plain=bool(from_project))
+        candidate = trial.complete(is_plain=bool(from_project))
     else:
-        outcome = trial.find()
-    reached = sorted(steps.isolation.contacts.reached)
-    refused = sorted(steps.progress.refused)
-    notes = list(dict.fromkeys(steps.notes))
-    return replace(outcome, notes=notes, from_project=from_project, reached=reached, refused=refused)
+        candidate = trial.find()
+    may_ask = bool(request.budget) and "check" not in fixed
+    outcome = trial.go_on_with_agent(candidate, failed) if may_ask else trial.finish(candidate)
+    return replace(
+        outcome,
+        notes=list(dict.fromkeys([*steps.notes, *outcome.notes])),
+        from_project=from_project,
+        written=project.recipe_settings,
+        reached=sorted(steps.isolation.contacts.reached),
+        refused=sorted(steps.progress.refused),
+    )
 
 
 class _Trial:
-    """Reads the base's CI and parts, and then proves, completes or finds the commands."""
+    """Proves, completes or finds the commands."""
 
     def __init__(self, steps: TrialSteps) -> None:
         self._steps = steps
         self._project = steps.project
-        steps.check_out()
-        self._ci_notes = Notes()
-        self._jobs = ci.read(steps.root, steps.workspace.tracked, self._ci_notes)
-        self._parts = find_parts(
-            steps.root,
-            steps.workspace.tracked,
-            start="" if self._project.checks else self._project.directory or "",
-            tested=ci.find_tested(self._jobs),
-            tests=[join(entry.directory, glob) for entry in Recipe.of(self._project).entries for glob in entry.tests],
-        )
+        self._survey = Survey.of(steps)
+        self._parts = self._survey.parts
+        self._prover = Prover(steps, self._survey)
         self._hook = hook.find_hook(steps.git, steps.workspace.tracked) if steps.request.adds_report else None
+        self._rule_notes = Notes()
+        """What the rules cannot take from CI."""
+        steps.notes += self._survey.ci_notes.sentences
 
-    def prove(self, project: Project) -> TrialOutcome:
-        """Try the commands as they are written."""
-        reporting.warn_of_only(self._steps, Recipe.of(project))
+    def prove_written(self) -> Candidate:
+        project = self._project
         if project.check and not project.checks:
-            check = reporting.add_report(self._steps, replace(Recipe.of(project).checks[0], name=""))
+            [check] = reporting.add_reports(self._prover, Recipe.of(project)).checks
             project = replace(project, check=check.command, only=check.only)
-        results = proof.prove(self._steps, Recipe.of(project), self._parts)
-        return self._conclude(project, [replace(result, remedy=find_remedy(result)) for result in results])
+        recipe = Recipe.of(project)
+        for fault in reporting.find_faults_in_only(self._prover, recipe):
+            self._steps.progress.report("warning", fault)
+        return conclude(self._prover, project, self._prover.prove(recipe), is_written=True)
 
-    def find(self) -> TrialOutcome:
+    def find(self) -> Candidate:
         """Search for the commands of each part."""
         proposer = self._proposer()
-        all_options = self._approved_options(proposer, self._parts[:MAX_PARTS])
-        attempts = [choose(self._steps, options, [options.part]) for options in all_options]
-        results = [attempt.best for attempt in attempts]
-        reason = f"only the {MAX_PARTS} largest parts are tried"
-        results += [PartResult(name=part.name, verdict="no_check", reason=reason) for part in self._parts[MAX_PARTS:]]
-        tests = {attempt.best.name: attempt.check for attempt in attempts if attempt.check and attempt.best.has_passed}
-        if not tests:
-            tried = [attempt.check for attempt in attempts if attempt.check]
-            return self._conclude(self._settings(tried[:1]), results)
-        linters = {
-            options.part.name: proposer.linters(options, tests.get(options.part.name)) for options in all_options
-        }
-        is_hook_in_ci = any(_RUNS_HOOK.search(linter.command) for group in linters.values() for linter in group)
-        if self._hook and self._hook.command and not is_hook_in_ci:
-            linters[self._parts[0].name].append(self._hook)
-        checks, results = combine(self._steps, results, tests=tests, linters=linters)
-        return self._conclude(self._settings(checks), results, keeps_failed=False)
+        if len(self._parts) > MAX_PARTS:
+            self._steps.notes.append(f"The rules try only the {MAX_PARTS} largest of {len(self._parts)} parts.")
+        return self._guess(proposer, self._approved_options(proposer, self._parts[:MAX_PARTS]), own_hook=self._hook)
 
-    def complete(self, *, is_plain: bool) -> TrialOutcome:
+    def complete(self, *, is_plain: bool) -> Candidate:
         """Search for the one of setup and check that the user has left open.
 
         If the other is in `.postroom.toml`, it cannot become part of a list, so the result `is_plain`.
@@ -105,16 +92,91 @@ class _Trial:
         proposer = self._proposer()
         if is_plain:
             proposer = replace(proposer, jobs=[], toolbox=None, has_services=False)
-        part = next((part for part in self._parts if part.directory == directory), self._parts[0])
+        parts = [part for part in self._parts if part.directory == directory] or self._parts
+        languages = examine(project.check or "", folder_of(self._steps.root, directory)).languages
+        part = min(parts, key=lambda part: part.language not in languages)
         fixed = {"setup": project.setup, "command": project.check, "only": project.only}
         fixed = {name: text for name, text in fixed.items() if text is not None}
         [options] = self._approved_options(proposer, [part])
         proposals = [proposal for proposal in options.tests if proposal.check.directory == directory]
         options.tests = [Proposal(replace(check, **fixed), origin) for check, origin in proposals]  # type: ignore[arg-type]
-        if not options.tests:
-            return self.prove(project)
-        check, results = choose(self._steps, options, self._parts)
-        return self._conclude(self._settings([check] if check else []), results)
+        options.further = []
+        return self._guess(proposer, [options]) if options.tests else self.prove_written()
+
+    def go_on_with_agent(self, guessed: Candidate, known: TrialOutcome | None) -> TrialOutcome:
+        """Offer the agent if the guess falls short, and return the better outcome."""
+        progress = self._steps.progress
+        is_complete = guessed.outcome.is_complete
+        outcome = self.finish(guessed) if is_complete else guessed.outcome
+        if is_complete and not outcome.preview_gap:
+            return outcome
+        progress.keep(outcome)
+        if progress.offer_agent(outcome):
+            loop = AgentLoop(self._prover, outcome, known)
+            proposed = loop.run()
+            if proposed:
+                return replace(self.finish(proposed), caveats=loop.caveats)
+            return replace(outcome if is_complete else self.finish(guessed), caveats=loop.caveats)
+        return outcome if is_complete else self.finish(guessed)
+
+    def finish(self, candidate: Candidate) -> TrialOutcome:
+        """Add the coverage and the preview, as far as they work."""
+        project, outcome = candidate
+        steps = self._steps
+        steps.progress.keep(outcome)
+        recipe = Recipe.of(project)
+        earlier_notes = steps.notes
+        steps.notes = list(outcome.notes)
+        if self._hook and not hook.is_among(recipe.checks):
+            steps.notes.append(hook.UNUSED)
+        if outcome.has_passed:
+            outcome = self._with_coverage(project, outcome)
+        if outcome.has_passed and not outcome.is_from_agent:
+            table = previews.prove(steps, self._parts, recipe)
+            preview = parse_preview(table) if table else recipe.preview
+            outcome = replace(outcome, preview=table, preview_gap=previews.falls_short(steps, preview))
+        outcome = replace(outcome, notes=steps.notes)  # they hold only for this recipe
+        steps.notes = earlier_notes
+        return outcome
+
+    def _with_coverage(self, project: Project, outcome: TrialOutcome) -> TrialOutcome:
+        measured = coverage.add_coverage(self._prover, project)
+        outcome = replace(outcome, coverage=measured.coverage or "")
+        if measured.checks == project.checks:
+            return outcome
+        tables = [as_table(check) for check in measured.checks or ()]
+        return replace(outcome, checks=tables) if outcome.checks else replace(outcome, measured_checks=tables)
+
+    def _guess(
+        self, proposer: CheckProposer, all_options: list[Options], *, own_hook: Check | None = None
+    ) -> Candidate:
+        steps = self._steps
+        missing = list(dict.fromkeys(problem for options in all_options for problem in options.missing))
+        for problem in missing:
+            steps.progress.report("warning", problem)
+        for options in all_options:
+            tests = self._project.tests or []
+            options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
+        max_setups = MAX_SETUPS if steps.request.budget else MAX_CANDIDATES
+        choices = [Choice(options, max_setups=max_setups) for options in all_options]
+        guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
+        checks = guess.find_checks()
+
+        if checks:
+            left_out = (self._project.left_out or {}) | guess.left_out
+            project = replace(with_checks(self._project, checks), left_out=left_out or None)
+            proof = self._prover.prove(Recipe.of(project))
+            passes_together = not any(result.step for result in proof.results)
+            proof.results = [_with_history(result, choices) for result in proof.results]
+        else:
+            project = with_checks(self._project, [choice.best.check for choice in choices if choice.attempts][:1])
+            proof = Proof([choice.result for choice in choices])
+            passes_together = False
+        changes = [note for choice in choices for note in choice.notes]
+        proof.notes = [*self._rule_notes.sentences, *changes, *guess.notes, *proof.notes]
+        is_written = self._project.check is not None
+        candidate = conclude(self._prover, project, proof, is_written=is_written, has_dropped_failures=passes_together)
+        return candidate._replace(outcome=replace(candidate.outcome, missing=missing))
 
     def _proposer(self) -> CheckProposer:
         steps = self._steps
@@ -122,10 +184,10 @@ class _Trial:
         return CheckProposer(
             root=steps.root,
             parts=self._parts,
-            jobs=self._jobs,
+            jobs=ci.usable(self._survey.jobs, self._rule_notes),
             toolbox=toolbox,
             has_services=steps.isolation.has_services,
-            notes=self._ci_notes,
+            notes=self._rule_notes,
         )
 
     def _approved_options(self, proposer: CheckProposer, parts: Sequence[ProjectPart]) -> list[Options]:
@@ -135,70 +197,22 @@ class _Trial:
         for options in all_options:
             from_ci += [proposal.check for proposal in options.tests if proposal.origin]
         for options in all_options:
-            from_ci += proposer.linters(options, None)
+            from_ci += [check for _, check in proposer.linters(options, None)]
         needs_approval = bool(from_ci) and not self._steps.request.config.sandbox
         if not needs_approval or self._steps.progress.ask(_list_commands(from_ci)):
-            self._steps.notes += self._ci_notes.sentences
             return all_options
         self._steps.notes.append("CI's commands are not used. Outside the sandbox, they run only if you agree to them.")
         return [proposer.options(part, uses_ci=False) for part in parts]
 
-    def _settings(self, checks: list[Check]) -> Project:
-        """Return the project's settings with these checks.
 
-        One plain check is written as `setup`, `check` and `only`.
-        """
-        project = replace(self._project, setup=None, check=None, only=None)
-        if len(checks) == 1:
-            plain = replace(project, setup=checks[0].setup, check=checks[0].command, only=checks[0].only)
-            if Recipe.of(replace(plain, coverage=None)).entries == proof.recipe_of(replace(checks[0], name="")).entries:
-                return plain
-        return replace(project, checks=checks or None)
-
-    def _conclude(self, project: Project, results: list[PartResult], *, keeps_failed: bool = True) -> TrialOutcome:
-        """Return the outcome, with a preview if one works. `keeps_failed` says whether failed checks stay in use."""
-        verdict = _overall_verdict(results, keeps_failed=keeps_failed)
-        unproved = [result for result in results if result.verdict != "proved"]
-        outcome = TrialOutcome(
-            verdict=verdict,
-            reason="; ".join(f"{result.name}: {result.reason}".removeprefix(": ") for result in unproved),
-            setup=project.setup or "",
-            check=project.check or "",
-            only=project.only or "",
-            checks=[] if self._project.checks else [as_table(check) for check in project.checks or ()],
-            unchecked=self._unchecked_patterns(project, unproved) if verdict in _DOUBTFUL else [],
-            results=results,
-        )
-        recipe = Recipe.of(project)
-        if self._hook and not any(_RUNS_HOOK.search(f"{check.name} {check.command}") for check in recipe.checks):
-            self._steps.notes.append(hook.UNUSED)
-        if not outcome.has_passed:
-            return outcome
-        measured = coverage.add_coverage(self._steps, project, self._parts)
-        outcome = replace(outcome, coverage=measured.coverage or "")
-        if measured.checks != project.checks:
-            tables = [as_table(check) for check in measured.checks or ()]
-            outcome = replace(outcome, checks=tables) if outcome.checks else replace(outcome, measured_checks=tables)
-        return replace(outcome, preview=previews.prove(self._steps, self._parts, recipe))
-
-    def _unchecked_patterns(self, project: Project, unproved: list[PartResult]) -> list[str]:
-        names = {result.name for result in unproved}
-        patterns = set(project.unchecked or ())
-        for part in self._parts:
-            if part.name in names:
-                patterns.update(part.patterns)
-        return sorted(patterns)
-
-
-def _overall_verdict(results: list[PartResult], *, keeps_failed: bool) -> TrialVerdict:
-    """Return the project's verdict. A check that fails on the base decides, if it stays among the settings."""
-    failed = [result for result in results if result.verdict in ("red", "no_setup")]
-    if keeps_failed and failed:
-        return failed[0].verdict
-    best = best_of(results)
-    if best.has_passed and len(results) > 1 and any(result.verdict != "proved" for result in results):
-        return "partial"
-    return best.verdict
+def _with_history(result: PartResult, choices: list[Choice]) -> PartResult:
+    """Add what only the search knows: where a part's check comes from, or why it has none."""
+    for choice in choices:
+        if choice.part.name == result.name:
+            if choice.check:
+                return replace(result, origin=choice.result.origin)
+            return result if result.has_passed else choice.result
+    return result
 
 
 def _list_commands(checks: list[Check]) -> str:

@@ -1,16 +1,15 @@
 """Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
 
-import os
 import shutil
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import Protocol
 
-import tomlkit
-
-from postroom.core.untrusted import UntrustedFolder
+from postroom.core.caller import TRIAL_RUN
+from postroom.core.checks import Check
 from postroom.detect import mutation
+from postroom.detect.agent.model import Agent
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.toolbox import Toolbox
@@ -19,71 +18,52 @@ from postroom.git.copies import check_copy_paths
 from postroom.git.repository import Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.config import Environment
+from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.verify.check_workspace import HOME, CheckWorkspace
-from postroom.verify.project import FILE, MAX_BYTES, BrokenProject, Project
+from postroom.verify.model import CheckResult
+from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe, combine
 from postroom.verify.results import Results
 from postroom.verify.verifier import Verifier
 
-PROMPT = """\
-Find the shell commands that test this project in a fresh checkout. Nobody watches this session.
-- `setup` installs what the tests need, inside this folder; for Python into `.venv`, which is then active.
-- `check` runs the tests against the files in this folder. It passes now, and fails if the code is broken.
-Try them, change no tracked file, and write them as TOML to {file} in this folder:
-
-setup = "..."
-check = "..."
-
-For several parts, or tests that need more, write one such table for each check instead. Only `command` is required:
-
-[[checks]]
-name = "backend"
-directory = "backend"  # from the repository's root
-setup = "..."
-prepare = "..."  # before each check: a build, migrations
-command = "..."
-environment = {{ NAME = "value" }}
-tools = {{ python = "3.12" }}  # or node; it must be installed
-{services}
-The last attempt failed. Keep its checks that are not named below as failing.
-
-{attempt}
-{failures}
-"""
-SERVICES = """\
-services = ["postgresql"]  # or redis, mysql: empty, on 127.0.0.1 and the usual port. You have none in this session.
-"""
-
-
-class Agent(Protocol):
-    """The agent program that a trial may ask for commands."""
-
-    @property
-    def name(self) -> str: ...
-
-    def model_keys(self, variables: Mapping[str, str], logins: Path) -> Collection[str]:
-        """Return the secrets that setup and checks must not get."""
-
-    def take_turn(self, shell: Shell, prompt: str, *, directory: str) -> str:
-        """Let the agent work in the shell's workspace, and return its final message."""
-
 
 class TrialProgress(Progress):
-    """Sends a trial's progress to `report`, as a kind and a line of text, and its questions to `ask`."""
+    """Sends a trial's progress to `report`, as a kind and a line of text.
 
-    def __init__(self, report: Callable[[str, str], None], ask: Callable[[str], bool]) -> None:
+    `ask` gets the commands from CI that would run outside a sandbox, and `offer_agent` the outcome that falls short.
+    Both return whether the user agrees. `keep` gets the best outcome so far, which is shown after an interrupt.
+    """
+
+    def __init__(
+        self,
+        report: Callable[[str, str], None],
+        ask: Callable[[str], bool],
+        offer_agent: Callable[[TrialOutcome], bool] = lambda _: False,
+        keep: Callable[[TrialOutcome], None] = lambda _: None,
+    ) -> None:
         super().__init__(report)
         self.ask = ask
+        self.offer_agent = offer_agent
+        self.keep = keep
+        self.status = ""
+        """The present step, and the end of its output."""
+        self._step = ""
         self.has_seen_marker = False
         """Whether some output has shown that a broken file was run."""
         self.refused: set[str] = set()
 
+    def begin(self, step: str, script: str) -> None:
+        self._step = step
+        self.status = step
+        super().begin(step, script)
+
     def write(self, text: str) -> None:
+        self.status = f"{self._step}: {text[-300:].strip()}"
         self.has_seen_marker |= mutation.MARKER in text
         super().write(text)
 
@@ -114,7 +94,10 @@ class TrialSteps:
         config = request.config
         self.request = request
         self.progress = progress
-        self._agent = agent
+        self.agent = agent
+        self._scratch = scratch
+        self._interruption = interruption
+        self._cancellation: Callable[[], str | None] = lambda: None
         self.git = Repository(config.repository, **environment.fetch_variables)
         warnings: list[str] = []
         self.commit = remotes.current_commit(self.git, request.base, online=request.fetch, warnings=warnings)
@@ -128,7 +111,7 @@ class TrialSteps:
         Recipe.of(self.project).require_directories(self.git, self.commit)
         self.isolation = isolation_for(config)(
             config=config,
-            variables=environment.variables | {"POSTROOM_RUN": scratch.name, "POSTROOM_DATA": str(scratch)},
+            variables=environment.variables | {"POSTROOM_RUN": TRIAL_RUN, "POSTROOM_DATA": str(scratch)},
             configured=environment.configured,
             model_keys=agent.model_keys(environment.variables, config.folders.login) if agent else (),
             quarantine=scratch if request.is_quarantined else None,
@@ -152,8 +135,12 @@ class TrialSteps:
             area=self.workspace.area,
             redactor=redactor,
             log=progress,
-            interruption=interruption,
+            interruption=lambda: interruption() or self._cancellation(),
         )
+
+    @property
+    def shell(self) -> Shell:
+        return replace(self._shell, area=self.workspace.area)
 
     def check_out(self) -> Path:
         """Return the project's folder, with nothing but the base's files."""
@@ -166,43 +153,31 @@ class TrialSteps:
 
     def toolbox(self) -> Toolbox:
         def run(command: str, directory: str) -> str:
-            result = replace(self._shell, area=self.workspace.area, log=Log()).run(command, directory=directory)
+            result = replace(self.shell, log=Log()).run(command, directory=directory)
             return "" if result.failure else result.tail
 
         return Toolbox(run, self.isolation.variables, self._shell.require)
 
-    def ask_agent(self, failed: TrialOutcome) -> Project:
-        """Return what the agent program proposes; raise BrokenProject if that is nothing."""
-        assert self._agent
-        folder = self.check_out()
-        checkout = UntrustedFolder(self.workspace.area.root)
-        self.progress.report("step", f"asking {self._agent.name}")
-        answer = self._agent.take_turn(
-            replace(self._shell, area=self.workspace.area, log=Log()),
-            self._prompt(failed),
-            directory=self.project.directory or "",
-        )
-        try:
-            path = os.path.join(checkout.resolve(str(folder)), FILE)
-            if not checkout.is_file(path):
-                raise ValueError(answer[-500:])
-            proposed = Project.parse(checkout.read(path, MAX_BYTES + 1))
-        except (OSError, ValueError) as error:
-            raise BrokenProject(f"{self._agent.name} proposed no commands: {error}") from None
-        self.progress.report("result", "done")
-        self.workspace.renew()  # what the agent has installed is no proof of its setup
-        return proposed
+    def set_up(self, recipe: Recipe) -> list[tuple[Check, CheckResult]]:
+        """Check out the base with a recipe's setups, and return those that fail."""
+        self.workspace.checkout(self.commit, recipe)
+        return [] if self.workspace.is_set_up else self.verifier(recipe).set_up()
 
-    def _prompt(self, failed: TrialOutcome) -> str:
-        settings = {"checks": failed.checks} if failed.checks else {"setup": failed.setup, "check": failed.check}
-        failures = [
-            f"{result.name}: {result.reason}\n{result.output}".removeprefix(": ")
-            for result in failed.results
-            if result.reason
-        ]
-        return PROMPT.format(
-            file=FILE,
-            services=SERVICES if self.isolation.has_services else "",
-            attempt=tomlkit.dumps(settings),
-            failures="\n".join(failures),
+    def open_second_checkout(self) -> Shell:
+        """Return a shell for the agent. Its files, its home and the hosts that it reaches count for no proof."""
+        folder = self._scratch / "agent"
+        isolation = replace(self.isolation, home=folder / HOME, contacts=Contacts())
+        workspace = self.workspace.another(folder, isolation)
+        workspace.checkout(self.commit, Recipe([]))
+        return replace(
+            self._shell, isolation=isolation, area=workspace.area, log=Log(), interruption=self._interruption
         )
+
+    @contextmanager
+    def cancelled_by(self, cancellation: Callable[[], str | None]) -> Iterator[None]:
+        """Let the block's commands raise Interrupted once `cancellation` returns a reason."""
+        self._cancellation = cancellation
+        try:
+            yield
+        finally:
+            self._cancellation = lambda: None

@@ -10,13 +10,14 @@ from typing import Literal
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, FailedTrial, PartResult, TrialOutcome, TrialRequest
 from postroom.git.repository import Git
-from postroom.onboarding import plan
+from postroom.onboarding import agent_offer, plan, summary
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.trial_agent import TrialAgent
 from postroom.onboarding.trial_process import run_trial
 from postroom.runners.environment import Secrets
 from postroom.runners.variants import config_of, tried_commands, variants
 from postroom.verify.project import FILE
+from postroom.verify.project_file import render
 from postroom.verify.recipe import Recipe
 
 SHOWN_LINES, LEAST_SHOWN_LINES = 20, 10
@@ -30,7 +31,7 @@ def prove(
     dialog: Dialog,
     *,
     fetch_variables: Mapping[str, str],
-    search: Literal["none", "files", "agent"] = "none",
+    search: Literal["none", "files"] = "none",
     learns_hosts: bool = False,
     adds_report: bool = False,
     failed: TrialOutcome | None = None,
@@ -38,7 +39,10 @@ def prove(
     budget: Budget | None = None,
     is_agreed: bool = False,
 ) -> TrialOutcome:
-    """Of `setup`, `check` and `directory`, those that the runner does not set are open."""
+    """Of `setup`, `check` and `directory`, those that the runner does not set are open.
+
+    With a `budget`, the agent is offered if the search falls short, or starts at once if that `is_agreed`.
+    """
     config = config_of(variants(runner)[0], settings.data.resolve(), private=secrets.files)
     request = TrialRequest(
         config=config.sandbox_config,
@@ -49,7 +53,7 @@ def prove(
         learns_hosts=learns_hosts,
         adds_report=adds_report,
         reads_file=reads_file,
-        budget=budget,
+        budget=budget if is_agreed or dialog.may_ask else None,
     )
     agent = TrialAgent(
         name=config.program,
@@ -59,14 +63,45 @@ def prove(
         is_sandboxed=config.sandbox,
     )
     environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
-    task = {"none": "Trying the commands", "files": "Looking for checks", "agent": "Letting the agent look for checks"}
+    task = {"none": "Trying the commands", "files": "Looking for checks"}
     dialog.say(f"{task[search]} in a fresh checkout of {runner.base}{', inside the sandbox' * runner.sandbox}:")
-    with dialog.waiting("preparing or cleaning up the workspace"):
-        outcome = run_trial(
-            request, environment, agent, report=dialog.progress, ask=partial(allow_ci_commands, dialog), failed=failed
+    so_far: list[TrialOutcome] = []
+
+    def offer_agent(guessed: TrialOutcome) -> bool:
+        assert budget
+        return agent_offer.offer(
+            guessed, runner=runner, budget=budget, is_agreed=is_agreed, data=settings.data, dialog=dialog
         )
-    _show_output([each for each in outcome.results if each.output and each.verdict != "proved"], dialog)
+
+    try:
+        with dialog.waiting("preparing or cleaning up the workspace"):
+            outcome = run_trial(
+                request,
+                environment,
+                agent,
+                report=dialog.progress,
+                ask=partial(allow_ci_commands, dialog),
+                offer_agent=offer_agent,
+                keep=so_far.append,
+                failed=failed,
+            )
+    except KeyboardInterrupt:
+        if so_far:
+            _show_unfinished(so_far[-1], runner, dialog)
+        raise
+    _show_output(outcome, dialog)
+    agent_offer.show_proposal(outcome, dialog)
     return outcome
+
+
+def _show_unfinished(outcome: TrialOutcome, runner: Runner, dialog: Dialog) -> None:
+    _show_output(outcome, dialog)
+    rows = [*summary.describe_checks(outcome, Recipe([])), *summary.describe_problems(outcome, runner)]
+    dialog.say()
+    dialog.show("Interrupted, so nothing was saved. So far:", rows)
+    if outcome.settings:
+        dialog.say(f"The best recipe so far, as a {FILE}:")
+        dialog.quote(render(outcome.settings))
 
 
 def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> TrialOutcome:
@@ -115,7 +150,8 @@ def allow_ci_commands(dialog: Dialog, commands: str) -> bool:
     return dialog.confirm("Run them?", default=False)
 
 
-def _show_output(results: list[PartResult], dialog: Dialog) -> None:
+def _show_output(outcome: TrialOutcome, dialog: Dialog) -> None:
+    results = [result for result in outcome.results if result.output and result.verdict != "proved"]
     for each in results:
         lines = each.output.splitlines()[-max(SHOWN_LINES // len(results), LEAST_SHOWN_LINES) :]
         dialog.say()

@@ -210,7 +210,7 @@ def _confirm_outcome(
     if not (dialog.may_ask and plan.changes):
         return
     if outcome.has_passed:
-        if is_shown and not dialog.confirm("Write these settings?", default=True):
+        if (is_shown or outcome.is_from_agent) and not dialog.confirm("Write these settings?", default=True):
             raise Conflict(NOT_CONFIRMED, hint="postroom init --setup COMMAND --check COMMAND")
     else:
         problems = summary.describe_problems(outcome, plan.planned_runner)

@@ -18,6 +18,7 @@ VERDICTS: dict[TrialVerdict, str] = {
     "unproved": "! passes, but is not proved",
     "red": "✗ fails on the base",
     "blind": "✗ passes even on broken code",
+    "unsound": "✗ its pass cannot be trusted",
     "no_setup": "✗ setup fails",
     "no_check": "✗ no check",
 }
@@ -29,11 +30,17 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
     if not rows:
         rows = [("check", _shorten(each.command)) for each in recipe.checks]
     rows = rows or [("check", "✗ not known" if outcome else "✗ none")]
+    if outcome and outcome.is_complete:
+        rows.append(("recipe", "✓ proved: its test files and the steps of CI are run, or named in the notes"))
+    elif outcome and outcome.gaps:
+        rows.append(("recipe", "! only partly proved; its gaps are listed below"))
     if recipe.unchecked:
         rows.append(("unchecked", f"{', '.join(recipe.unchecked)}: a pull request that changes this says so"))
     if preview := recipe.preview:
         place = f" in {preview.directory}" * bool(preview.directory)
         rows.append(("preview", f"{_shorten(preview.command)}{place}, on port {preview.port}, for screenshots"))
+    if outcome and outcome.preview_gap:
+        rows.append(("" if recipe.preview else "preview", f"! {outcome.preview_gap.splitlines()[0]}"))
     return rows
 
 
@@ -51,13 +58,15 @@ def describe_notes(notes: Sequence[str]) -> Rows:
     return [("note", each) for each in dict.fromkeys(notes) if each]
 
 
-def describe_problems(outcome: TrialOutcome, runner: Runner) -> Rows:
+def describe_problems(outcome: TrialOutcome, runner: Runner, *, with_remedies: bool = True) -> Rows:
     """Say what is wrong with each part that is not proved, and how to fix it."""
-    rows = []
-    for each in outcome.results:
-        if each.verdict != "proved":
-            rows += [(each.name or "problem", _sentence(each.reason))]
-            rows += [("" if each.name else "remedy", each.remedy)] * bool(each.remedy)
+    rows = [("missing", _sentence(problem)) for problem in outcome.missing]
+    for result in outcome.results:
+        if result.verdict != "proved" and outcome.verdict != "proved":
+            rows.append((result.name or "problem", _sentence(result.reason)))
+            if result.remedy and with_remedies:
+                rows.append(("" if result.name else "remedy", result.remedy))
+    rows += [("gap", gap) for gap in outcome.gaps]
     if not rows and outcome.verdict != "proved":
         rows.append(("problem", _sentence(outcome.reason)))
     if outcome.refused:
@@ -68,9 +77,9 @@ def describe_problems(outcome: TrialOutcome, runner: Runner) -> Rows:
 
 def name_problems(outcome: TrialOutcome) -> str:
     titles = {
-        "proved": "Some requests were refused",
+        "proved": "The checks work, but note this",
         "unproved": "Not everything is proved",
-        "partial": "Not every part is proved",
+        "partial": "The recipe is only partly proved",
         "no_check": "There is no check",
         "impossible": "The trial could not be run",
     }
@@ -79,6 +88,9 @@ def name_problems(outcome: TrialOutcome) -> str:
 
 def advise(outcome: TrialOutcome) -> str:
     """Return the command that follows the remedy."""
+    may_ask_agent = not (outcome.is_from_agent or outcome.caveats or "check" in outcome.from_project)
+    if may_ask_agent and outcome.verdict != "impossible":
+        return "postroom init --update --ask-agent  # uses your model; or name --setup and --check"
     if outcome.verdict == "no_check":
         return "postroom init --update --check COMMAND"
     return "postroom init --update  # once that is fixed" + ", or with --setup and --check" * (not outcome.has_passed)
@@ -92,12 +104,14 @@ def _describe_result(result: PartResult) -> Rows:
     verdict, command = VERDICTS.get(result.verdict, f"✗ {result.verdict}"), _shorten(result.command)
     facts = [
         result.tests and f"{result.tests:,} {'test' if result.tests == 1 else 'tests'}",
+        result.skipped and f"{result.skipped:,} skipped",
         result.uses and f"with {', '.join(result.uses)}",
         result.origin and f"from {result.origin}",
     ]
     shown, rest = result.old_failures[:SHOWN_TESTS], len(result.old_failures[SHOWN_TESTS:])
     details = [
         "; ".join(str(each) for each in facts if each),
+        f"broken one at a time: {', '.join(result.broken)}" if result.broken else "",
         f"also passing: {'; '.join(map(_shorten, result.linters))}" * bool(result.linters),
         f"failing on the base, as pull requests will say: {', '.join(shown)}{f' and {rest} more' * bool(rest)}"
         * bool(shown),

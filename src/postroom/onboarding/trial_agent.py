@@ -1,32 +1,63 @@
 """A runner's program as the agent that a trial asks."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+import math
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from postroom.programs import Program, program_for
+from postroom.detect.agent.model import AgentTurn
+from postroom.detect.model import Budget
+from postroom.programs import EntryKind, Parser, Program, Usage, program_for
+from postroom.programs.model import NO_USAGE
 from postroom.programs.turn import TurnRequest, take_turn
+from postroom.sandbox.model import Log
 from postroom.sandbox.shell import Shell
 
 
 @dataclass(frozen=True, kw_only=True)
 class TrialAgent:
-    """Implements `detect.steps.Agent`. The fields are plain values, since they are sent to the trial's process."""
+    """Implements `detect.agent.model.Agent`. The fields are plain values, which are sent to the trial's process."""
 
     name: str
     arguments: list[str]
     protocol: str | None
     repository: str
     is_sandboxed: bool
+    usages: list[Usage] = field(default_factory=list)
+    """Of its turns so far."""
 
     def model_keys(self, variables: Mapping[str, str], logins: Path) -> set[str]:
         return self._program().model_keys(variables, logins)
 
-    def take_turn(self, shell: Shell, prompt: str, *, directory: str) -> str:
-        time_limit_s = shell.isolation.config.command_limit_s
-        request = TurnRequest(prompt=prompt, directory=directory, time_limit_s=time_limit_s)
-        turn = take_turn(shell, self._program(), request)
-        return turn.result.note
+    def take_turn(
+        self, shell: Shell, prompt: str, *, session: str | None, budget: Budget, show: Callable[[str], None]
+    ) -> AgentTurn:
+        program = self._program()
+        if program.budget_option:
+            program.arguments += [program.budget_option, f"{max(budget.usd, 0.01):.2f}"]
+        cost_usd = 0.0
+
+        def note_cost(parser: Parser) -> None:
+            nonlocal cost_usd
+            cost_usd = parser.usage.cost_usd or 0
+
+        request = TurnRequest(
+            prompt=prompt,
+            time_limit_s=math.ceil(budget.minutes * 60),
+            session=session,
+            spent=sum(self.usages, NO_USAGE) if session else NO_USAGE,
+            variables=program.long_command_variables,
+        )
+        shell = replace(shell, log=_ActionLog(program, lambda action: show(shell.sanitize(action))))
+        turn = take_turn(shell, program, request, on_output=note_cost, must_end=lambda: cost_usd >= budget.usd)
+        result = turn.result
+        self.usages.append(result.usage)
+        return AgentTurn(
+            message=result.note if result.succeeded else result.last_message,
+            failure="" if result.succeeded else turn.cutoff or result.note,
+            session=result.session,
+            cost_usd=result.usage.cost_usd,
+        )
 
     def _program(self) -> Program:
         return program_for(
@@ -37,3 +68,17 @@ class TrialAgent:
             is_sandboxed=self.is_sandboxed,
             allow_tools=["edit"],
         )
+
+
+class _ActionLog(Log):
+    """Shows the tool calls in a program's output."""
+
+    def __init__(self, program: Program, show: Callable[[str], None]) -> None:
+        self._program = program
+        self._show = show
+
+    def write(self, text: str) -> None:
+        for line in text.split("\n"):
+            for entry in self._program.transcript(line):
+                if entry.kind is EntryKind.TOOL_CALL:
+                    self._show(f"{entry.tool} {entry.text[:200]}")

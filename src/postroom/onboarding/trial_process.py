@@ -13,13 +13,13 @@ from itertools import count
 from pathlib import Path
 from queue import SimpleQueue
 from tempfile import mkdtemp
-from threading import Event, Thread
+from threading import Event, Lock, Thread
 from typing import Any
 
 import psutil
 
 from postroom.detect.api import detect
-from postroom.detect.model import TrialOutcome, TrialRequest
+from postroom.detect.model import Budget, TrialOutcome, TrialRequest
 from postroom.detect.steps import TrialProgress
 from postroom.git import places
 from postroom.git.files import delete, locked
@@ -46,13 +46,13 @@ def run_trial(
     *,
     report: Callable[[str, str], None],
     ask: Callable[[str], bool] = lambda _: False,
+    offer_agent: Callable[[TrialOutcome], bool] = lambda _: False,
+    keep: Callable[[TrialOutcome], None] = lambda _: None,
     failed: TrialOutcome | None = None,
 ) -> TrialOutcome:
-    """Run a trial in a new process, and return its outcome.
+    """Run a trial in a new process, and return its outcome. The functions are those of `TrialProgress`.
 
     `report` gets the progress: `part`, `step`, `output`, `result` or `warning`, with a line of text.
-
-    `ask` gets the commands from CI that would run outside a sandbox, and returns whether the user allows that.
     """
     command = [sys.executable, "-P", "-m", __name__]
     process = subprocess.Popen(
@@ -66,8 +66,11 @@ def run_trial(
         for kind, content in map(json.loads, process.stdout):
             if kind == "outcome":
                 return TrialOutcome.from_json(content)
-            if kind == "question":
-                print("y" if ask(content) else "n", end="", file=process.stdin, flush=True)
+            if kind in ("question", "offer"):
+                agrees = ask(content) if kind == "question" else offer_agent(TrialOutcome.from_json(content))
+                print("y" if agrees else "n", end="", file=process.stdin, flush=True)
+            elif kind == "so_far":
+                keep(TrialOutcome.from_json(content))
             else:
                 report(kind, content)
         return TrialOutcome(verdict="impossible", reason="the trial's process was ended")
@@ -85,17 +88,27 @@ class _Caller:
 
     def __init__(self) -> None:
         self.has_left = Event()
+        self._writing = Lock()
         self._answers = SimpleQueue[bytes]()
         Thread(target=self._listen, daemon=True).start()
 
     def report(self, kind: str, content: Any) -> None:
-        with suppress(BrokenPipeError):
+        with self._writing, suppress(BrokenPipeError):
             line = f"{json.dumps([kind, content])}\n".encode()
             while line:
                 line = line[os.write(1, line) :]
 
     def ask(self, commands: str) -> bool:
-        self.report("question", commands)
+        return self._agrees("question", commands)
+
+    def offer_agent(self, outcome: TrialOutcome) -> bool:
+        return self._agrees("offer", asdict(outcome))
+
+    def keep(self, outcome: TrialOutcome) -> None:
+        self.report("so_far", asdict(outcome))
+
+    def _agrees(self, kind: str, content: Any) -> bool:
+        self.report(kind, content)
         return not self.has_left.is_set() and self._answers.get() == b"y"
 
     def find_interruption(self) -> str | None:
@@ -114,7 +127,8 @@ def main() -> None:
     if not line:
         return
     values, environment, agent, failed = json.loads(line)
-    request = TrialRequest(**values | {"config": SandboxConfig(**values["config"])})
+    budget = Budget(*values["budget"]) if values["budget"] else None
+    request = TrialRequest(**values | {"config": SandboxConfig(**values["config"]), "budget": budget})
     caller = _Caller()
     if not isolation_for(request.config).contains_processes:
         adopt_orphans()
@@ -135,7 +149,7 @@ def main() -> None:
                 Environment(**environment),
                 TrialAgent(**agent),
                 scratch=scratch,
-                progress=TrialProgress(caller.report, caller.ask),
+                progress=TrialProgress(caller.report, caller.ask, caller.offer_agent, caller.keep),
                 failed=TrialOutcome.from_json(failed) if failed else None,
                 interruption=caller.find_interruption,
             )

@@ -38,6 +38,10 @@ class Program(ABC):
     """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
     """What keeps a reviewer from writing."""
+    budget_option: ClassVar[str] = ""
+    """The option that ends a turn at a cost in dollars, if the program has one."""
+    long_command_variables: ClassVar[Mapping[str, str]] = {}
+    """What lets the agent's shell commands take ten minutes."""
     resume_options: ClassVar[Sequence[str]] = ()
     """What opens the conversation `{}` at a terminal. Empty if the program cannot do that."""
 

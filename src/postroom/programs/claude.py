@@ -6,6 +6,7 @@ import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import ClassVar
 
 from postroom.programs import claude_settings, mail
 from postroom.programs.arguments import option_value, without_options
@@ -143,6 +144,8 @@ class ClaudeCode(Program):
         files=(".credentials.json", ".claude.json"),
         variable="CLAUDE_CONFIG_DIR",
     )
+    budget_option = "--max-budget-usd"
+    long_command_variables: ClassVar[Mapping[str, str]] = {"BASH_DEFAULT_TIMEOUT_MS": "600000"}
     key = "ANTHROPIC_API_KEY"
     resume_options = ("--resume", "{}")
 

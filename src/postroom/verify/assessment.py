@@ -143,7 +143,8 @@ class Assessment:
     def _not_run(self) -> set[str]:
         if not self._trees.head_tallies:
             return set()
-        return {file.path for file in self._test_files if file.status == "not_run"}
+        paths = {file.path for file in self._test_files if file.status in ("not_run", "left_out")}
+        return {path for path in paths if is_checked(self._verifier.recipe, path)}  # the others have their own finding
 
     def _list_tests(self, comparison: Comparison) -> list[TestEntry]:
         new = account_new_tests(comparison)

@@ -166,6 +166,10 @@ class CheckWorkspace:
             self._store()
         return edits
 
+    def list_modified(self) -> list[str]:
+        """Return the tracked files whose content differs from the commit's now."""
+        return self._git("-c", "core.fileMode=false", "ls-files", "--modified", "-z").split("\0")[:-1]
+
     def wants_base_check(self, commit: str) -> bool:
         if not self._cold_marker.exists():
             return False

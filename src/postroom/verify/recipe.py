@@ -111,6 +111,10 @@ class Recipe:
         """Return a check with the variables that its command gets."""
         return replace(check, environment={"CI": "true"} | check.environment) if self.ci else check
 
+    def with_check(self, check: Check) -> Self:
+        """Return the recipe with this check in place of the one that has its name."""
+        return replace(self, entries=[check if entry.name == check.name else entry for entry in self.entries])
+
     def without_service(self, port: int) -> Self:
         entries = [
             replace(entry, services=[service for service in entry.services if port_of(service) != port])

@@ -28,9 +28,9 @@ def variables(tmp_path):
 def trial_runner(tmp_path):
     """What runs a trial: `detect`, without a process of its own. A test can parametrize this with `run_trial`."""
 
-    def run(request, environment, agent, *, report, ask, failed):
+    def run(request, environment, agent, *, failed, **listeners):
         scratch = Path(mkdtemp(dir=tmp_path))
-        return detect(request, environment, agent, scratch=scratch, progress=TrialProgress(report, ask), failed=failed)
+        return detect(request, environment, agent, scratch=scratch, progress=TrialProgress(**listeners), failed=failed)
 
     return run
 

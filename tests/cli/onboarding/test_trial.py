@@ -106,7 +106,7 @@ def test_on_a_terminal_the_commands_of_ci_may_run_and_the_agent_may_find_others(
     github.commit("main", {"cart.py": "total = 0\n", "Makefile": "test:\n\tfalse\n"} | ci_that_leaves_a_trace(tmp_path))
     (tmp_path / "bin/fixer").write_text(f'#!/bin/sh\necho "check = \\"{IMPORT_CART}\\"" > .postroom.toml\n')
     flags = ["--no-service", "--no-sandbox", "--program", "../bin/fixer"]
-    answers = Keyboard("y\ny\ny\n\n\n")
+    answers = Keyboard("y\ny\ny\n\n\n\n")
     code, said = init(github.clone(tmp_path / "shop"), *flags, typed=answers, GH_LOGIN=github.tokens["bot"])
     assert code == 0, said
     assert (tmp_path / "ran").exists()

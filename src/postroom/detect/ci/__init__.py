@@ -11,6 +11,11 @@ from postroom.verify.testing import scripts
 
 def read(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:
     """Return the jobs that test or lint a change."""
+    return usable(read_all(root, tracked, notes), notes)
+
+
+def read_all(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:
+    """Return the jobs that run for a change."""
     jobs: list[ResolvedJob] = []
     for system in (github, gitlab):
         for file in sorted(filter(system.FILES.fullmatch, tracked)):
@@ -21,12 +26,22 @@ def read(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJ
                 continue
             for definition in definitions:
                 try:
-                    job = resolve(definition, root)
-                    if _checks_changes(job):
-                        jobs.append(job)
+                    jobs.append(resolve(definition, root))
                 except Unusable as error:
                     notes.leave_out(definition.title, str(error))
     return jobs
+
+
+def usable(jobs: Iterable[ResolvedJob], notes: Notes) -> list[ResolvedJob]:
+    """Return the jobs from which the rules may take tests and linters."""
+    kept = []
+    for job in jobs:
+        try:
+            if _checks_changes(job):
+                kept.append(job)
+        except Unusable as error:
+            notes.leave_out(job.definition.title, str(error))
+    return kept
 
 
 def find_tested(jobs: Iterable[ResolvedJob]) -> set[tuple[str, str]]:
@@ -47,6 +62,4 @@ def _checks_changes(job: ResolvedJob) -> bool:
         return False
     if job.definition.deploys or "deploy" in roles:
         raise Unusable("it deploys or publishes")
-    if not roles & {"test", "lint"}:
-        raise Unusable("it has end-to-end tests")
-    return True
+    return bool(roles & {"test", "lint"})

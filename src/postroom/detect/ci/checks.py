@@ -32,6 +32,7 @@ _REWRITES = {
     r"^mkdir (?!-p)": "mkdir -p ",
     r"(pip3? install.*) --(system|user|break-system-packages)\b": r"\1",
     r"^((\w+ run |python\S* -m )?flake8)(?!.*extend-exclude)": r"\1 --extend-exclude=.venv",  # CI has none in the tree
+    r"^npm (i|install)\b(?!.*-save)": "npm install --no-save",  # or it may rewrite the lock file
     r"^biome ": "npx -y @biomejs/biome ",
 }
 
@@ -172,6 +173,8 @@ def _adapt(command: Command, root: Folder) -> str:
             text += " --active --inexact"
     elif program in MANAGERS and not root.is_installed(program):
         text = rest.removeprefix("run ") if rest.startswith("run ") else f"uvx {text}"
+    if command.purpose.role in ("test", "lint") and re.search(r"(?<!\|)\| *(tail|tee|head|cat|sed|sort)\b", text):
+        return f"bash -o pipefail -ec {shlex.quote(text)}"  # or the filter's exit code would count
     if _NEEDS_BASH.search(text):
         return f"bash -ec {shlex.quote(text)}"
     if split_chain(f"{text} && :") == [text, ":"]:

@@ -46,6 +46,7 @@ _INSTALLS = re.compile(
     r"|\bgo mod download|\bcargo fetch|setup\.py (install|develop)"
 )
 _BROWSER = re.compile(r"\b(playwright test|cypress run|wdio|nightwatch|testcafe)\b|(\b|_)e2e(\b|_)")
+_NOT_EXECUTED = re.compile(r"\b(install|echo)\b[^\n;&|]*|--(ignore|exclude|deselect)\S*( [^\s-]\S*)?|not \w+")
 _DATABASE = re.compile(rf"{_START}(psql|createdb|createuser|mysql|mariadb|redis-cli)\s|\b(migrate|alembic|db:\w+)\b")
 _TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna|workspaces|pnpm (-r|--recursive))\b.* test\b")
 """What these run is not looked up, so the task's name decides."""
@@ -67,6 +68,10 @@ def examine(command: str, folder: Folder) -> Purpose:
     return Purpose(_role(command, text), frozenset(languages), text)
 
 
+def has_browser_tests(script: str) -> bool:
+    return bool(_BROWSER.search(_NOT_EXECUTED.sub("", script)))
+
+
 def _role(command: str, text: str) -> Role:
     if _DEPLOYS.search(re.sub(r"\b(echo|printf)\b.*", "", text)):
         return "deploy"
@@ -76,18 +81,18 @@ def _role(command: str, text: str) -> Role:
         return "file"
     if _INSTALLS.search(command):
         return "install"
-    executed = re.sub(r"\b(install|echo)\b[^\n;&|]*|--(ignore|exclude|deselect)\S*( [^\s-]\S*)?|not \w+", "", text)
-    if _BROWSER.search(executed) and not scripts.only_lints(executed):
+    executed = _NOT_EXECUTED.sub("", text)
+    if has_browser_tests(text) and not scripts.only_lints(executed):
         return "browser"
     if re.search(r"\btwine check|--exit-zero|\b(tox|nox)\b.* -[es] ?docs", executed):
         return "skip"
     if re.search(r"\b(tox|nox)\b.* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)", command):
         return "lint"
-    if scripts.runs_tests(_without_calls(executed)) or _TASK_RUNNERS.search(executed):
+    if scripts.runs_tests(without_calls(executed)) or _TASK_RUNNERS.search(executed):
         return "test"
     if re.search(r"(?<![\w/-])build(?![\w/])", command) and not scripts.only_lints(command):
         return "build"
-    if any(map(scripts.only_lints, (_without_calls(executed), command))):
+    if any(map(scripts.only_lints, (without_calls(executed), command))):
         return "lint"
     if _DATABASE.search(executed):
         return "database"
@@ -102,7 +107,7 @@ def _installs_manager(command: str) -> bool:
     return all(map(_TOOLING.fullmatch, match[1].split()))
 
 
-def _without_calls(text: str) -> str:
+def without_calls(text: str) -> str:
     """Remove the lines that only call a known script.
 
     A script that is called `test` may only lint. What counts is what it runs, if that was found.

@@ -85,8 +85,7 @@ def _run(
             verifier = replace(verifier, instrument=Instrument(scratch, lambda tests: _insert_tests(script, tests)))
         else:
             measuring = replace(check, command=FILES.sub("", script), only=script)
-            entries = [measuring if entry.name == check.name else entry for entry in verifier.recipe.entries]
-            recipe = replace(verifier.recipe, entries=entries)
+            recipe = verifier.recipe.with_check(measuring)
             verifier = replace(verifier, recipe=recipe, instrument=Instrument(scratch, lambda command: command))
         step = "some test files, with coverage" if test_files else "all tests, with coverage"
         result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]

@@ -31,7 +31,14 @@ def expand(name: str, scripts: Mapping[str, str], reference: str) -> str:
 
 
 def runs_tests(script: str) -> bool:
-    return bool(_TESTS.search(re.sub(r"\b(install|echo)\b[^\n;&|]*", "", script)))
+    return bool(find_test_call(script))
+
+
+def find_test_call(script: str) -> str:
+    """Return a script from its first test runner on, or ""."""
+    executed = re.sub(r"\b(install|echo)\b[^\n;&|]*", "", script)
+    match = _TESTS.search(executed)
+    return executed[match.start() :].strip() if match else ""
 
 
 def only_lints(script: str) -> bool:

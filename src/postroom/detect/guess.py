@@ -1,0 +1,129 @@
+"""The rules' guess. The first proposals of all parts are tried together, so that a right guess needs one setup."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from postroom.core.checks import MAX_CHECKS, Check, as_table
+from postroom.detect import hook, reporting
+from postroom.detect.choice import Choice
+from postroom.detect.combination import NamedCheck, name_checks
+from postroom.detect.model import TrialOutcome
+from postroom.detect.proof import ci_steps
+from postroom.detect.proof.base import describe_failure, recipe_of, tally_of
+from postroom.detect.proof.prover import Prover
+from postroom.detect.proposals import CheckProposer
+from postroom.detect.remedies import find_error
+from postroom.verify.recipe import Recipe, setup_of
+
+
+class Guess:
+    """Tries proposals until each part has a check or none is left, and then keeps the linters that work."""
+
+    def __init__(
+        self, prover: Prover, proposer: CheckProposer, choices: Sequence[Choice], *, own_hook: Check | None
+    ) -> None:
+        self._prover = prover
+        self._steps = prover.steps
+        self._proposer = proposer
+        self._choices = choices
+        self._hook = own_hook
+        self._dropped: set[tuple[str, str]] = set()
+        """The folder and the command of each linter that does not work."""
+        self.left_out: dict[str, str] = {}
+        self.notes: list[str] = []
+
+    def find_checks(self) -> list[Check]:
+        if self._set_up():
+            reporting.add_reports(self._prover, self._recipe())
+        for choice in self._choices:
+            while choice.is_open:
+                self._try(choice)
+                self._keep_progress()
+        if not self._set_up():
+            return []
+        recipe = self._with_reports()
+        base = self._prover.base.run(recipe, may_have_had_others=True)
+        for entry, check in zip(self._entries(), recipe.checks, strict=True):
+            if entry.is_test:
+                continue
+            if failure := base.failures.get(check.name):
+                self._drop(entry, f"it fails on the base: {find_error(failure.command.tail)}")
+            elif base.verification.edits and self._prover.base.run(recipe, only=check.name).verification.edits:
+                self._drop(entry, "it changes the files of the base")
+            elif check.name != hook.NAME and self._prover.judge_check(recipe, base, check).verdict == "blind":
+                self._drop(entry, "it was not seen to fail on broken code")
+        recipe = self._with_reports()
+        self._prover.base.run(recipe, may_have_had_others=True)
+        return recipe.checks
+
+    def _set_up(self) -> bool:
+        """Replace or drop the checks whose setups fail, until all pass. Return whether a part has a check left."""
+        while any(choice.check for choice in self._choices):
+            entries = self._entries()
+            failures = self._steps.set_up(self._recipe())
+            if not failures:
+                return True
+            setup, failure = failures[0]  # a later one may have failed for the lack of this one
+            owners = [choice for choice in self._choices if choice.check and setup_of(choice.check) == setup]
+            for choice in owners:
+                choice.record_failed_setup(describe_failure(choice.part.name, failure))
+            self._keep_progress()
+            for entry in entries:
+                if not owners and setup_of(entry.check) == setup:
+                    self._drop(entry, f"its setup fails: {find_error(failure.command.tail)}")
+        return False
+
+    def _try(self, choice: Choice) -> None:
+        self._set_up()
+        if not choice.is_open:
+            return
+        name = next(entry.check.name for entry in self._entries() if replace(entry.check, name="") == choice.check)
+        recipe = reporting.add_reports(self._prover, self._recipe(), only=name)
+        base = self._prover.base.run(recipe, only=name)
+        tally = tally_of(base.results[name])
+        result = self._prover.judge_part(recipe, base, choice.part)
+        choice.record(base.checks[0], result, has_run_tests=bool(tally and tally.passed))
+
+    def _keep_progress(self) -> None:
+        tried = [choice for choice in self._choices if choice.attempts]
+        checks = [as_table(choice.best.check) for choice in tried]
+        results = [choice.result for choice in tried]
+        self._steps.progress.keep(
+            TrialOutcome(verdict="partial", reason="the search has not ended", checks=checks, results=results)
+        )
+
+    def _drop(self, entry: NamedCheck, reason: str) -> None:
+        self._dropped.add((entry.check.directory, entry.check.command))
+        if entry.step:
+            self.left_out[ci_steps.name_of(entry.step)] = reason
+        else:
+            self.notes.append(f"`{entry.check.name}` is left out, since {reason}")
+
+    def _with_reports(self) -> Recipe:
+        """Return the recipe in which a job's further tests have reports too."""
+        recipe = self._recipe()
+        for entry in self._entries():
+            if not entry.is_test and reporting.propose(self._steps, entry.check) != entry.check:
+                recipe = reporting.add_reports(self._prover, recipe, only=entry.check.name)
+        return recipe
+
+    def _recipe(self) -> Recipe:
+        return recipe_of(*(entry.check for entry in self._entries()))
+
+    def _entries(self) -> list[NamedCheck]:
+        """Return the present checks. Tests come first, since linters rely on their setups.
+
+        The proof names the steps of CI that find no room.
+        """
+        entries = [NamedCheck(choice.part.name, choice.check, is_test=True) for choice in self._choices if choice.check]
+        for choice in self._choices:
+            for step, check in self._proposer.linters(choice.options, choice.check):
+                entries.append(NamedCheck(choice.part.name, check, step=step))
+        if self._hook and self._hook.command and not hook.is_among(entry.check for entry in entries):
+            entries.append(NamedCheck(self._choices[0].part.name, self._hook))
+        kept = [
+            entry
+            for entry in entries
+            if entry.is_test or (entry.check.directory, entry.check.command) not in self._dropped
+        ]
+        return name_checks(kept)[:MAX_CHECKS]

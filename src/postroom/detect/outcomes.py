@@ -1,0 +1,76 @@
+"""Turn a recipe and its proof into the outcome of a trial."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from postroom.core.checks import Check, as_table
+from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict, best_of
+from postroom.detect.proof.base import recipe_of
+from postroom.detect.proof.prover import Proof, Prover
+from postroom.detect.remedies import find_remedy
+from postroom.verify.project import Project
+from postroom.verify.recipe import Recipe
+
+
+class Candidate(NamedTuple):
+    """A recipe that was tried."""
+
+    project: Project
+    outcome: TrialOutcome
+
+
+def with_checks(project: Project, checks: list[Check]) -> Project:
+    """Return a project's settings with these checks. One plain check is written as `setup`, `check` and `only`."""
+    project = replace(project, setup=None, check=None, only=None, checks=None)
+    if len(checks) == 1:
+        plain = replace(project, setup=checks[0].setup, check=checks[0].command, only=checks[0].only)
+        if Recipe.of(replace(plain, coverage=None)).entries == recipe_of(replace(checks[0], name="")).entries:
+            return plain
+    return replace(project, checks=checks or None)
+
+
+def conclude(
+    prover: Prover, project: Project, proof: Proof, *, is_written: bool = False, has_dropped_failures: bool = False
+) -> Candidate:
+    """The gaps of a recipe that the user has written do not lower its verdict."""
+    results = [replace(result, remedy=result.remedy or find_remedy(result)) for result in proof.results]
+    verdict = _overall_verdict(results, has_gaps=bool(proof.gaps), has_dropped_failures=has_dropped_failures)
+    if verdict == "proved" and proof.gaps and not is_written:
+        verdict = "partial"
+    unproved = [result for result in results if result.verdict != "proved"]
+    reasons = [f"{result.name}: {result.reason}".removeprefix(": ") for result in unproved]
+    if verdict == "partial" and not reasons:
+        reasons = [gap.removesuffix(".") for gap in proof.gaps]
+
+    unchecked: set[str] = set()
+    if unproved and verdict in ("proved", "partial", "unproved", "blind", "unsound"):
+        unchecked.update(project.unchecked or ())
+        for part in prover.survey.parts:
+            if any(result.name == part.name for result in unproved):
+                unchecked.update(part.patterns)
+    outcome = TrialOutcome(
+        verdict=verdict,
+        reason="; ".join(reasons),
+        setup=project.setup or "",
+        check=project.check or "",
+        only=project.only or "",
+        checks=[] if prover.steps.project.checks else [as_table(check) for check in project.checks or ()],
+        unchecked=sorted(unchecked),
+        left_out={} if is_written else project.left_out or {},
+        results=results,
+        gaps=proof.gaps,
+        notes=proof.notes,
+    )
+    return Candidate(project, outcome)
+
+
+def _overall_verdict(results: list[PartResult], *, has_gaps: bool, has_dropped_failures: bool) -> TrialVerdict:
+    """A check that fails on the base decides, if it stays among the settings. A part that has no tests does not."""
+    failed = [result for result in results if result.verdict in ("red", "no_setup", "unsound")]
+    if failed and not has_dropped_failures:
+        return failed[0].verdict
+    best = best_of(results)
+    verdicts = {result.verdict for result in results if has_gaps or result.verdict != "no_check"}
+    if best.has_passed and len(results) > 1 and verdicts != {"proved"}:
+        return "partial"
+    return best.verdict

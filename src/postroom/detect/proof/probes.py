@@ -1,0 +1,139 @@
+"""Run a check on broken files, to see that it can fail, runs the checkout's code, and reports real tests."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from random import Random
+from typing import NamedTuple
+
+from postroom.core.checks import Check
+from postroom.detect import mutation
+from postroom.detect.model import TrialVerdict
+from postroom.detect.proof.account import list_names
+from postroom.detect.proof.base import essence_of, has_failed, tally_of
+from postroom.detect.steps import TrialSteps
+from postroom.verify.model import CheckResult
+from postroom.verify.recipe import Recipe, covers
+from postroom.verify.results import digest
+from postroom.verify.testing.commands import without_report
+
+BROKEN_SOURCES = 3
+MAX_SURVIVORS = 2
+"""A test may import a file only for its types, or replace it by a mock."""
+
+
+class Judgement(NamedTuple):
+    """What the runs on broken files say about a check."""
+
+    verdict: TrialVerdict = "proved"
+    reason: str = ""
+    output: str = ""
+    broken: Sequence[str] = ()
+    """The source files that have made it fail, each by itself."""
+
+
+class _BrokenRun(NamedTuple):
+    result: CheckResult
+    has_failed: bool
+    has_marker: bool
+    """Whether the output or the report shows that a broken line was run."""
+
+
+class Probes:
+    """The runs on broken files of one check, which has the result `base` on the base."""
+
+    def __init__(self, steps: TrialSteps, recipe: Recipe, check: Check, base: CheckResult) -> None:
+        self._steps = steps
+        self._check = check
+        self._base = base
+        self._label = f"check `{without_report(check.command)}`"
+        self._random = Random(digest(steps.commit, essence_of(check)))
+        if check.prepare:  # its failure, such as that of a migration, would say nothing about the tests
+            recipe = recipe.with_check(replace(check, prepare=f"({check.prepare}\n) >/dev/null 2>&1 || true"))
+        self._verifier = steps.verifier(recipe)
+
+    def break_sources(self, sources: Sequence[str], importers: Mapping[str, str]) -> Judgement:
+        """Break files that the tests import, one at a time. Without such files, break all at once.
+
+        Once the whole command has failed, the test file that imports a source is enough.
+        """
+        if not sources:
+            return Judgement("unproved", "no source file was found, so it is not known whether the check can fail")
+        noticed: list[str] = []
+        survivors: list[str] = []
+        for path in self._random.sample(sorted(importers), len(importers)):
+            test_files = [importers[path]] if noticed and self._check.only else []
+            run = self._run(mutation.failing_line, [path], test_files)
+            if run.has_failed and run.has_marker:
+                noticed.append(path)
+            else:
+                survivors.append(path)
+            if len(noticed) == BROKEN_SOURCES or len(survivors) > MAX_SURVIVORS:
+                break
+        if noticed and len(noticed) >= len(survivors):
+            return Judgement(broken=noticed)
+        judgement = Judgement() if noticed else self._break_all(sources)
+        if judgement.verdict == "proved" and len(survivors) > 1:
+            reason = f"{self._label} was not seen to run {list_names(survivors)}, although its tests import them"
+            return Judgement("unproved", reason)
+        return judgement
+
+    def _break_all(self, sources: Sequence[str]) -> Judgement:
+        run = self._run(mutation.failing_line, sources)
+        output = run.result.command.tail
+        if not run.has_failed:
+            return Judgement("blind", f"{self._label} passes although every source file is broken", output)
+        if run.has_marker or not mutation.can_print_marker(sources):
+            return Judgement()
+        reason = f"{self._label} fails on broken code, but was not seen to run it, so it may only be a linter"
+        return Judgement("unproved", reason, output)
+
+    def break_tests(self, test_files: Sequence[str]) -> Judgement:
+        """See that the report comes from the test files that it names.
+
+        All are kept from loading, which is quick. A runner may then stop at the first, or write no report, so
+        one of the files that it has not named gets a failing test instead.
+        """
+        files = [path for path in test_files if mutation.can_add_test(path)]
+        if not files:
+            return Judgement()
+        run = self._run(mutation.failing_line, files)
+        unconfirmed = sorted(set(files) - _failed_files(run))
+        if not unconfirmed:
+            return Judgement()
+        chosen = self._random.sample(unconfirmed, min(len(unconfirmed), BROKEN_SOURCES))
+        run = self._run(mutation.failing_test, chosen)
+        if _failed_files(run) and run.has_marker:
+            return Judgement()
+        fault = f"the report of {self._label} does not show" if run.has_failed else f"{self._label} passes in spite of"
+        return Judgement("unsound", f"{fault} a failing test in {list_names(chosen)}", run.result.command.tail)
+
+    def break_syntax(self) -> Judgement:
+        """See that a linter, or any other check without tests, can fail."""
+        covered = [path for path in self._steps.workspace.tracked if covers(self._check, path)]
+        run = self._run(mutation.nonsense, mutation.find_lintable(covered))
+        if run.has_failed:
+            return Judgement()
+        return Judgement("blind", f"{self._label} passes although every file has a syntax error")
+
+    def _run(
+        self, edit: Callable[[str, bytes], bytes], paths: Sequence[str], test_files: Sequence[str] = ()
+    ) -> _BrokenRun:
+        steps = self._steps
+        steps.progress.has_seen_marker = False
+        verification = self._verifier.run(
+            steps.commit,
+            name=mutation.TREE,
+            only={self._check.name: test_files},
+            around=lambda: mutation.broken(steps.workspace.area.root, paths, edit),
+        )
+        result = verification.results[self._check.name]
+        cases = [*result.report.cases, *result.report.unloaded] if result.report else []
+        has_marker = steps.progress.has_seen_marker or any(mutation.MARKER in case.message for case in cases)
+        return _BrokenRun(result, result.step == "check" and has_failed(result, base=self._base), has_marker)
+
+
+def _failed_files(run: _BrokenRun) -> set[str]:
+    tally = tally_of(run.result)
+    if not (tally and run.has_failed):
+        return set()
+    return {test.file for test in tally.failing} | {case.file for case in tally.unloaded}

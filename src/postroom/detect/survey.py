@@ -1,0 +1,70 @@
+"""What the base's files say before anything runs: its parts, its tests and its CI."""
+
+from dataclasses import dataclass
+from posixpath import basename, join
+from typing import Self
+
+from postroom.detect import ci
+from postroom.detect.ci.commands import ResolvedJob
+from postroom.detect.ci.model import Notes
+from postroom.detect.parts import ProjectPart, find_parts, is_within
+from postroom.detect.steps import TrialSteps
+from postroom.git import objects
+from postroom.git.listings import Listings
+from postroom.verify.evidence.declarations import declares_tests, is_source
+from postroom.verify.recipe import Recipe, is_test
+
+_TASK_FILES = ("tox.", "noxfile.", "hatch.", "Makefile", "justfile", "Taskfile", "Dockerfile", "docker-compose")
+_OTHER_CI = (".circleci/", ".travis.yml", "Jenkinsfile", "azure-pipelines", ".woodpecker", ".drone.yml", ".buildkite/")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Survey:
+    """It is taken once, so that no recipe can change what it is measured against."""
+
+    directory: str
+    """The folder that the trial is about."""
+    parts: list[ProjectPart]
+    test_files: dict[str, str]
+    """The text of each file that declares tests."""
+    jobs: list[ResolvedJob]
+    """All that CI runs for a change."""
+    task_definitions: str
+    """The text of the files that may define a test command, and that are not interpreted."""
+    ci_notes: Notes
+
+    @classmethod
+    def of(cls, steps: TrialSteps) -> Self:
+        steps.check_out()
+        tracked = steps.workspace.tracked
+        recipe = Recipe.of(steps.project)
+        notes = Notes()
+        jobs = ci.read_all(steps.root, tracked, notes)
+        for path in sorted(path for path in tracked if path.startswith(_OTHER_CI)):
+            notes.leave_out(path, "its format is not read")
+        parts = find_parts(
+            steps.root,
+            tracked,
+            start="" if steps.project.checks else recipe.directory,
+            tested=ci.find_tested(ci.usable(jobs, Notes())),
+            tests=[join(entry.directory, glob) for entry in recipe.entries for glob in entry.tests],
+        )
+        tasks = [path for path in tracked if basename(path).startswith(_TASK_FILES) or path.startswith(_OTHER_CI)]
+        return cls(
+            directory=recipe.directory,
+            parts=parts,
+            test_files=_read_test_files(steps, recipe),
+            jobs=jobs,
+            task_definitions="\n".join(map(steps.root.text, sorted(tasks))),
+            ci_notes=notes,
+        )
+
+
+def _read_test_files(steps: TrialSteps, recipe: Recipe) -> dict[str, str]:
+    blobs = {}
+    for path, entry in Listings(steps.git).entries(steps.commit).items():
+        is_code = entry.mode.startswith("100") and is_source(path)
+        if is_code and is_within(path, recipe.directory) and is_test(path, recipe):
+            blobs[path] = entry.id
+    texts = objects.read_texts(steps.git, list(blobs.values()))
+    return {path: text for path, text in zip(blobs, texts, strict=True) if declares_tests(path, text)}

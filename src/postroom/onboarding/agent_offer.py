@@ -1,0 +1,47 @@
+"""Offer the set-up agent, and show what it proposes before anything is saved."""
+
+from pathlib import Path
+
+from postroom.core.settings import Runner
+from postroom.detect.model import Budget, TrialOutcome
+from postroom.onboarding import boundary, summary
+from postroom.onboarding.dialog import Dialog
+from postroom.runners.variants import name_of, variants
+from postroom.verify.project_file import render
+
+
+def offer(
+    outcome: TrialOutcome, *, runner: Runner, budget: Budget, is_agreed: bool, data: Path, dialog: Dialog
+) -> bool:
+    """Say how the rules' guess falls short, and return whether the agent may go on."""
+    rows = summary.describe_problems(outcome, runner, with_remedies=False)
+    if outcome.preview_gap:
+        rows = [*rows, ("preview", outcome.preview_gap)]
+    dialog.say()
+    dialog.show("The checks are proved" if outcome.is_complete else "The rules' guess falls short", rows)
+    dialog.say()
+    if runner.sandbox and boundary.needs_login(variants(runner)[0], data):
+        dialog.say("After `postroom runner login`, the agent can go on from here: postroom init --update --ask-agent")
+        return False
+    program = name_of(runner.program)
+    place = "in the sandbox, and may reach any outside host" if runner.sandbox else "with all your rights"
+    if runner.wrapper:
+        place = "in your wrapper"
+    dialog.say(
+        f"{program} can go on from here with its model, for at most {budget.minutes:g} minutes and, if it reports its"
+        f" cost, ${budget.usd:g}. The commands that it proposes run {place}."
+        " Tools that they need are downloaded from conda-forge."
+    )
+    return is_agreed or dialog.confirm(f"Let {program} find the commands?", default=True)
+
+
+def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:
+    if outcome.is_from_agent:
+        dialog.say()
+        dialog.say("The agent's recipe:")
+        dialog.quote(render(outcome.settings))
+        if outcome.reached:
+            dialog.say(f"It reaches {', '.join(outcome.reached)}.")
+    if outcome.caveats:
+        dialog.say("The agent says, which Postroom has not checked:")
+        dialog.quote("\n\n".join(outcome.caveats))
