@@ -9,7 +9,7 @@ import pytest
 
 from issues.publishing.project import STATUS_MARKER
 from postroom.onboarding.credentials import VARIABLES
-from processes import client, serve, until
+from processes import client, serve, until, wait_until
 from runners.real.images import PNG
 from runners.real.site import LEASE
 from standins.agents import Home
@@ -32,9 +32,9 @@ async def converse(hosted, tmp_path, *flags):
     def next_step(turns, tools):
         shown, number = "\n".join(turn.text for turn in turns), len(model.asked)
         if tools and number == 0:
-            hosted.comment(issue, "And mention the licence")
-            while not hosted.reactions(issue):  # the model thinks until the comment is taken up
-                time.sleep(0.1)
+            comment_id = hosted.comment(issue, "And mention the licence")
+            # The earlier comment gets a reaction too, if it has the same second as the label.
+            wait_until(lambda: any(target == comment_id for target, _, _ in hosted.items[issue].reactions))
         if tools:
             workspace = next(data.glob("worktrees/*/*.postroom")).with_suffix("")
             steps = [
@@ -53,7 +53,9 @@ async def converse(hosted, tmp_path, *flags):
         await until(hosted.pulls)
         [pull] = hosted.pulls()
         assert "Put them in NOTES.md" in "\n".join(turn.text for turn in model.asked[0])
-        assert all(part in "\n".join(turn.text for turn in model.asked[1]) for part in ("<image", "And mention the"))
+        second_request = "\n".join(turn.text for turn in model.asked[1])
+        assert "<image" in second_request
+        assert "And mention the licence" in second_request
         hosted.comment(pull.ref, "LGTM, thanks!")
         async with client(data, None) as admin, asyncio.timeout(200):
             while [each["state"] for each in (await admin.request("GET", "/v1/todos"))["todos"]] != ["done", "done"]:
