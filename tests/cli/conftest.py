@@ -5,7 +5,7 @@ from anyio.from_thread import start_blocking_portal
 
 from asgi_server import serve_app
 from cli.in_process import environment
-from postroom.core.settings import load
+from postroom.core.settings_loader import load
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
 

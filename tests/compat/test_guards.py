@@ -9,7 +9,7 @@ from postroom.compat.http.route import ROUTES, fields_of
 from postroom.compat.mcp.tools import TOOLS
 from postroom.compat.settings.file import enable
 from postroom.core.auth.model import Caller, RunScope
-from postroom.core.settings import load
+from postroom.core.settings_loader import load
 
 SETTINGS = """
 open = true

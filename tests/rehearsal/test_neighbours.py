@@ -8,7 +8,7 @@ import tomlkit
 
 from cli.in_process import postroom
 from engines import on_sqlite
-from postroom.core.settings import load
+from postroom.core.settings_loader import load
 from postroom.errors import Conflict
 from postroom.forges.model import Location
 from postroom.forges.person import GiteaPerson

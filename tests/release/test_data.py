@@ -16,7 +16,7 @@ import postroom.server.app
 from cli import in_process
 from patience import PATIENCE_S
 from postroom.client import Client
-from postroom.core.settings import load
+from postroom.core.settings_loader import load
 from postroom.errors import PostroomError
 
 pytestmark = pytest.mark.no_tables

@@ -9,7 +9,7 @@ import postroom.server.app
 from postroom.client import Client
 from postroom.compat.settings.file import enable
 from postroom.core.address import Daemon
-from postroom.core.settings import load
+from postroom.core.settings_loader import load
 from postroom.errors import Forbidden, NotFound, Unauthenticated
 from release.data_0_1 import install
 

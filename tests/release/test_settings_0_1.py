@@ -13,7 +13,7 @@ from postroom.compat.settings.file import OldOpencode, OldReceiver, OldSettings,
 from postroom.compat.settings.rules import Condition, OldRule
 from postroom.compat.settings.samples import samples
 from postroom.compat.settings.sources import OldSource
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.sources.settings_file import load_sources
 from postroom.sources.signatures import Refused, WebhookRequest
 
@@ -23,7 +23,7 @@ RECORD, *EXAMPLES = map(json.loads, (Path(__file__).parent / "0.1.0/settings.jso
 def test_every_key_is_known():
     models = {"": OldSettings, "opencode.": OldOpencode, "webhook.": OldReceiver, "source.": OldSource}
     models["source.rule."] = OldRule
-    known = {prefix + key for prefix, model in models.items() for key in settings._list_keys(model)}
+    known = {prefix + key for prefix, model in models.items() for key in settings_loader._list_keys(model)}
     known |= {f"source.rule.match.{name}" for name in get_args(Condition)}
     assert set(RECORD["keys"]) - known == set()
 
@@ -33,7 +33,9 @@ def test_every_variable_has_an_effect(variable, tmp_path):
     enable()
     (file := tmp_path / "other.toml").touch()
     value = {"PORT": "99", "HOST": "::1", "URL": "postgresql:///old"}.get(variable.rpartition("_")[2], str(file))
-    loaded = settings.load({}, {"POSTROOM_DATA": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path), variable: value})
+    loaded = settings_loader.load(
+        {}, {"POSTROOM_DATA": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path), variable: value}
+    )
     assert value in map(str, vars(loaded).values())
 
 

@@ -64,7 +64,7 @@ def restore(file: Path, replace: bool) -> None:
     from postroom.cli.salvage import salvage_settings, set_aside
     from postroom.compat.data.backup import copy, prepare_target
     from postroom.core.db.copy import clear_damaged_database, open_side, read_files
-    from postroom.core.settings import set_database, write
+    from postroom.core.settings_loader import set_database, write
 
     files = read_files(file)
     try:
@@ -98,7 +98,7 @@ def move(database: str, replace: bool) -> None:
     from postroom.compat.data.backup import copy, prepare_target
     from postroom.compat.data.in_place import refuse_running
     from postroom.core.db.copy import open_side
-    from postroom.core.settings import set_database
+    from postroom.core.settings_loader import set_database
 
     settings = load_settings({})
     url = database if "://" in database else _to_url(Path(database))

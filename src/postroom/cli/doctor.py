@@ -238,7 +238,7 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
     """Validate the settings files as the daemon does at startup."""
     from postroom.agents.delivery.programs import load_programs
     from postroom.cli.serve import find_settings_file
-    from postroom.core.settings import load
+    from postroom.core.settings_loader import load
     from postroom.sources.settings_file import load_settings_file
 
     file = find_settings_file()

@@ -88,7 +88,7 @@ def start(
     settings: "Settings", env: Sequence[str], waiting: Callable[[str], AbstractContextManager[Any]] = nullcontext
 ) -> service_environment.Environment:
     """Install the service and wait for its daemon; raise Unavailable."""
-    from postroom.core.settings import write
+    from postroom.core.settings_loader import write
 
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
     environment, hint = (

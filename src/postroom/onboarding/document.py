@@ -8,7 +8,7 @@ from typing import Any
 import tomlkit
 from tomlkit.items import AoT
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.files import read_text
 from postroom.core.toml_editing import SUBTABLES, inline, update
 from postroom.errors import Invalid
@@ -85,7 +85,7 @@ def _write(file: Path, document: tomlkit.TOMLDocument, expected: dict[str, Any])
     if any(found.get(key, []) != expected.get(key, []) for key in found | expected):
         hint = "put each table's subtables, such as [[runner.checks]], right below it"
         raise Invalid(f"{file} cannot be edited safely, so it was not changed", hint=hint)
-    settings.write(file, text)
+    settings_loader.write(file, text)
 
 
 def _present(values: Mapping[str, Any]) -> dict[str, Any]:

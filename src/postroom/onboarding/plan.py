@@ -6,7 +6,7 @@ from contextlib import suppress
 from itertools import chain, count
 from pathlib import Path
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
 from postroom.forges.connect import FORGES, connect, locate
@@ -87,7 +87,7 @@ class Plan(RunnerPlan):
         """Save the token, then the tables."""
         self.token_file.parents[1].mkdir(0o700, parents=True, exist_ok=True)
         if not credential.reference:
-            settings.write(self.token_file, f"{credential.token}\n")
+            settings_loader.write(self.token_file, f"{credential.token}\n")
         document.store(self.file, self.changes)
 
 

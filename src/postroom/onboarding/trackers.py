@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from pydantic import ValidationError
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.files import expand_path
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.forges.connect import TRACKERS
@@ -110,7 +110,7 @@ class TrackerCourse:
     def save_token(self, plan: Plan) -> None:
         if not self.credential.reference:
             plan.data.mkdir(0o700, parents=True, exist_ok=True)
-            settings.write(saved_tokens.file_for(plan.data, self.source.name), f"{self.credential.token}\n")
+            settings_loader.write(saved_tokens.file_for(plan.data, self.source.name), f"{self.credential.token}\n")
 
     def _connect(self) -> StandaloneTracker:
         kind = TRACKERS[self.source.provider]

@@ -7,7 +7,7 @@ from pathlib import Path
 from threading import Thread
 from typing import Any, ClassVar
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.forges import connect, http
 from postroom.forges.model import Activity, CheckResults, Issue, Ref
 from postroom.rehearsal.names import Name
@@ -59,7 +59,7 @@ def main(id: str) -> None:
     Confined.rehearsal = Name(id)
     connect.MIXINS.append(Confined)
     http.tap.set(Traffic(Path.cwd()).exchange)
-    serve.run(settings.load({"data": Path.cwd(), "port": 0, "hooks_port": 0}))
+    serve.run(settings_loader.load({"data": Path.cwd(), "port": 0, "hooks_port": 0}))
 
 
 if __name__ == "__main__":

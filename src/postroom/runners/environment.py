@@ -34,7 +34,7 @@ class Secrets:
     @classmethod
     def of(cls, settings: "Settings") -> Self:
         """Return what a daemon with these settings would keep from a run."""
-        from postroom.core.settings import read  # without settings, pydantic need not be loaded
+        from postroom.core.settings_loader import read  # without settings, pydantic need not be loaded
 
         secrets = cls()
         secrets.learn(read(settings.config) | {"database": settings.database})

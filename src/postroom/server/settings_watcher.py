@@ -4,7 +4,7 @@ import asyncio
 import logging
 from pathlib import Path
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.queue.notifications.service import Notifications
 from postroom.runners.service import Runners
 from postroom.sources.registry import Sources
@@ -34,7 +34,7 @@ class SettingsWatcher:
 
     async def _reload(self) -> None:
         try:
-            self.runners.learn_secrets(settings.read(self.file))  # a run can also read a file that has a mistake
+            self.runners.learn_secrets(settings_loader.read(self.file))  # a run can also read a file that has a mistake
             loaded = load_settings_file(self.file)
         except ValueError as error:
             logger.warning("the settings stay as they were: %s", error)

@@ -8,7 +8,7 @@ import tomlkit
 from pydantic import model_validator
 from tomlkit.items import AoT
 
-from postroom.core import settings
+from postroom.core import settings, settings_loader
 from postroom.core.files import read_text
 from postroom.errors import Invalid
 from postroom.sources.settings import Source
@@ -39,7 +39,7 @@ def load_settings_file(file: Path, *, resolve_secrets: bool = True) -> SettingsF
 
     Pass `resolve_secrets=False` to validate outside the daemon's environment; such sources must not receive requests.
     """
-    return _check(settings.read(file), file, resolve_secrets=resolve_secrets)
+    return _check(settings_loader.read(file), file, resolve_secrets=resolve_secrets)
 
 
 def load_sources(file: Path) -> dict[str, Source]:
@@ -53,7 +53,7 @@ def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: 
     Raise Invalid if the file has a mistake, or would have one.
     """
     try:
-        settings.read(file)  # whose error names the file
+        settings_loader.read(file)  # whose error names the file
         document = tomlkit.parse(read_text(file) if file.exists() else "")
         if not document.get("source"):
             document.pop("source", None)
@@ -64,7 +64,7 @@ def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: 
         drop_hosts(document, [name for name in before if name and name not in after])
         text = tomlkit.dumps(document)
         sources = _check(tomlkit.parse(text).unwrap(), file, resolve_secrets=resolve_secrets).sources
-        settings.write(file, text)
+        settings_loader.write(file, text)
     except (OSError, ValueError) as error:
         raise Invalid(str(error)) from None
     return sources
@@ -79,4 +79,4 @@ def drop_hosts(document: Mapping[str, Any], removed: Collection[str]) -> None:
 
 def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
     context = {"resolve_secrets": resolve_secrets, "folder": file.parent}
-    return settings.check(SettingsFile, values | {"config": file}, file, context=context)
+    return settings_loader.check(SettingsFile, values | {"config": file}, file, context=context)

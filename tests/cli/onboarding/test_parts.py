@@ -6,7 +6,7 @@ from unittest.mock import MagicMock
 
 import pytest
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.detect.model import Budget, PartResult, TrialOutcome
 from postroom.errors import Invalid
 from postroom.forges.model import Location
@@ -51,7 +51,7 @@ def update(file, monkeypatch):
     def run(*outcomes):
         left = list(outcomes)
         monkeypatch.setattr(proof, "run_trial", lambda *_, **__: left.pop(0))
-        loaded = settings.load({"data": file.parent}, {})
+        loaded = settings_loader.load({"data": file.parent}, {})
         location = Location(kind="github", url="https://github.com", repository="acme/shop")
         plan = Plan(file=file, data=file.parent, location=location)
         plan.offer_newer_settings()
@@ -113,7 +113,7 @@ def test_a_better_recipe_keeps_what_only_the_former_one_had_if_that_passes(updat
 
 def test_the_summary_has_each_part_and_its_remedy(update, file):
     outcome, _, _ = update(TrialOutcome(verdict="red"), PARTIAL)
-    [runner] = settings.load({"data": file.parent}, {}).runner
+    [runner] = settings_loader.load({"data": file.parent}, {}).runner
     said = str(summary.describe_checks(outcome, recipe_of(runner)))
     assert all(each in said for each in ("412 tests; with redis", "mypy", "✗ setup fails", "unchecked")), said
     assert summary.describe_problems(outcome, runner) == [("frontend", "it needs Node 22."), ("", "Install Node 22.")]

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from pydantic import BaseModel, ConfigDict, Field, RootModel
 
-from postroom.core import settings
+from postroom.core import settings_loader
 
 Pattern = re.Pattern[str]
 
@@ -96,7 +96,7 @@ def load_programs(file: Path) -> list[Program]:
     """Return the known programs, and those of a user's own file; raise ValueError that names file, line and key."""
     programs: dict[str, Program] = {}
     for source in (Path(__file__).with_name("programs.toml"), file):
-        programs |= settings.check(RootModel[dict[str, Program]], settings.read(source), source).root
+        programs |= settings_loader.check(RootModel[dict[str, Program]], settings_loader.read(source), source).root
     return list(programs.values())
 
 

@@ -15,7 +15,7 @@ from postroom.cli.serve import find_settings_file
 from postroom.cli.v0_1.command import Command, Group, Json, Unreachable, exclusive, given, request, segment
 from postroom.cli.v0_1.output import emit, fields, line, table
 from postroom.compat.settings.sources import OldSource, rotate_file
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.address import data_folder
 from postroom.core.files import expand_path, read_stdin, read_text
 from postroom.errors import Conflict, Misconfigured, NotFound, PostroomError
@@ -51,7 +51,7 @@ class Installation:
     def edit(self, change: Callable[[Any], Any]) -> None:
         """Change the `[[source]]` tables, and keep the previous file as `.bak`."""
         if self.file.exists():
-            settings.write(Path(f"{self.file}.bak"), read_text(self.file))
+            settings_loader.write(Path(f"{self.file}.bak"), read_text(self.file))
         self.sources = edit_sources(self.file, change, resolve_secrets=False)
 
     @contextmanager
@@ -67,7 +67,7 @@ class Installation:
                 if text is None:
                     file.unlink(missing_ok=True)
                 else:
-                    settings.write(file, text)
+                    settings_loader.write(file, text)
             raise
 
     def report(self, name: str, **more: Any) -> None:
@@ -125,7 +125,7 @@ def add(name: str, secret_stdin: bool, more: tuple[str, ...], config: str | None
     with place.changing(place.file, *([kept] if secret else [])):
         place.edit(lambda tables: tables.append(tomlkit.item(new)))  # validates the name before it is used as a path
         if secret:
-            settings.write(kept, f"{secret}\n")
+            settings_loader.write(kept, f"{secret}\n")
     place.report(name, secret=shown)
 
 

@@ -164,6 +164,9 @@ MOVED_NAMES = {
         "runners.verification.in_place": "MAX_NAMED",
     },
     # 0.4 and 0.5
+    "core.settings": {
+        "core.settings_loader": "Extension PREFIX check extension find_file load read set_database write"
+    },
     "programs": {"programs.model": "Entry=TranscriptEntry Result=ProgramResult"},
     "sandbox": {
         "sandbox.kinds": "isolation_for",

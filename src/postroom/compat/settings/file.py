@@ -14,7 +14,7 @@ from postroom.compat.settings import differences, tables
 from postroom.compat.settings.database import split_pooler
 from postroom.compat.settings.places import user_files
 from postroom.compat.settings.sources import OldSource, is_old
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.settings import UNIQUE_NAMES, OpencodeServer, QueueName, Settings, Table, UserPath, WebhookReceiver
 from postroom.queue.queues.model import QueueChanges
 from postroom.sources.rules import Patterns
@@ -152,4 +152,4 @@ class OldSettingsFile(OldSettings, SettingsFile):
 def enable() -> None:
     """Accept the settings of 0.1 in this process."""
     models: dict[Any, Any] = {Settings: OldSettings, SettingsFile: OldSettingsFile}
-    settings.extension = settings.Extension(models=models, variables=VARIABLES, files=user_files)
+    settings_loader.extension = settings_loader.Extension(models=models, variables=VARIABLES, files=user_files)

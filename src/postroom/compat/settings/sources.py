@@ -16,7 +16,7 @@ from pydantic import AfterValidator, ConfigDict, Field, PrivateAttr, ValidationI
 from postroom.compat.settings import tables
 from postroom.compat.settings.facts import correct
 from postroom.compat.settings.rules import OLD_WORDS, OldRule, fits, preset_rules, presets
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.errors import Invalid, TooLarge
 from postroom.sources.mentions import find_mentions
 from postroom.sources.model import Facts, IssueState
@@ -250,7 +250,7 @@ def rotate_file(source: OldSource, settings_file: Path, new: str | None, *, drop
     try:
         known = list(dict.fromkeys([*([new] if new else []), *tables.read_lines(file)]))[: 1 if drop_old else None]
         source.contract.sign(known[0], Signed(b""))
-        settings.write(file, "".join(f"{secret}\n" for secret in known))
+        settings_loader.write(file, "".join(f"{secret}\n" for secret in known))
     except (OSError, ValueError) as error:
         raise Invalid(str(error), field="secret") from None
     return len(known)

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Sequence
 from typing import Any
 
-from postroom.core import settings
+from postroom.core import settings_loader
 from postroom.core.auth.model import Caller
 from postroom.core.problem import Problem
 from postroom.core.settings import NotifyEvent, NotifyTarget, Settings
@@ -69,8 +69,8 @@ class Notifications:
         """Send a test message to each target of the file as it is now, without the outbox."""
         caller.check_admin()
         try:
-            values = {"config": self.file, "notify": settings.read(self.file).get("notify", [])}
-            self.configure(settings.check(Settings, values, self.file).notify)
+            values = {"config": self.file, "notify": settings_loader.read(self.file).get("notify", [])}
+            self.configure(settings_loader.check(Settings, values, self.file).notify)
         except ValueError as error:
             raise Invalid(str(error)) from None
         if not self.targets:
