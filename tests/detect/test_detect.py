@@ -1,6 +1,7 @@
 """A trial finds checks, and proves that they pass on the base and fail on broken code."""
 
 import json
+import os
 import sys
 
 import pytest
@@ -247,3 +248,22 @@ def test_failing_tests_cause_no_other_installer(trial):
     trial.commit(NODE | {"package-lock.json": "{}", "port.test.js": failing})
     assert trial.run().results[0].old_failures == ["port"]
     assert trial.steps.count("setup") == 1
+
+
+@pytest.mark.matrix
+def test_vitest_reports_although_its_settings_name_another_file(trial):
+    require("npm")
+    trial.variables |= os.environ | {"npm_config_offline": "false"}
+    manifest = {"scripts": {"test": "vitest run --globals"}, "devDependencies": {"vitest": "3.2.7", "vite": "6"}}
+    tests = "describe('cart', () => { test('total', () => {}); test('tax', () => { throw Error('old') }) })"
+    files = {
+        "package.json": json.dumps(manifest),
+        "vitest.config.mjs": "export default { test: { reporters: [['junit', { outputFile: 'own.xml' }]] } }",
+        "cart.js": "export const total = 0\n",
+        "cart.test.js": f"import './cart'\n{tests}\n",
+    }
+    trial.commit(files)
+    outcome = trial.run()
+    assert outcome.is_complete
+    assert outcome.results[0].old_failures == ["cart > tax"]
+    assert "vitest" in outcome.coverage

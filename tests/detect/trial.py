@@ -55,6 +55,13 @@ class Trial:
         self.questions = []
         self.warnings = []
         self.steps = []
+        self.variables = {
+            "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
+            "HOME": str(self.folder),
+            "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
+            "npm_config_offline": "true",
+            "npm_config_update_notifier": "false",
+        }
         git(folder, "init", "--quiet", "--template=", self.repository)
         (folder / "bin").mkdir()
         self.install("python3", QUICK_PYTHON)
@@ -85,16 +92,9 @@ class Trial:
             learns_hosts=True,
             adds_report=True,
         )
-        variables = {
-            "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
-            "HOME": str(self.folder),
-            "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
-            "npm_config_offline": "true",
-            "npm_config_update_notifier": "false",
-        }
         return detect(
             request,
-            Environment(variables=variables, secrets={}),
+            Environment(variables=self.variables, secrets={}),
             self.agent,
             scratch=Path(mkdtemp(dir=self.folder)),
             progress=TrialProgress(self._report, self._ask, offer_agent=lambda _: True),

@@ -76,7 +76,8 @@ def propose(command: str, folder: Folder) -> str:
         if own_profile := re.search(r"-coverprofile[= ]([\w./-]+)", purpose.text):
             return f'GOFLAGS="$GOFLAGS -coverpkg=./..." {{tests}}; cp {own_profile[1]} {{coverage}}'
         return f'GOFLAGS="$GOFLAGS {GO_OPTIONS}" {{tests}}'
-    if "--outputFile.junit={report}" in command:  # where the option for a report reaches the runner, so do others
+    # Where the option for a report reaches the runner, so do others.
+    if re.search(r"(--outputFile\.junit|--reporter=json --outputFile)=\{report\}", command):
         return VITEST
     if "--json --outputFile={report}" in command:
         return JEST

@@ -31,7 +31,7 @@ _JAVA_EXTRAS = re.compile(r"<phase>test<|skipAfterFailure|finalizedBy|failFast")
 _VERBOSE_OPTIONS = r'GOFLAGS="\$GOFLAGS -v" |(?<=go test) -v(?!\S)| --no-fail-fast| (-v|--verbosity=2)(?= *($|&&))'
 _REPORT_OPTIONS = [
     r"""\b(PYTEST_ADDOPTS|NODE_OPTIONS)="\$\1 [^"]*\{report\}[^"]*" """,
-    *(f" {re.escape(runner.report)}" for runner in (runners.VITEST, runners.JEST, MOCHA, NODE)),
+    *(f" {re.escape(runner.report)}" for runner in (runners.VITEST, runners.VITEST_AS_JSON, runners.JEST, MOCHA, NODE)),
     r" --test-reporter=junit --test-reporter-destination=\{report\} --test-reporter-destination=stdout",
     r" (--json|--(test-)?reporter[= ][jx]unit|-R xunit)(?= )(?=[^&;|]*\{report\})",
     r"""( |(?<=["']))(-[\w.-]+[= ]|> ?)(["']?)(\w+[=:])?\{report\}\3(?![\w./])""",
@@ -50,13 +50,16 @@ def with_report(check: str, folder: Path) -> tuple[str, str]:
             return check, ""
         if any(re.fullmatch(test.runner.conflicting_options, word) for word in test.words[test.program_index + 1 :]):
             return check, ""
-        command = _report_in_chain(steps, test, test.runner)
-        configuration = runners.read_configuration(test.runner, test.words, folder)
+        runner = test.runner
+        configuration = runners.read_configuration(runner, test.words, folder)
+        if runner is runners.VITEST and "outputFile" in configuration:
+            runner = runners.VITEST_AS_JSON
+        command = _report_in_chain(steps, test, runner)
     except ValueError:
         return check, ""
     if not command:
         return check, ""
-    return command, _command_for_files(steps, test, test.runner, configuration)
+    return command, _command_for_files(steps, test, runner, configuration)
 
 
 def without_report(command: str) -> str:

@@ -10,6 +10,7 @@ from postroom.verify.testing.junit import MAX_TESTS, Document, JunitCase, Mark
 from postroom.verify.testing.model import BadReport, Case, CaseOutcome, SuiteReport
 from postroom.verify.testing.paths import Paths
 
+_VITEST_ERRORS = re.compile(r"(?m)^ +Errors +\d+ error")
 REPEATED = "It failed, and passed when the test runner repeated it."
 _PYTEST_STOPPED = re.compile(r"(?m)^!+ .*(stopping after|Interrupt|Exit\b)|^INTERNALERROR>|maximum crashed workers")
 _PYTEST_ENDED = re.compile(r"(?m)^(FAILED|ERROR) |\d (failed|errors?)\b.* in \d")
@@ -175,9 +176,15 @@ def _read_vitest(document: Document, builder: Builder) -> SuiteReport:
             is_hook = mark.tag and (entry.classname, entry.name) in suites
             outcome = "error" if is_hook else outcome
             builder.add(file, entry.name, outcome, _describe(mark), failed_attempt=_describe_attempt(entry))
-    if re.search(r"(?m)^ +Errors +\d+ error", builder.output) and document.root.get("errors") == "0":
+    if _VITEST_ERRORS.search(builder.output) and document.root.get("errors") == "0":
         builder.add("", "Unhandled error", "error", text.message("", builder.output.partition("Unhandled Errors")[2]))
     return builder.report(is_partial=is_partial)
+
+
+def is_vitest_summary_whole(output: str) -> bool:
+    """Return whether Vitest says that all tests have ended, with no error outside of them."""
+    summaries = [_read_summary(label, output) for label in ("Test Files", "Tests")]
+    return all(summaries) and not any(map(_has_unfinished, summaries)) and not _VITEST_ERRORS.search(output)
 
 
 def _read_summary(label: str, output: str) -> Counter[str]:

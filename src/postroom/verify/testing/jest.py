@@ -1,11 +1,11 @@
-"""Read the JSON that `jest --json` writes."""
+"""Read the JSON that `jest --json` and Vitest's JSON reporter write."""
 
 import json
 from typing import Any
 
 from postroom.core.text import TooManyValues, count_values
 from postroom.verify.testing import text
-from postroom.verify.testing.dialects import REPEATED, Builder
+from postroom.verify.testing.dialects import REPEATED, Builder, is_vitest_summary_whole
 from postroom.verify.testing.junit import MAX_NODES
 from postroom.verify.testing.model import BadReport, CaseOutcome, SuiteReport
 
@@ -23,6 +23,8 @@ def interpret(data: bytes, builder: Builder) -> SuiteReport:
         _, has_failed, problem = _get(suite, "message", str).rpartition(_SUITE_FAILED)
         if suite.get("status") == "failed" and (has_failed or not {"failed", "error"} & set(outcomes)):
             builder.add(file, file, "error" if tests else "unloaded", text.message("", problem))
+    if "numRuntimeErrorTestSuites" not in report:  # Vitest's imitation, which counts suites differently
+        return builder.report(is_partial=not is_vitest_summary_whole(builder.output))
     return builder.report(is_partial=report.get("wasInterrupted") or report.get("numTotalTestSuites") != len(suites))
 
 

@@ -67,6 +67,8 @@ VITEST = TestRunner(
     overrides={r"\bbail\b": "--bail=0", r"\bcoverage\b": "--coverage.enabled=false"},
     settings=_file_names("vitest.config vite.config", _SCRIPTS),
 )
+VITEST_AS_JSON = VITEST._replace(report="--reporter=default --reporter=json --outputFile={report}")
+"""For a project whose settings have an `outputFile`, which can override the option for the JUnit reporter."""
 JEST = TestRunner(
     "jest",
     report="--json --outputFile={report}",
