@@ -199,7 +199,9 @@ class Workplace:
             return False
         if self.ask_agent:
             return not outcome.is_complete or bool(outcome.preview_gap)
-        return outcome.verdict not in ("proved", "unproved") or bool(outcome.gaps)
+        if outcome.gaps and (outcome.is_behind_ci or self.dialog.may_ask):  # otherwise they may be the user's choice
+            return True
+        return outcome.verdict not in ("proved", "unproved")
 
     def _adopt(self, outcome: TrialOutcome, left_open: set[str]) -> None:
         if outcome.verdict == "impossible":

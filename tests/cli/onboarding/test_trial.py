@@ -134,3 +134,33 @@ def test_update_adds_a_coverage_command(begin):
     assert "coverage" not in runner
     _, runner = begin({}, "--update")
     assert runner["coverage"] == "postroom-coverage-py {coverage} {tests}"
+
+
+def test_an_interrupt_shows_the_best_recipe_and_its_diagnosis(variables, github, tmp_path):
+    github.commit("main", SHOP | {"Makefile": "test:\n\techo no printer; false\n"})
+    (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ntouch {tmp_path}/asked; sleep 600")
+    flags = ["--yes", "--ask-agent", "--no-service", "--no-sandbox", "--program", "fixer"]
+    variables["GH_ENTERPRISE_TOKEN"] = github.tokens["bot"]
+    command = [sys.executable, "-m", "postroom", "init", *flags]
+    clone = github.clone(tmp_path / "shop")
+    with subprocess.Popen(command, cwd=clone, env=variables, stdout=subprocess.PIPE, text=True) as process:
+        wait_until((tmp_path / "asked").exists)
+        process.send_signal(signal.SIGINT)
+        output = process.stdout.read().partition("asking")[2]
+    assert "no printer" in output
+    assert 'check = "make test"' in output
+    wait_until(lambda: not (tmp_path / "d").exists())
+
+
+def test_yes_alone_asks_no_agent_and_ask_agent_prints_its_recipe_and_caveat(begin, tmp_path):
+    script = f'touch {tmp_path}/asked; echo "check = \\"{IMPORT_CART}\\"" > .postroom.toml; echo It only imports.'
+    (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\n{script}")
+    output, _ = begin(SHOP | {"Makefile": "test:\n\tfalse\n"}, "--no-sandbox", "--program", "fixer")
+    assert not (tmp_path / "asked").exists()
+    assert "postroom init --update --ask-agent" in output
+
+    output, runner = begin({}, "--update", "--ask-agent", "--agent-usd", "2")
+    assert "$2." in output
+    assert "The agent's recipe: check =" in output
+    assert "It only imports." in output
+    assert runner["check"] == IMPORT_CART
