@@ -82,6 +82,9 @@ bench-programs: .venv/ready ## Count the programs that one sandboxed run execute
 bench-verdict: .venv/ready postgresql ## Measure the time from the agent's last word to the pull request, in checks (16 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verdict_speed.py $(ARGS)
 
+bench-init: .venv/ready ## Measure `postroom init` with a right first guess (4 minutes)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/init_speed.py $(ARGS)
+
 bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an unchanged tree (1 minute)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verify_speed.py $(ARGS)
 
@@ -175,4 +178,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-matrix test-quick test-setup test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	bench-programs bench-services bench-verdict bench-verify bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	bench-programs bench-services bench-verdict bench-init bench-verify bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

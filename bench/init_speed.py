@@ -1,0 +1,65 @@
+"""Measure `postroom init` with a right first guess, against one setup and three runs of the check by hand."""
+
+import argparse
+import json
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import report
+from runners.repositories import sh
+from verify_speed import time_command
+
+FILES = 20
+ABOUT = f"""\
+Each project has {FILES} source files, with a test of one second for each. There is no sandbox, and the package
+caches are warm. The allowance is one setup and three passing runs, typed by hand. Times are in seconds.
+"""
+
+
+def python_project() -> tuple[dict[str, str], str, str]:
+    files = {"requirements.txt": "pytest\ncoverage\n"}
+    for number in range(FILES):
+        files[f"part{number}.py"] = "price = 1\n"
+        files[f"test_{number}.py"] = f"import time, part{number}\ndef test_price(): time.sleep(part{number}.price)\n"
+    return files, "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt", ".venv/bin/python -m pytest"
+
+
+def node_project() -> tuple[dict[str, str], str, str]:
+    files = {"package.json": json.dumps({"scripts": {"test": "jest -i"}, "devDependencies": {"jest": "30"}})}
+    for number in range(FILES):
+        files[f"part{number}.js"] = "exports.price = 1000\n"
+        test = "test('price', done => { setTimeout(done, price) })"
+        files[f"part{number}.test.js"] = f"const {{ price }} = require('./part{number}')\n{test}\n"
+    return files, "npm install --no-package-lock", "npm test"
+
+
+def measure(repository: Path, files: dict[str, str], setup: str, check: str) -> list[float]:
+    repository.mkdir()
+    for name, text in files.items():
+        (repository / name).write_text(text)
+    sh(repository, "git init -qb main; git add .; git commit -m base")
+    time_command(f"{setup} && git clean -qfdx && echo passed", repository, expected="passed")
+    init = "postroom init --yes --no-service --no-sandbox --program cat"
+    init_s = time_command(init, repository, expected="✓ proved")
+    setup_s = time_command(f"{setup} && echo passed", repository, expected="passed")
+    check_s = time_command(f"{check} && echo passed", repository, expected="passed")
+    return [setup_s, check_s, init_s, init_s / (setup_s + 3 * check_s)]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
+    options = parser.parse_args()
+    rows = [["runner", "setup", "one run", "init", "share of the allowance"]]
+    with TemporaryDirectory(prefix="postroom-") as folder:
+        for name, project in {"pytest": python_project(), "Jest": node_project()}.items():
+            figures = measure(Path(folder, name), *project)
+            rows.append([name, *(f"{figure:.2f}" for figure in figures)])
+    text = f"{ABOUT}\n{report.to_markdown(rows)}"
+    print(text)
+    if options.write:
+        report.write("Finding and proving a recipe", "make bench-init ARGS=--write", text)
+
+
+if __name__ == "__main__":
+    main()
