@@ -1,5 +1,6 @@
 #!/bin/sh
 # A stand-in for Claude Code: it can have a plugin, it waits at its prompt, and without a terminal it fixes what it reads.
+test "$1" = --version && exit
 case "$2" in
   marketplace) mkdir -p ~/.claude ;;
   install) echo '{"enabledPlugins": {"postroom@postroom": true}}' > ~/.claude/settings.json ;;

@@ -121,6 +121,15 @@ def accounts_from_here() -> Iterator[Finding]:
                 yield Finding("accounts", False, f"{runner.name}: {label} is not on the PATH", "postroom config")
 
 
+def programs() -> Iterator[Finding]:
+    """Start each runner's agent programs."""
+    for runner in _configured_runners():
+        from postroom.onboarding.startup import find_agent_obstacles
+
+        for obstacle in find_agent_obstacles(runner, data_folder()):
+            yield Finding("programs", False, f"{runner.name}: {obstacle}", "postroom doctor # once that is fixed")
+
+
 def _judge_account(runner: str, label: str, account: str, unasked_key: str | None) -> Finding:
     what = f"{runner}: {label} uses {account}" + ", although there is a subscription" * bool(unasked_key)
     fix = f'postroom init --update # or set environment = {{ {unasked_key} = "" }}; "env:{unasked_key}" keeps it'
@@ -174,13 +183,7 @@ def sandbox() -> Iterator[Finding]:
 
             yield Finding("sandbox", *inspect(runner))
         if runner.preview:
-            from postroom.verify.preview.camera import find_obstacle
-
-            obstacle = find_obstacle(sandbox=runner.sandbox, clean_check=runner.clean_check, variables=os.environ)
-            fix = (
-                "postroom init --update" if not (runner.sandbox and runner.clean_check) else "sudo apt install chromium"
-            )
-            yield Finding("preview", not obstacle, f"{runner.name}: {obstacle or 'it can take screenshots'}", fix)
+            yield _judge_preview(runner)
     newer = {"sandbox", "wrapper", "reuse_workspace"}
     if older := ", ".join(runner.name for runner in runners if not newer & runner.model_fields_set):
         offer = (
@@ -190,6 +193,18 @@ def sandbox() -> Iterator[Finding]:
     if in_place := ", ".join(runner.name for runner in runners if "clean_check" not in runner.model_fields_set):
         advice = "`clean_check = true`, so that nothing in the agent's folder can make a check pass"
         yield Finding("checks", True, f"recommended for {in_place}: {advice}; `postroom init --update` offers it")
+
+
+def _judge_preview(runner: "Runner") -> Finding:
+    from postroom.onboarding.startup import find_browser_obstacle
+    from postroom.verify.preview.camera import find_obstacle
+
+    obstacle = find_obstacle(sandbox=runner.sandbox, clean_check=runner.clean_check, variables=os.environ)
+    obstacle = obstacle or find_browser_obstacle(runner, data_folder())
+    fix = "postroom init --update"
+    if runner.sandbox and runner.clean_check:
+        fix = "sudo apt install chromium # on Ubuntu that is a Snap, so install Google Chrome's .deb instead"
+    return Finding("preview", not obstacle, f"{runner.name}: {obstacle or 'it can take screenshots'}", fix)
 
 
 def agents() -> Iterator[Finding]:
@@ -309,7 +324,7 @@ def diagnose() -> tuple[list[Finding], int]:
     is_up = findings[0].ok
     chosen = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
     chosen += [disk, privacy] * data_folder().exists()
-    findings += examine(*chosen, agents, tmux, sandbox, checks)
+    findings += examine(*chosen, programs, agents, tmux, sandbox, checks)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
     wrong = sum(not finding.ok for finding in findings)

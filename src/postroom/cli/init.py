@@ -13,7 +13,7 @@ from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.forges.connect import TRACKERS
-from postroom.onboarding import boundary, proof, summary, tools
+from postroom.onboarding import boundary, proof, startup, summary, tools
 from postroom.onboarding.course import connect_repository
 from postroom.onboarding.plan import KINDS
 from postroom.onboarding.runner_course import Connected, Options
@@ -61,7 +61,7 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
 
     Without a git remote, it sets up a runner for `postroom do`.
     Says what it will do and what the agent may do, and asks before it changes anything. Idempotent.
-    On a terminal without --yes, the exit code is 1 if the trial finds no working check.
+    On a terminal without --yes, the exit code is 1 if the trial finds no working check, or the agent cannot start.
     """
     settings, options, terminal = load_settings({}), Options(**flags), Terminal(yes=yes)
     if remove:
@@ -79,9 +79,14 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
     connected = connect_repository(Path.cwd(), options, settings, terminal)
     is_running, daemon = (True, "running") if _is_running() else _start(settings, terminal, env, no_service=no_service)
     _summarize(connected, settings, terminal, daemon=daemon)
+    if obstacles := startup.find_agent_obstacles(connected.plan.planned_runner, settings.data):
+        terminal.show("An agent program cannot work yet", [("agent", f"✗ {obstacle}") for obstacle in obstacles])
+        terminal.say()
     if _is_new_forge(connected) and (not connected.outcome or connected.outcome.has_passed):
         rehearse.offer(terminal)
     _conclude(connected, settings, terminal, is_running=is_running, is_strict=options.strict)
+    if obstacles and terminal.may_ask:
+        return 1
     if not (outcome := connected.outcome):
         return 0
     return int(not summary.is_proved(outcome) if options.strict else terminal.may_ask and not outcome.has_passed)

@@ -79,6 +79,10 @@ class Program(ABC):
     def permissions(self) -> str:
         """Describe what the program may do without asking."""
 
+    def own_sandbox_probe(self) -> list[str]:
+        """Return a command that starts the program's own sandbox, if its arguments rely on one."""
+        return []
+
     def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
         """Return the arguments that let the program work without a sandbox: edit files, and use the project's tools."""
         return []

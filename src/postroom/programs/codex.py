@@ -162,10 +162,16 @@ class Codex(Program):
 
     def permissions(self) -> str:
         """Describe the sandbox. By default Codex writes in a trusted repository, but not in a clone of it."""
-        sandbox = option_value(self.arguments, "--sandbox", "-s")
+        return self._with_arguments(SANDBOXES.get(self._sandbox_mode, DEFAULT_SANDBOX))
+
+    def own_sandbox_probe(self) -> list[str]:
+        return [] if self._sandbox_mode == "danger-full-access" else [self.executable, "sandbox", "--", "true"]
+
+    @property
+    def _sandbox_mode(self) -> str:
         if set(UNCONFINED) & set(self.arguments):
-            sandbox = "danger-full-access"
-        return self._with_arguments(SANDBOXES.get(sandbox or "", DEFAULT_SANDBOX))
+            return "danger-full-access"
+        return option_value(self.arguments, "--sandbox", "-s") or ""
 
     def suggest_arguments(self, check: str, setup: str = "") -> list[str]:
         """Allow edits, commits and commands inside Codex's own sandbox. A login shell would deactivate the `.venv`."""

@@ -89,11 +89,11 @@ def find_obstacle() -> str | None:
     except (OSError, subprocess.TimeoutExpired) as error:
         return f"bubblewrap does not start: {error}"
     if process.returncode:
-        return f"bubblewrap does not start ({process.stderr.strip()[:200]}). {_remedy()}"
+        return f"bubblewrap does not start ({process.stderr.strip()[:200]}). {describe_remedy()}"
     return None
 
 
-def _remedy() -> str:
+def describe_remedy() -> str:
     """Name every obstacle. A container sees its host's switches, and has restrictions of its own."""
     remedies = []
     for file, (blocking, remedy) in _REMEDIES.items():

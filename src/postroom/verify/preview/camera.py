@@ -33,7 +33,7 @@ def find_obstacle(*, sandbox: bool, clean_check: bool, variables: Mapping[str, s
     """Return why a runner cannot take screenshots, as a clause, or ""."""
     if missing := [f"{name} = true" for name, on in (("sandbox", sandbox), ("clean_check", clean_check)) if not on]:
         return f"a preview needs {' and '.join(missing)}"
-    return "" if _find_browsers(variables) else "neither Chromium nor Chrome is on the PATH"
+    return "" if find_browsers(variables) else "neither Chromium nor Chrome is on the PATH"
 
 
 def photograph(verifier: Verifier, commit: str, paths: Sequence[str], *, name: str = "") -> Session:
@@ -85,7 +85,7 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         prepare=preview.prepare,
         login=preview.login,
         paths=list(paths),
-        browsers=_find_browsers(shell.isolation.variables),
+        browsers=find_browsers(shell.isolation.variables),
         search_path=shell.isolation.variables.get("PATH", ""),
         start_limit_s=START_LIMIT_S,
         page_limit_s=PAGE_LIMIT_S,
@@ -161,6 +161,6 @@ def _is_picture(content: bytes) -> bool:
     return content.startswith(_PNG) and len(content) <= MAX_PICTURE_BYTES
 
 
-def _find_browsers(variables: Mapping[str, str]) -> list[str]:
+def find_browsers(variables: Mapping[str, str]) -> list[str]:
     paths = [shutil.which(name, path=variables.get("PATH")) for name in BROWSERS]
     return [path for path in paths if path]
