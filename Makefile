@@ -73,6 +73,9 @@ bench-workspaces: .venv/ready postgresql ## Measure a run's overhead in a reposi
 bench-services: .venv/ready postgresql ## Measure how soon an empty database answers in the sandbox (1 minute)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/service_speed.py $(ARGS)
 
+bench-tools: .venv/ready ## Measure what tools from conda-forge add to a command (1 minute)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/tool_speed.py $(ARGS)
+
 bench-sandbox: .venv/ready npm postgresql ## Measure what the sandbox adds to a step and to `npm ci` (2 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/sandbox_speed.py $(ARGS)
 
@@ -178,4 +181,4 @@ chromium npm postgresql tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 .PHONY: help demo test test-matrix test-quick test-setup test-agents check lint bench bench-plans bench-logs bench-polling bench-review bench-runners bench-sandbox bench-workspaces scaling storm soak strangers conformance screenshots reference \
-	bench-programs bench-services bench-verdict bench-init bench-verify bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux
+	bench-programs bench-services bench-tools bench-verdict bench-init bench-verify bench-preview bench-work issue-model verdict-model publishing-crashes publishing-latency release-fixtures requirements chromium npm postgresql tmux

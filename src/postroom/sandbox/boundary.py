@@ -45,7 +45,7 @@ class Sandbox(Isolation):
     has_services = True
     has_own_home = True
     setup_variables: ClassVar[Mapping[str, str]] = {"NODE_USE_ENV_PROXY": "1"}
-    """Corepack needs it. With it, Node 22 warns at every start, which fails tests that read stderr."""
+    """Corepack needs it. It would fail tests that fetch from `[::1]`, or that read Node 22's warning on stderr."""
 
     def __post_init__(self) -> None:
         self.data = Path(self.config.data)

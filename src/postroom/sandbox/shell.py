@@ -1,5 +1,6 @@
 """Run commands in a workspace, inside an isolation."""
 
+import re
 import shlex
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
@@ -33,6 +34,11 @@ MAX_COMMAND_OUTPUT = 16 * 1024 * 1024
 MAX_TAIL = 6000
 MAX_PREPARE_S = 300
 """How long `prepare` may hold up an agent's turn."""
+_NODE_WITHOUT_PROXY = re.compile(r"getaddrinfo (EAI_AGAIN|ENOTFOUND) [\w-]+\.\w")
+_NODE_ADVICE = (
+    "Node has looked for an outside host without the sandbox's proxy. To reach one, use Node 22.21 or newer, and give "
+    'the check: environment = { NODE_USE_ENV_PROXY = "1", NODE_OPTIONS = "--disable-warning=UNDICI-EHPA" }'
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -175,6 +181,8 @@ class Shell:
         refusals = [describe_refusal(config.name, execution.refused)]
         if failure and self.isolation.has_services:
             refusals.append(observer.closed_ports.describe(config.name))
+            if _NODE_WITHOUT_PROXY.search(observer.output):
+                refusals.append(_NODE_ADVICE)
         result = execution.service_failure or CommandResult(
             code=code,
             failure=failure,

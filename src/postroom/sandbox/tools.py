@@ -105,8 +105,15 @@ class ToolProvider:
         self._failures: dict[tuple[ToolRequest, bool], tuple[float, str]] = {}
 
     def find(self, request: ToolRequest) -> Tool | None:
-        """Return a tool if it is installed."""
-        tool = self._tools.get(request) or self._find_on_machine(request) or self._find_in_store(request)
+        """Return a tool if it is installed.
+
+        A named tool that had to be downloaded is not looked for on the machine again, which would start many programs.
+        """
+        tool = self._tools.get(request)
+        if request.is_implied:
+            tool = tool or self._find_on_machine(request) or self._find_in_store(request)
+        else:
+            tool = tool or self._find_in_store(request) or self._find_on_machine(request)
         if tool:
             self._tools[request] = tool
         return tool
