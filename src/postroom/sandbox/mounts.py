@@ -86,7 +86,7 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     manager_folders = []
     for manager in MANAGERS:
         folder = manager.folder(variables)
-        if manager.has_shims and folder.is_dir():
+        if manager.has_shims and os.path.isdir(folder):
             manager_folders.append(folder)
             toolchains.variables[manager.variable] = str(folder)
     wanted = set(manager_folders)

@@ -257,7 +257,7 @@ def _for_pyenv(program: Path, variables: Mapping[str, str]) -> dict[str, str]:
     usual = variables.get("PYENV_VERSION", "")
     with suppress(OSError):
         usual = usual or ":".join((root / "version").read_text().split())
-    return {"PYENV_VERSION": ":".join([*own, usual or "system"])} if root.is_dir() else {}
+    return {"PYENV_VERSION": ":".join([*own, usual or "system"])} if os.path.isdir(root) else {}
 
 
 def _write_scripts(parent: Path, name: str, commands: Mapping[str, list[str]]) -> Path:
