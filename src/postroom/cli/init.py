@@ -75,6 +75,8 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], **flag
         raise WrongUsage("--strict needs the trial", hint="postroom init --strict")
     if options.ask_agent and (options.no_trial or options.check is not None):
         raise WrongUsage("--ask-agent cannot be used with --no-trial or --check", hint="postroom init --ask-agent")
+    if options.ask_agent and options.install_tools is False:
+        raise WrongUsage("--ask-agent includes downloading tools", hint="postroom init --no-install-tools")
     service_environment.select(settings, extra=env)  # a wrong name is refused before any change
     connected = connect_repository(Path.cwd(), options, settings, terminal)
     is_running, daemon = (True, "running") if _is_running() else _start(settings, terminal, env, no_service=no_service)
