@@ -47,8 +47,8 @@ async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig
         "lines_not_measured": ["cart.py"],
         "new_files": new,
     }
-    assert 'File "test_new.py"' in run.evidence[2].output
-    assert run.evidence[2].level == "note"  # an exit code does not show which test has failed
+    assert 'File "test_new.py"' in run.evidence[3].output
+    assert run.evidence[3].level == "note"  # an exit code does not show which test has failed
     assert (run.rounds, count(rig, "checks"), count(rig, "setups")) == (1, 3, 1)
     assert (sh(rig.shop, f"git show {run.branch}:cart.py"), run.other_branches, run.warnings) == ("total = 2", [], [])
     _, run = await begin(FIX + NEW_TEST + "echo '# more' | tee -a test_old.py", setup="echo >> $RIG/setups")
