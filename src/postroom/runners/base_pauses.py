@@ -3,7 +3,6 @@
 import asyncio
 import logging
 import time
-from collections.abc import Awaitable, Callable
 from typing import NamedTuple
 
 from postroom.core.auth.model import Caller
@@ -15,14 +14,13 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.job import base_holder_of
 from postroom.runners.recheck_process import RecheckRequest
 from postroom.runners.rechecking import Rechecker
+from postroom.runners.reproving import Credentials
 from postroom.runners.scheduler import Scheduler
 from postroom.verify.evidence.model import Base
 
 FETCH_EVERY_S = 30
 RECHECK_EVERY_S = 900
 """For a base that has not moved, since the machine may have been repaired."""
-Credentials = Callable[[Runner], Awaitable[dict[str, str]]]
-"""Returns the variables for `git fetch`."""
 
 logger = logging.getLogger(__name__)
 
