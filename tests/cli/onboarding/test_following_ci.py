@@ -38,6 +38,7 @@ STRICT = TEST.format("assert cart.total() == 0 or 'STRICT' not in os.environ")
 WITH_REDIS = TEST.format("socket.create_connection(('127.0.0.1', 6379)).close(); assert cart.total() == 0")
 CHANGES = {
     "integration": FOLDER | workflow(f"{RUN} integration/test_total.py"),
+    "test_total.py": FOLDER | workflow(RUN, RUN.replace("tests/test_cart", "integration/test_total")),
     "STRICT": {"tests/test_cart.py": STRICT} | workflow(env={"STRICT": "1"}),
     "redis": {"tests/test_cart.py": WITH_REDIS} | workflow(services={"cache": {"image": "redis:7"}}),
 }
@@ -81,6 +82,7 @@ def gaps(tmp_path):
     [
         ("STRICT", "file"),
         pytest.param("integration", "settings", marks=pytest.mark.matrix),
+        pytest.param("test_total.py", "file", marks=pytest.mark.matrix),
         pytest.param("redis", "settings", marks=pytest.mark.matrix),
     ],
 )
@@ -112,7 +114,7 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     (shop / "cart.py").write_text("def total():\n    return 1\n")
     code, output = init(shop, name="verify")
     assert code == 1, output
-    assert "ours fails in" in output
+    assert "fails in" in output
 
 
 @pytest.mark.matrix
