@@ -54,6 +54,7 @@ def amendment_for(text, folder):
         (workflow(env={"KEY": "${{ secrets.KEY }}"}), "KEY (which cannot be copied)", {}),
         (workflow(services={"a": {"image": "redis:7"}}), "the service redis", {"services": [Service(name="redis")]}),
         (workflow(services={"a": {"image": "acme/search:8"}}), "acme/search", {}),
+        (workflow(env={"URL": "live"}, environment="production"), "URL (which cannot be copied)", {}),
         (workflow(python=["3.13"]), "python 3.13", {"tools": {"python": "3.13"}}),
         (workflow("pytest tests more"), "pytest tests more", {"command": "pytest tests more --junitxml={report}"}),
         (workflow("pytest"), "`pytest` instead", {"command": "pytest --junitxml={report}"}),

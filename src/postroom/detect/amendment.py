@@ -37,6 +37,7 @@ class Amendment:
         old = self._tests_for(check, self.old)
         new = self._tests_for(check, self.new)
         known = {name for test in old for name in test.unavailable} | {*self.provided, *check.environment}
+        known |= {name for test in old for name in test.check.environment}
         known |= {service.name for service in check.services}
         for name in sorted({name for test in new for name in test.unavailable} - known):
             self._lacks(name, f"{name} (which cannot be copied)")

@@ -12,7 +12,7 @@ from postroom.core.checks import Check
 from postroom.core.files import decode, normalize_newlines
 from postroom.detect import ci
 from postroom.detect.candidates.folder import MAX_BYTES, Folder
-from postroom.detect.ci import checks, github, gitlab
+from postroom.detect.ci import checks, gitlab
 from postroom.detect.ci.commands import Command, ResolvedJob
 from postroom.detect.ci.model import Notes, Unusable
 from postroom.detect.ci.roles import Purpose
@@ -79,13 +79,9 @@ def read_recorded(root: Folder, git: Git, from_ci: Mapping[str, str]) -> CiState
 def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) -> CiState:
     folder = _CiFolder(root.path, root.root, root.is_installed, earlier)
     scripts = set()
-    for system in (github, gitlab):
-        for file in filter(system.FILES.fullmatch, tracked):
-            with suppress(Unusable):
-                for definition in system.read(folder, file, Notes()):
-                    scripts |= {(step.directory, step.script) for step in definition.steps}
     copies = []
-    for job in ci.read(folder, tracked, Notes()):
+    for job in ci.read_all(folder, tracked, Notes()):
+        scripts |= {(step.directory, step.script) for step in job.definition.steps}
         for command in job.commands:
             scripts.add((command.directory, command.purpose.text))
             if command.purpose.role in ("test", "lint") and not command.may_fail:
@@ -94,6 +90,9 @@ def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) ->
 
 
 def _copy(job: ResolvedJob, command: Command, root: Folder) -> CiCheck:
+    if not ci.usable([job], Notes()):  # it deploys, so its variables may lead to a live system
+        check = Check(directory=command.directory, services=job.services, tools=job.definition.tools)
+        return CiCheck(check, command.purpose, set(command.environment))
     unknown = {name: value for name, value in command.environment.items() if "${{" in value}
     try:
         check = checks.check_of(job, command, root, is_whole=False)
