@@ -26,7 +26,7 @@ PAGES = {
     "/script": f'<script>setTimeout(() => location = "http://localhost:{PORT + 1}/", 100)</script>',
     "/dead-end": '<script>setTimeout(() => location = "/file", 100)</script>',
     "/busy": "<script>for (;;);</script>",
-    "/wide": WIDE,
+    "/wide": WIDE + "<script>function scrollTo() { throw 1 }</script>",
     "/scrolling": f'<div style="overflow: auto">{WIDE}</div>',
     "/login": """<title>Welcome</title><a href=/login>Log in</a><form method=post>
         <label>Name: <input name=user></label><input type=password placeholder=Password>

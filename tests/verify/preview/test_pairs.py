@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from postroom.sandbox.redaction import Redactor
-from postroom.verify.evidence.model import Base
+from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.preview import pairs
 from postroom.verify.preview.model import Session, Shot
 
@@ -45,6 +45,6 @@ def test_a_caption_names_the_address_that_was_seen(compare, before, after, capti
     assert compare("/a", before, after).describe() == caption
 
 
-def test_long_steps_are_kept_whole_for_the_next_commit(compare):
-    page = "/a -> fill Text = " + "word" * 100
-    assert compare(page, seen("/a"), seen("/a")).paths == [page]
+def test_pages_are_kept_whole_and_in_order_for_the_next_commit():
+    pages = ["/b -> fill Text = " + "word" * 100, "/a"]
+    assert Finding.about("preview_failed", pages).paths == pages

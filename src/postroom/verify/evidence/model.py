@@ -199,7 +199,7 @@ class Finding:
         **fields: Any,
     ) -> "Finding":
         count = len(tests or names or paths)
-        kept = sorted(paths) if kind in PAGES else _first(sorted(paths))  # later commits replay a page's steps
+        kept = list(paths) if kind in PAGES else _first(sorted(paths))  # later commits replay the pages
         return cls(kind, kept, count, tests=_first(sorted(tests)), names=_first(names), **fields)
 
     @property
@@ -247,7 +247,7 @@ class Finding:
         steps = page.split(SEPARATOR)
         start = steps[1] if steps[0] == ANONYMOUS else steps[0]
         subject = start
-        if "after" in self.pictures and unquote(self.addresses["after"]) != unquote(start):
+        if "after" in self.pictures and unquote(self.addresses.get("after", start)) != unquote(start):
             subject = self.addresses["after"]
         sentences = [template.format_map(fields | {"paths": literal(subject)})]
         if steps[-1] == start != subject:

@@ -78,7 +78,7 @@
     if (field.options || UNTYPED.includes(field.type)) {
       const option = [...(field.options ?? [])].find((option) => normalize(option.label) === normalize(text));
       const value = option?.value ?? text;
-      Reflect.set(Object.getPrototypeOf(field), "value", value, field); // React ignores what its own setter gets
+      field.value = value;
       if (field.value !== value) return { problem: "the field does not take that value" };
       for (const type of ["input", "change"]) field.dispatchEvent(new Event(type, { bubbles: true }));
       return {};

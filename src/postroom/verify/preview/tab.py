@@ -107,9 +107,12 @@ class Tab:
             self._is_parsed = self._is_loaded = False
 
     def evaluate(self, function: str, *arguments: str) -> Any:
-        """Call a function of `page.js`."""
+        """Call a function of `page.js`, apart from the names that the page's own scripts have defined."""
+        world = self._call("Page.createIsolatedWorld", frameId=self._frame, worldName="postroom")["executionContextId"]
         expression = f"{_FUNCTIONS}.{function}(...{json.dumps(arguments)})"
-        answer = self._call("Runtime.evaluate", expression=expression, awaitPromise=True, returnByValue=True)
+        answer = self._call(
+            "Runtime.evaluate", expression=expression, contextId=world, awaitPromise=True, returnByValue=True
+        )
         if "exceptionDetails" in answer:
             error = answer["result"].get("description", "").partition("\n")[0]
             raise BrowserError(f"the page cannot be read ({error})")
