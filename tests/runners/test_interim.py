@@ -1,12 +1,17 @@
 """An agent asks for the report on its work before it completes."""
 
+import asyncio
+
 import pytest
 
 from engines import on_sqlite
 from postroom.runners import verifying
+from postroom.verify.preview import camera
+from postroom.verify.preview.model import Session, Shot
 from processes import until
 from requirements import require
 from runners.repositories import sh
+from runners.tool_calls import tool_result
 
 pytestmark = on_sqlite
 
@@ -97,6 +102,20 @@ async def test_the_checked_files_are_those_that_a_save_takes(rig):
     rig.let_go()
     _, run = await rig.finish(id)
     assert report["tree"] == sh(rig.shop, f"git rev-parse {run.commit}^{{tree}}")
+
+
+async def test_a_report_and_screenshots_that_are_asked_for_at_once_each_get_their_answer(rig, monkeypatch):
+    sessions = [Session([Shot("/cart", png=b"png", address="/cart")])]
+    monkeypatch.setattr(camera, "photograph", lambda *_: sessions.pop())
+    await rig.configure("hold", check="true", preview={"command": "make run", "port": 8000, "login": ["/enter"]})
+    await rig.create()
+    async with await rig.held() as agent:
+        report, result = await asyncio.gather(ask(agent), tool_result(agent, "screenshot", pages=["/cart"]))
+        assert await tool_result(agent, "screenshot", pages=["/cart"]) == result
+    assert "Checked by Postroom" in report["text"]
+    assert result["content"][-1] == {"type": "image", "data": "cG5n", "mimeType": "image/png"}
+    assert "starts with `make run`" in rig.prompts[0]
+    assert "logs in with `/enter`" in rig.prompts[0]
 
 
 async def test_only_a_run_with_checks_gets_a_report(rig):

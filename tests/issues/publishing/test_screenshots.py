@@ -1,7 +1,9 @@
 """From the paths that an agent names to the pictures on its pull request."""
 
+import hashlib
 import os
 import re
+import sys
 from pathlib import Path
 
 import httpx2
@@ -20,7 +22,7 @@ from requirements import require
 from runners.made_up_secrets import TOKEN
 from server.pages.support import read
 from standins.forges.driver import PNG
-from verify.preview.studio import BLUE, RED, SERVE, complete, describe
+from verify.preview.studio import BLUE, RED, SERVE, WITH_LOGIN, complete, describe
 
 pytestmark = on_sqlite
 RUNNER = {"sandbox": True, "clean_check": True, "preview": {"command": SERVE, "port": 8000}}
@@ -134,6 +136,23 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):
     delete_old_files(data)
     assert (await browser.get(sources[0])).status_code == 404
     assert "deleted after 14 days" in await read(browser, f"/issues/{hosted.name}%231")
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+@on("gitlab")
+async def test_the_agent_sees_a_page_behind_the_login_before_the_reviewer(shop, hosted):
+    await shop.configure(runner=RUNNER | {"preview": WITH_LOGIN})
+    page = "/order -> click Buy (1) -> /account"
+    look = f"{sys.executable} -m postroom runner screenshot '{page}' | grep -o '^/.*png' | xargs sha256sum"
+    await shop.work(f"echo blue > color; {look}" + complete(page))
+    assert await settle_rechecks(shop.post) == []
+    [pull] = hosted.pulls()
+    assert await colors(hosted, pull) == [RED, BLUE]
+    assert "Steps: log in → `/order` → `click Buy (1)` → `/account`" in pull.body
+    [run] = await shop.state.runners.list_runs()
+    _, after = await pictures(hosted, pull)
+    assert hashlib.sha256(after).hexdigest() in run.summary
 
 
 @pytest.mark.real_push
