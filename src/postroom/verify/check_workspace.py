@@ -114,7 +114,8 @@ class CheckWorkspace:
         return self._listings.files(self._state.commit)
 
     def checkout(self, commit: str, recipe: Recipe) -> None:
-        setup = digest(recipe.setups, conditions_of(self._isolation), *versions_of(recipe, self._isolation))
+        versions = versions_of(Recipe(recipe.setups), self._isolation)
+        setup = digest(recipe.setups, conditions_of(self._isolation), *versions)
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
         with suppress(OSError, ValueError):  # then nothing there can be relied on
             self._state = _State(**json.loads(self._state_file.read_text()))
