@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import mkdtemp
 
-from postroom.detect.agent.model import AgentTurn
+from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.api import detect
 from postroom.detect.model import TrialRequest
 from postroom.detect.steps import TrialProgress

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from pathlib import Path
 
-from postroom.detect.agent.model import Agent
+from postroom.detect.agent_protocol import Agent
 from postroom.detect.drift import compare_with_ci
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.search import search

@@ -7,6 +7,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
 from postroom.core.untrusted import UntrustedFolder
+from postroom.verify.setups import is_manifest
 
 TREE = "broken code"
 """The name of the mutated tree in progress messages."""
@@ -16,6 +17,7 @@ MARKER = str(9973 * 9967)
 _SCRIPTS = ".js .mjs .cjs .jsx .ts .mts .cts .tsx"
 _DOCUMENTS = (".md", ".rst", ".html", ".css", ".scss", ".less", ".vue", ".svelte", ".po", ".sql")
 _CONFIGURATION = re.compile(r"(^|/)(\.|scripts/|(setup|noxfile|manage|gulpfile|Gruntfile)\.)|\.conf(ig)?\.")
+_OTHER_LINTABLE = re.compile(r"(^|/)(?!\.|[^/]*config)([^/]*\.(ya?ml|json|sh)|Dockerfile)$")
 _FAILING = {
     ".py": f"raise RuntimeError({_PRODUCT})",
     _SCRIPTS: f"throw new Error(String({_PRODUCT}))",
@@ -63,6 +65,11 @@ def find_lintable(paths: Sequence[str]) -> list[str]:
     return [path for path in paths if path.endswith((*_LINES, *_DOCUMENTS)) and not _CONFIGURATION.search(path)]
 
 
+def find_other_lintable(paths: Sequence[str]) -> list[str]:
+    """Return the files that linters of workflows, scripts and data read. Package managers need the manifests."""
+    return [path for path in paths if _OTHER_LINTABLE.search(path) and not is_manifest(path)]
+
+
 @contextmanager
 def broken(folder: Path, paths: Sequence[str], edit: Callable[[str, bytes], bytes]) -> Iterator[None]:
     """Edit files, and restore them afterwards. Commands may have left links, which are skipped."""
@@ -100,6 +107,8 @@ def failing_test(path: str, content: bytes) -> bytes:
 
 def nonsense(path: str, content: bytes) -> bytes:
     """Return a file's content with what every linter should object to: its syntax, spelling, spaces or imports."""
+    if path.endswith(".sh"):  # it may be the check's own script, which must still run
+        return content + b"\nfor   unused in $undefined; do :; done\n"
     if path.endswith(".py"):
         content += b"\nimport sys, os\n"
     return content + b"\n\n\n\n) teh  brokn line </p> {% ( \t\n\n"

@@ -51,13 +51,16 @@ class PreviewTrial:
     """All that an agent needs to correct the preview, or "" if it starts and any login works."""
     seen: str
     """The address and the title that the browser has reached."""
+    page: str
+    """What is on that page."""
 
 
 def try_preview(steps: TrialSteps, recipe: Recipe) -> PreviewTrial:
     """Start the recipe's preview on the base, and log in."""
     session = _open(steps, recipe)
-    fault = session.describe() if session.first_problem else ""
-    return PreviewTrial(fault, seen=session.shots[0].location if session.shots else "")
+    if session.first_problem:
+        return PreviewTrial(fault=f"{session.first_problem}\n{session.describe()}", seen="", page="")
+    return PreviewTrial(fault="", seen=session.shots[0].location, page=session.describe())
 
 
 def falls_short(steps: TrialSteps, preview: Preview | None) -> str:

@@ -9,7 +9,7 @@ from pathlib import Path
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.checks import Check
 from postroom.detect import mutation
-from postroom.detect.agent.model import Agent
+from postroom.detect.agent_protocol import Agent
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.toolbox import Toolbox

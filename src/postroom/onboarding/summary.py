@@ -39,6 +39,10 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
     if preview := recipe.preview:
         place = f" in {preview.directory}" * bool(preview.directory)
         rows.append(("preview", f"{_shorten(preview.command)}{place}, on port {preview.port}, for screenshots"))
+        if preview.prepare:
+            rows.append(("", f"after {_shorten(preview.prepare)}"))
+        if preview.login:
+            rows.append(("", f"with a login at {preview.login[0]}"))
     if outcome and outcome.preview_gap:
         rows.append(("" if recipe.preview else "preview", f"! {outcome.preview_gap.splitlines()[0]}"))
     return rows

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from postroom.detect.agent.model import AgentTurn
+from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget
 from postroom.programs import EntryKind, Parser, Program, Usage, program_for
 from postroom.programs.model import NO_USAGE
@@ -16,7 +16,7 @@ from postroom.sandbox.shell import Shell
 
 @dataclass(frozen=True, kw_only=True)
 class TrialAgent:
-    """Implements `detect.agent.model.Agent`. The fields are plain values, which are sent to the trial's process."""
+    """Implements `detect.agent_protocol.Agent`. The fields are plain values, which are sent to the trial's process."""
 
     name: str
     arguments: list[str]

@@ -21,6 +21,8 @@ _COMMENTS = {
     "preview": "Starts the application for screenshots.",
     "from_ci": "The CI that this was proved against. `postroom init --update` follows its changes.",
 }
+_SECTIONS = ("left_out", "preview")
+"""These tables get a header, since they would make long lines."""
 _KEYS_OF_0_5 = {
     "": {"setup", "check", "only", "directory", "tests", "checks", "unchecked", "preview", "instructions"},
     "checks": {"name", "directory", "setup", "prepare", "command", "only", "tests", "environment", "tools", "services"},
@@ -35,7 +37,12 @@ _STRING_OR_COMMENT = re.compile(r"""(?s)"{3}(?:\\.|[^\\])*?"{3,5}|'{3}.*?'{3,5}|
 def render(settings: Mapping[str, Any]) -> str:
     """Return settings as TOML. They are plain values, as from `as_table`; those that are None are left out."""
     document = tomlkit.document()
-    toml_editing.update(document, settings)
+    sections = {name: settings[name] for name in _SECTIONS if settings.get(name) is not None}
+    toml_editing.update(document, {name: value for name, value in settings.items() if name not in sections})
+    for name, values in sections.items():
+        section = tomlkit.table()
+        toml_editing.update(section, values)
+        document[name] = section
     return tomlkit.dumps(document).strip() + "\n"
 
 
@@ -84,10 +91,10 @@ def needs_0_6(value: Any, key: str = "") -> bool:
 def _render_with_comments(settings: Mapping[str, Any]) -> str:
     plain = {name: value for name, value in settings.items() if name not in (*_COMMENTS, "checks")}
     blocks = [HEADER, render(plain)]
-    for name, comment in _COMMENTS.items():
+    for name in ("unchecked", "from_ci", "checks", *_SECTIONS):  # what follows a header belongs to it
         if name in settings:
-            blocks.append(f"# {comment}\n{render({name: settings[name]})}")
-    blocks.append(render({"checks": settings.get("checks")}))
+            comment = f"# {_COMMENTS[name]}\n" if name in _COMMENTS else ""
+            blocks.append(comment + render({name: settings[name]}))
     return "\n".join(block for block in blocks if block.strip())
 
 

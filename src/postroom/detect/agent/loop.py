@@ -10,8 +10,8 @@ from tempfile import TemporaryDirectory
 from postroom.core.untrusted import UntrustedFolder
 from postroom.detect.agent import task
 from postroom.detect.agent.channel import Channel, Request
-from postroom.detect.agent.model import AgentTurn
 from postroom.detect.agent.tool import RecipeTool
+from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.detect.outcomes import Candidate
 from postroom.detect.proof.prover import Prover

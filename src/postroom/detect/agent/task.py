@@ -1,5 +1,6 @@
 """What the set-up agent reads: its task, and the result of each proof."""
 
+from dataclasses import replace
 from pathlib import Path
 from string import Template
 
@@ -26,6 +27,7 @@ a change of `setup`, or of the `tools` or `environment` beside it."""
 _WITHOUT_TOOL = "When you end your turn, Postroom proves the recipe, and tells you what is still wrong."
 _TOOLS = """\
 tools = { python = "3.12", node = "22", uv = "*", gettext = "*" }  # any conda-forge packages, libraries too
+# To compile a database driver, add `libpq`, or `mysql-devel`, `pkg-config` and `zlib`. MySQL's server is `mysql`.
 """
 _SERVICES = """\
 services = [                # they start empty on 127.0.0.1, for each command
@@ -36,7 +38,8 @@ services = [                # they start empty on 127.0.0.1, for each command
 """
 _PREVIEW = """
 If this is a web application, also add a preview, from which pull requests get screenshots: with sample data, and \
-with a login if it has one. It gets the setups, variables, tools and services of all checks. The checks matter more.
+with a login if it has one. It gets the setups, variables, tools and services of all checks; where they differ, \
+the first one's. The checks matter more.
 
 ```toml
 {example}
@@ -87,8 +90,14 @@ def describe(outcome: TrialOutcome) -> str:
     lines = [f"The recipe is {_HEADINGS.get(verdict, 'NOT PROVED')}."]
     if not outcome.results:
         lines.append(outcome.reason)
-    with_output = [result for result in outcome.results if result.output or result.messages]
-    lines += [describe_result(result, room=MAX_OUTPUT // max(len(with_output), 1)) for result in outcome.results]
+    outputs = {(result.output, result.messages) for result in outcome.results} - {("", "")}
+    room = MAX_OUTPUT // max(len(outputs), 1)
+    for result in outcome.results:
+        output = (result.output, result.messages)
+        lines.append(
+            describe_result(result if output in outputs else replace(result, output="", messages=""), room=room)
+        )
+        outputs.discard(output)  # one setup may fail for several parts
     lines += [f"- To fix: {gap}" for gap in outcome.gaps]
     if outcome.preview_gap:
         lines.append(f"- Preview, to fix if you can: {outcome.preview_gap}")
@@ -100,6 +109,10 @@ def describe_result(result: PartResult, *, room: int = MAX_OUTPUT) -> str:
     text = result.reason or f"`{result.command}` passes ({result.tests} tests; {result.skipped} skipped)"
     if result.old_failures:
         text += f", except for {list_names(result.old_failures)}, which you should make pass if you can"
+    if result.verdict == "no_check":
+        text += " (this is fine if it has no unit tests)"
+    if result.linters:
+        text += f". Also passing: {'; '.join(result.linters)}"
     lines = [f"- {result.name or 'Tests'}: {text}"]
     messages = result.messages[: room // 2]
     if messages:

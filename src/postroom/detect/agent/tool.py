@@ -45,7 +45,7 @@ class RecipeTool:
                     return task.describe(self.prove())
                 case ["prove", "preview"]:
                     trial = self._try_preview(Recipe.of(self._project()))
-                    return trial.fault or f"The preview works: {trial.seen}"
+                    return trial.fault or f"The preview works.\n{trial.page}"
                 case ["prove", name]:
                     return self._run_check(name)
                 case ["run", name, *words] if words:

@@ -103,7 +103,11 @@ class _Reader:
             job.omitted.append(image)
 
     def _add_steps(self, job: CiJob, owner: dict[str, Any], directory: str) -> None:
-        for step in map(table, listed(owner.get("steps"))):
+        steps = [table(step) for step in listed(owner.get("steps"))]
+        verdicts = [f"{text(step.get('if'))} {step['run']}" for step in steps if "exit 1" in text(step.get("run"))]
+        for step in steps:
+            if any(f"steps.{text(step.get('id'))}.outcome" in verdict for verdict in verdicts):
+                step.pop("continue-on-error", None)  # a later step fails in its place
             if len(job.steps) > MAX_STEPS:
                 raise Unusable(f"it has more than {MAX_STEPS} steps")
             reader = self._with_variables(step)

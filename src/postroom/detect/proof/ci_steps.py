@@ -1,6 +1,7 @@
 """Account for each step of CI's checking jobs: it is used, or left out with a reason. Nothing is executed."""
 
 import re
+import textwrap
 from collections.abc import Iterator, Sequence
 
 from postroom.detect.candidates.folder import Folder
@@ -16,7 +17,7 @@ MAX_NAME = 80
 UNEXPLAINED = "Steps of CI that no check runs, and that have no reason in `left_out`"
 _IN_CONTAINER = re.compile(r"\bdocker\b.* (run(?! -d| --detach)|exec|--exit-code-from|--abort-on-container-exit)\b")
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
-_MAY_CHECK = re.compile(r"(?i)check(?!out)|lint|verif|validat|--exit-code")
+_MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code")
 _THRESHOLD = re.compile(r"fail.under|check-coverage")
 
 
@@ -40,8 +41,8 @@ def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder,
 
 
 def name_of(command: str) -> str:
-    """Return what `left_out` calls a step."""
-    return " ".join(command.split())[:MAX_NAME].strip()
+    """Return what `left_out` calls a step. A long one ends with the wildcard."""
+    return textwrap.shorten(command, MAX_NAME, placeholder=" *", break_on_hyphens=False)
 
 
 def find_test_steps(jobs: Sequence[ResolvedJob]) -> Iterator[Command]:

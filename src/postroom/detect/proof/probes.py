@@ -110,10 +110,10 @@ class Probes:
     def break_syntax(self) -> Judgement:
         """See that a linter, or any other check without tests, can fail."""
         covered = [path for path in self._steps.workspace.tracked if covers(self._check, path)]
-        run = self._run(mutation.nonsense, mutation.find_lintable(covered))
-        if run.has_failed:
-            return Judgement()
-        return Judgement("blind", f"{self._label} passes although every file has a syntax error")
+        for paths in (mutation.find_lintable(covered), mutation.find_other_lintable(covered)):
+            if paths and self._run(mutation.nonsense, paths).has_failed:
+                return Judgement()
+        return Judgement("blind", f"{self._label} passes with a syntax error in all code, documents, YAML and JSON")
 
     def _run(
         self, edit: Callable[[str, bytes], bytes], paths: Sequence[str], test_files: Sequence[str] = ()

@@ -75,7 +75,7 @@ class Prover:
         results = []
         for check in sorted(tests, key=lambda check: check.directory != part.directory):
             judgement = self._judge_tests(recipe, base, check, part.sources)
-            others = [other.name.removeprefix(f"{part.name} ") for other in checks if other is not check]
+            others = [self._name_beside(other, base, part) for other in checks if other is not check]
             results.append(replace(self.describe(check, base, judgement), name=part.name, linters=others))
             if judgement.verdict == "proved":
                 break
@@ -167,6 +167,15 @@ class Prover:
             messages=tally.messages(tally.failing) if tally else "",
             broken=list(judgement.broken),
         )
+
+    def _name_beside(self, check: Check, base: BaseRun, part: ProjectPart) -> str:
+        """Name a further check of a part, with the number of its tests."""
+        name = check.name.removeprefix(f"{part.name} ")
+        tally = self._tally(base.results[check.name])
+        if not tally:
+            return name
+        failing = f", {len(tally.failing)} failing on the base" if tally.failing else ""
+        return f"{name} ({tally.passed:,} passed{failing})"
 
     def _may_test(self, check: Check, base: BaseRun, part: ProjectPart) -> bool:
         """Return False if a check's tests or programs show that it is about another part."""
