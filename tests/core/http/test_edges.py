@@ -125,7 +125,7 @@ async def give_things(boss: Client, anna: Client) -> list[dict[str, Any]]:
         await sender.request("POST", "/v1/messages", {"body": SECRET, **message})
     same: dict[str, Any] = {"idempotency_key": "td_3", "follows": "td_3", "reply_to": "msg_1", "lease_id": ""}
     same |= {"since": "", "wait_s": 0, "place": "ses_anna", "session_id": "anna", "source": "kept"}
-    same |= {"client": "claude", "event": "Stop", "channel": None, "endpoint_id": None}
+    same |= {"client": "claude", "event": "Stop", "page": "/", "channel": None, "endpoint_id": None}
     names = ("name", "agent", "sender", "from", "session", "recipient", "to", "remove")
     ids = ("td_1", "td_2", "td_3", "msg_1", "msg_2", event["event_id"])
     ways = zip(ids, cycle(("kept", "anna", "ses_anna")), cycle(("kept", "open")), strict=False)
