@@ -139,3 +139,11 @@ def test_each_step_of_ci_is_used_or_named(read_ci):
 def test_the_sources_to_break_are_those_that_tests_import(test, text, imported):
     sources = {"src/shop/__init__.py", "src/shop/cart.py", "src/shop/json.py", "web/lib/cart.ts", "index.js"}
     assert find_importers({test: text}, sources).keys() == imported
+
+
+def test_a_step_counts_if_a_later_one_fails_in_its_place(read_ci):
+    linters = [{"id": name, "run": f"{name} .", "continue-on-error": True} for name in ("mypy", "flake8")]
+    root, jobs = read_ci([*linters, {"if": "steps.mypy.outcome == 'failure'", "run": "exit 1"}])
+    result = account_for_steps(jobs, Recipe([]), root, directory="")
+    assert result.gaps == {UNEXPLAINED: ["`mypy .`"]}
+    assert result.excused == {"CI lets it fail": ["`flake8 .`"]}

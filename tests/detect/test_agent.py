@@ -171,3 +171,12 @@ def test_the_agents_mcp_server_connects_without_a_daemon(ask):
     request = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/list"})
     [answer] = ask(f"echo '{request}' | {sys.executable} -m postroom mcp").caveats
     assert json.loads(answer)["result"] == {"tools": []}
+
+
+def test_checks_with_the_same_tools_share_one_setup(ask, trial):
+    shared = {"setup": "touch installed", "environment": ENVIRONMENT, "tools": {"git": "*"}}
+    checks = [{"name": name, "command": f"{UNITTEST} test_{name}", **shared} for name in ("cart", "tax")]
+    outcome = ask(f"printf %s {shlex.quote(render({'checks': checks}))} > .postroom.toml")
+    assert outcome.is_complete
+    assert outcome.results[0].linters == ["tax (1 passed)"]
+    assert [step for step in trial.steps if step.startswith("setup on")] == []

@@ -267,3 +267,11 @@ def test_vitest_reports_although_its_settings_name_another_file(trial):
     assert outcome.is_complete
     assert outcome.results[0].old_failures == ["cart > tax"]
     assert "vitest" in outcome.coverage
+
+
+def test_a_linter_of_workflows_is_proved_and_a_script_that_ignores_its_result_is_not(trial):
+    trial.install("yamllint", "! grep -r brokn .github")
+    trial.commit(PYTHON | workflow("python -m unittest") | {"lint.sh": "yamllint || true\n"})
+    commands = {"tests": "python3 -m unittest", "yaml": "yamllint", "script": "sh lint.sh"}
+    [gap] = trial.run(checks=[{"name": name, "command": command} for name, command in commands.items()]).gaps
+    assert "`sh lint.sh` passes" in gap

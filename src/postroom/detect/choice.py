@@ -76,6 +76,8 @@ class Choice:
         if result.step in ("setup", "tool"):
             return not is_same_setup
         has_other_conditions = (last.prepare, last.services) != (check.prepare, check.services)
+        if result.step == "prepare" and setup_of(last) == setup_of(check):
+            return has_other_conditions
         if result.has_passed:
             return has_other_conditions and bool(check.prepare or check.services)
         return is_same_setup or has_other_conditions or not (has_run_tests and result.verdict == "red")
