@@ -180,3 +180,13 @@ def test_checks_with_the_same_tools_share_one_setup(ask, trial):
     assert outcome.is_complete
     assert outcome.results[0].linters == ["tax (1 passed)"]
     assert [step for step in trial.steps if step.startswith("setup on")] == []
+
+
+def test_the_agent_is_asked_as_soon_as_the_tests_of_ci_have_run_and_failed(ask, trial):
+    failing = "".join(f"    def test_{number}(self): self.fail('no Redis')\n" for number in range(9))
+    step = {"run": "python -m unittest", "env": ENVIRONMENT}
+    trial.commit({"requirements.txt": "", "test_cart.py": CASE + failing} | workflow(step))
+    trial.allows_ci = True
+    ask("true")
+    assert "9 of 11 tests" in trial.agent.prompts[0]
+    assert trial.steps.count("check") == 1

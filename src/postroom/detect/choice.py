@@ -11,6 +11,8 @@ from postroom.detect.remedies import as_sentence, describe_missing, find_error, 
 from postroom.verify.recipe import setup_of
 
 MAX_CANDIDATES = 8
+MAX_SETUPS = 2
+"""For one part, if the agent can go on from there."""
 
 
 class Attempt(NamedTuple):
@@ -25,11 +27,11 @@ class Attempt(NamedTuple):
 class Choice:
     """The search for the check of one part."""
 
-    def __init__(self, options: Options, *, max_setups: int) -> None:
+    def __init__(self, options: Options, *, has_agent: bool) -> None:
         self.options = options
         self.part = options.part
         self.attempts: list[Attempt] = []
-        self._max_setups = max_setups
+        self._has_agent = has_agent
         self._waiting = [test for test in options.tests if not self.part.sources or is_about(test.check, self.part)]
 
     @property
@@ -68,7 +70,8 @@ class Choice:
         """Return whether a proposal differs from the last attempt in what has failed."""
         last, result, has_run_tests = self.attempts[-1]
         setups = {repr(setup_of(attempt.check)) for attempt in self.attempts}
-        if len(setups | {repr(setup_of(check))}) > self._max_setups:
+        has_tried_ci = has_run_tests and bool(result.origin)  # other guesses would only repeat the suite
+        if self._has_agent and (has_tried_ci or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
             return False
         is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
         if result.step == "service":

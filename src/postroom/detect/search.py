@@ -7,7 +7,7 @@ from postroom.core.checks import Check, as_table
 from postroom.core.preview import parse_preview
 from postroom.detect import ci, coverage, hook, previews, reporting
 from postroom.detect.agent.loop import AgentLoop
-from postroom.detect.choice import MAX_CANDIDATES, Choice
+from postroom.detect.choice import Choice
 from postroom.detect.ci.model import Notes
 from postroom.detect.ci.roles import examine
 from postroom.detect.guess import Guess
@@ -22,8 +22,6 @@ from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 
 MAX_PARTS = 12
-MAX_SETUPS = 2
-"""For one part, if the agent can go on from there."""
 
 
 def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOutcome:
@@ -157,8 +155,7 @@ class _Trial:
         for options in all_options:
             tests = self._project.tests or []
             options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
-        max_setups = MAX_SETUPS if steps.request.budget else MAX_CANDIDATES
-        choices = [Choice(options, max_setups=max_setups) for options in all_options]
+        choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_checks()
 

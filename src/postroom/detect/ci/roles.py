@@ -42,7 +42,8 @@ _SKIPPED = re.compile(
 _TOOLING = re.compile(rf"-.*|['\"]?({'|'.join(MANAGERS)}|pip|wheel|setuptools|virtualenv)([=<>~].*)?")
 _INSTALLS = re.compile(
     r"\b(pip3?|uv pip|uv|poetry|pdm|pipenv|bundle) (-\S+ )*(install|sync)\b|\bpre-commit install-hooks|-m venv"
-    r"|\b(npm|pnpm|yarn|bun) (--?\S+ (\S+ )?)?(ci|i|install|add)(\s|$)|\byarn( --[\w-]+( \d+)?)*\s*($|\n)"
+    r"|\b(npm|pnpm|yarn|bun) (--?\S+ (\S+ )?)?(ci|i|install|add|rm|remove|uninstall)(\s|$)"
+    r"|\byarn( --[\w-]+( \d+)?)*\s*($|\n)"
     r"|\bgo mod download|\bcargo fetch|setup\.py (install|develop)"
 )
 _BROWSER = re.compile(r"\b(playwright test|cypress run|wdio|nightwatch|testcafe)\b|(\b|_)e2e(\b|_)")

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from postroom.core.checks import Check
+from postroom.core.checks import TOOLS, Check
 from postroom.detect import candidates, hook
 from postroom.detect.ci.roles import Purpose, examine
 from postroom.detect.model import PartResult, best_of
@@ -152,7 +152,10 @@ class Prover:
 
     def describe(self, check: Check, base: BaseRun, judgement: Judgement) -> PartResult:
         tally = self._tally(base.results[check.name])
-        tools = [f"{tool.title()} {version}".removesuffix(" *") for tool, version in check.tools.items()]
+        tools = [
+            f"{tool.title() if tool in TOOLS else tool} {version}".removesuffix(" *")
+            for tool, version in check.tools.items()
+        ]
         services = [service.name or service.command for service in check.services if service.name not in check.tools]
         return PartResult(
             name=check.name,
