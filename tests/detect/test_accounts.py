@@ -147,3 +147,11 @@ def test_a_step_counts_if_a_later_one_fails_in_its_place(read_ci):
     result = account_for_steps(jobs, Recipe([]), root, directory="")
     assert result.gaps == {UNEXPLAINED: ["`mypy .`"]}
     assert result.excused == {"CI lets it fail": ["`flake8 .`"]}
+
+
+@pytest.mark.parametrize("step", ["flake8 --exit-zero", "twine check dist/*", "npm audit", "tox -e docs"])
+def test_a_check_that_the_rules_never_try_is_named(read_ci, step):
+    root, jobs = read_ci(["pytest", step])
+    result = account_for_steps(jobs, Recipe([]), root, directory="")
+    assert result.gaps == {}
+    assert list(result.excused.values()) == [[f"`{step}`"]]

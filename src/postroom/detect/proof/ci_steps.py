@@ -19,6 +19,7 @@ _IN_CONTAINER = re.compile(r"\bdocker\b.* (run(?! -d| --detach)|exec|--exit-code
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
 _MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code")
 _THRESHOLD = re.compile(r"fail.under|check-coverage")
+_SIDE_CHECK = re.compile(r"--exit-zero|\btwine check|(?<!no-)\baudit\b|\b(tox|nox)\b.*docs")
 
 
 def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder, *, directory: str) -> Account:
@@ -76,7 +77,7 @@ def _checks_changes(job: ResolvedJob) -> bool:
 def _provisions(command: Command) -> bool:
     """Return whether a command only prepares CI's machine, or sends a report."""
     if command.purpose.role == "skip":
-        return not (_IN_CONTAINER.search(command.text) or _THRESHOLD.search(command.text))
+        return not any(pattern.search(command.text) for pattern in (_IN_CONTAINER, _THRESHOLD, _SIDE_CHECK))
     return command.purpose.role in ("install", "file", "database")
 
 
@@ -110,6 +111,8 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "its job deploys or publishes"
     if _THRESHOLD.search(command.text):
         return "it demands a percentage of coverage"
+    if role == "skip" and _SIDE_CHECK.search(command.text):
+        return "it only warns, or checks packages or documentation"
     if role == "build" or not _may_check(command):
         return "it is no known test or linter"
     return ""
