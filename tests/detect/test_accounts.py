@@ -155,3 +155,10 @@ def test_a_check_that_the_rules_never_try_is_named(read_ci, step):
     result = account_for_steps(jobs, Recipe([]), root, directory="")
     assert result.gaps == {}
     assert list(result.excused.values()) == [[f"`{step}`"]]
+
+
+def test_a_linter_in_the_script_that_runs_the_tests_is_named(read_ci, tmp_path):
+    (tmp_path / "ci.sh").write_text("mypy shop\nruff check\npytest\n")
+    root, jobs = read_ci(["sh ci.sh"])
+    result = account_for_steps(jobs, Recipe([Check(command="pytest && ruff check")]), root, directory="")
+    assert list(result.excused.values()) == [["`mypy`"]]

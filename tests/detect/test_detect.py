@@ -269,9 +269,17 @@ def test_vitest_reports_although_its_settings_name_another_file(trial):
     assert "vitest" in outcome.coverage
 
 
-def test_a_linter_of_workflows_is_proved_and_a_script_that_ignores_its_result_is_not(trial):
+def test_linters_of_other_files_are_proved_and_a_script_that_ignores_their_result_is_not(trial):
     trial.install("yamllint", "! grep -r brokn .github")
-    trial.commit(PYTHON | workflow("python -m unittest") | {"lint.sh": "yamllint || true\n"})
-    commands = {"tests": "python3 -m unittest", "yaml": "yamllint", "script": "sh lint.sh"}
+    trial.install("shellcheck", "! grep unused bin/run")
+    tasks = '#!/bin/sh\nunit() { pytest; }\nspell() { ! grep -q RuntimeError cart.py && ! grep teh cart.py; }\n"$@"\n'
+    trial.commit(PYTHON | workflow("python -m unittest") | {"lint.sh": "yamllint || true\n", "bin/run": tasks})
+    commands = {
+        "tests": "python3 -m unittest",
+        "yaml": "yamllint",
+        "shell": "shellcheck",
+        "task": "sh bin/run spell",
+        "script": "sh lint.sh",
+    }
     [gap] = trial.run(checks=[{"name": name, "command": command} for name, command in commands.items()]).gaps
     assert "`sh lint.sh` passes" in gap

@@ -17,7 +17,8 @@ MARKER = str(9973 * 9967)
 _SCRIPTS = ".js .mjs .cjs .jsx .ts .mts .cts .tsx"
 _DOCUMENTS = (".md", ".rst", ".html", ".css", ".scss", ".less", ".vue", ".svelte", ".po", ".sql")
 _CONFIGURATION = re.compile(r"(^|/)(\.|scripts/|(setup|noxfile|manage|gulpfile|Gruntfile)\.)|\.conf(ig)?\.")
-_OTHER_LINTABLE = re.compile(r"(^|/)(?!\.|[^/]*config)([^/]*\.(ya?ml|json|sh)|Dockerfile)$")
+_OTHER_LINTABLE = re.compile(r"(^|/)(?!\.|[^/]*config|Taskfile)([^/]*\.(ya?ml|json|sh)|[^/.]+)$")
+_SHELL_SCRIPT = re.compile(rb"#!.*sh\b")
 _FAILING = {
     ".py": f"raise RuntimeError({_PRODUCT})",
     _SCRIPTS: f"throw new Error(String({_PRODUCT}))",
@@ -107,8 +108,10 @@ def failing_test(path: str, content: bytes) -> bytes:
 
 def nonsense(path: str, content: bytes) -> bytes:
     """Return a file's content with what every linter should object to: its syntax, spelling, spaces or imports."""
-    if path.endswith(".sh"):  # it may be the check's own script, which must still run
+    if path.endswith(".sh") or _SHELL_SCRIPT.match(content):  # it may be the check's own script, which must still run
         return content + b"\nfor   unused in $undefined; do :; done\n"
+    if not PurePosixPath(path).suffix and not path.endswith("Dockerfile"):
+        return content
     if path.endswith(".py"):
         content += b"\nimport sys, os\n"
     return content + b"\n\n\n\n) teh  brokn line </p> {% ( \t\n\n"

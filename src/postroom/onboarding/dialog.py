@@ -1,5 +1,6 @@
 """How onboarding tells and asks. `cli/terminal.py` implements this."""
 
+import re
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol
@@ -12,7 +13,7 @@ Rows = Sequence[tuple[str, str]]
 
 def one_line(command: str) -> str:
     """Return a script in one line, without the option for a test report."""
-    lines = without_report(command).replace("\\\n", " ").splitlines()
+    lines = re.sub(r"(\\|(?<=&&)|(?<=\|))\n", " ", without_report(command)).splitlines()
     return "; ".join(" ".join(line.split()) for line in lines if line.strip())
 
 

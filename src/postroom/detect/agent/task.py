@@ -106,7 +106,7 @@ def describe(outcome: TrialOutcome) -> str:
 
 
 def describe_result(result: PartResult, *, room: int = MAX_OUTPUT) -> str:
-    text = result.reason or f"`{result.command}` passes ({result.tests} tests; {result.skipped} skipped)"
+    text = result.reason or f"`{result.command}` passes ({result.tests} tests passed; {result.skipped} skipped)"
     if result.old_failures:
         text += f", except for {list_names(result.old_failures)}, which you should make pass if you can"
     if result.verdict == "no_check":

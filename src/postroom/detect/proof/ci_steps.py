@@ -28,7 +28,12 @@ def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder,
     for job in filter(_checks_changes, jobs):
         for command in job.commands:
             is_elsewhere = not (is_within(command.directory, directory) or is_within(directory, command.directory))
-            if is_elsewhere or _provisions(command) or unit_test_calls(command) or _is_used(command, recipe, root):
+            if is_elsewhere or _provisions(command) or _is_used(command, recipe, root):
+                continue
+            if unit_test_calls(command) and not _is_side_check(command):
+                for linter in _find_unused_linters(command, recipe, root):
+                    reason = reason_to_leave_out(recipe, linter) or "the script that runs the tests also names it"
+                    account.excused[reason].append(f"`{linter}`")
                 continue
             name = name_of(command.text)
             reason = reason_to_leave_out(recipe, name) or _find_reason(command, job)
@@ -81,6 +86,10 @@ def _provisions(command: Command) -> bool:
     return command.purpose.role in ("install", "file", "database")
 
 
+def _is_side_check(command: Command) -> bool:
+    return command.purpose.role == "skip" and bool(_SIDE_CHECK.search(command.text))
+
+
 def _may_check(command: Command) -> bool:
     text = command.text
     if command.purpose.role in ("test", "lint") or scripts.only_lints(text) or unit_test_calls(command):
@@ -101,6 +110,11 @@ def _is_used(command: Command, recipe: Recipe, root: Folder) -> bool:
     return False
 
 
+def _find_unused_linters(command: Command, recipe: Recipe, root: Folder) -> list[str]:
+    used = "\n".join(examine(check.command, folder_of(root, check.directory)).text for check in recipe.checks)
+    return sorted(linter for linter in scripts.find_linters(command.purpose.text) if linter not in used)
+
+
 def _find_reason(command: Command, job: ResolvedJob) -> str:
     role = command.purpose.role
     if command.may_fail:
@@ -111,7 +125,7 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "its job deploys or publishes"
     if _THRESHOLD.search(command.text):
         return "it demands a percentage of coverage"
-    if role == "skip" and _SIDE_CHECK.search(command.text):
+    if _is_side_check(command):
         return "it only warns, or checks packages or documentation"
     if role == "build" or not _may_check(command):
         return "it is no known test or linter"

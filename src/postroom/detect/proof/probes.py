@@ -113,7 +113,9 @@ class Probes:
         for paths in (mutation.find_lintable(covered), mutation.find_other_lintable(covered)):
             if paths and self._run(mutation.nonsense, paths).has_failed:
                 return Judgement()
-        return Judgement("blind", f"{self._label} passes with a syntax error in all code, documents, YAML and JSON")
+        return Judgement(
+            "blind", f"{self._label} passes with errors in all code, documents and data, so it cannot be used"
+        )
 
     def _run(
         self, edit: Callable[[str, bytes], bytes], paths: Sequence[str], test_files: Sequence[str] = ()

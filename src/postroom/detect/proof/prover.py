@@ -85,11 +85,17 @@ class Prover:
         """Return whether a check that passes on the base can fail, for whatever part."""
         key = _key(recipe, check, ())
         if key not in self._judgements:
-            if self._runs_tests(check, base):
-                sources = [path for part in self.survey.parts if is_about(check, part) for path in part.sources]
-                return self._judge_tests(recipe, base, check, sources)
-            self._judgements[key] = Probes(self.steps, recipe, check, base.results[check.name]).break_syntax()
+            self._judgements[key] = self._judge_anew(recipe, base, check)
         return self._judgements[key]
+
+    def _judge_anew(self, recipe: Recipe, base: BaseRun, check: Check) -> Judgement:
+        result = base.results[check.name]
+        if self._runs_tests(check, base):
+            sources = [path for part in self.survey.parts if is_about(check, part) for path in part.sources]
+            judgement = self._judge_tests(recipe, base, check, sources)
+            if result.report or judgement.verdict != "unproved":  # else it is another task of a script that has tests
+                return judgement
+        return Probes(self.steps, recipe, check, result).break_syntax()
 
     def find_importers(self, result: CheckResult, sources: Sequence[str]) -> dict[str, str]:
         """Map the sources that a check's passing tests import to such a test file."""

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Mapping
 
+from postroom.verify.shell_syntax import find_programs, program_name
+
 _TESTS = re.compile(
     r"\b(py\.?test|unittest|nose2|tox|nox|jest|vitest|_?mocha|ava|tape?|uvu|jasmine|karma|bnt|rspec|ctest|bats|phpunit"
     r"|nextest|gotestsum)\b(?![.-]\w)|\s--test\b|\b(go|cargo|bun|deno|mix|dotnet|swift|hatch|rake|ng|\w+\.py|mvnw?"
@@ -43,6 +45,12 @@ def find_test_call(script: str) -> str:
 
 def only_lints(script: str) -> bool:
     return bool(_LINTS.search(script)) and not runs_tests(script)
+
+
+def find_linters(script: str) -> set[str]:
+    """Return the programs of a script that are known linters."""
+    programs = map(program_name, find_programs(script))
+    return {program for program in programs if _LINTS.search(program)}
 
 
 def is_unfit(script: str) -> bool:
