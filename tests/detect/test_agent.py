@@ -182,7 +182,8 @@ def test_checks_with_the_same_tools_share_one_setup(ask, trial):
     assert [step for step in trial.steps if step.startswith("setup on")] == []
 
 
-def test_the_agent_is_asked_as_soon_as_the_tests_of_ci_have_run_and_failed(ask, trial):
+def test_the_agent_is_asked_as_soon_as_a_slow_guess_has_failed(ask, trial, monkeypatch):
+    monkeypatch.setattr("postroom.detect.choice.MAX_GUESSING_S", 0)
     failing = "".join(f"    def test_{number}(self): self.fail('no Redis')\n" for number in range(9))
     step = {"run": "python -m unittest", "env": ENVIRONMENT}
     trial.commit({"requirements.txt": "", "test_cart.py": CASE + failing} | workflow(step))

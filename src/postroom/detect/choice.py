@@ -1,5 +1,6 @@
 """Decide which of a part's proposals is tried next. Nothing is executed."""
 
+import time
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -13,6 +14,8 @@ from postroom.verify.recipe import setup_of
 MAX_CANDIDATES = 8
 MAX_SETUPS = 2
 """For one part, if the agent can go on from there."""
+MAX_GUESSING_S = 120
+"""After that long, a check that fails is left to the agent. Further guesses would repeat a slow suite."""
 
 
 class Attempt(NamedTuple):
@@ -32,6 +35,7 @@ class Choice:
         self.part = options.part
         self.attempts: list[Attempt] = []
         self._has_agent = has_agent
+        self._deadline = time.monotonic() + MAX_GUESSING_S
         self._waiting = [test for test in options.tests if not self.part.sources or is_about(test.check, self.part)]
 
     @property
@@ -70,8 +74,8 @@ class Choice:
         """Return whether a proposal differs from the last attempt in what has failed."""
         last, result, has_run_tests = self.attempts[-1]
         setups = {repr(setup_of(attempt.check)) for attempt in self.attempts}
-        has_tried_ci = has_run_tests and bool(result.origin)  # other guesses would only repeat the suite
-        if self._has_agent and (has_tried_ci or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
+        is_late = result.step == "check" and time.monotonic() > self._deadline
+        if self._has_agent and (is_late or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
             return False
         is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
         if result.step == "service":
