@@ -28,7 +28,7 @@ from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
 from postroom.verify.api import build_verifier
 from postroom.verify.assessment import Assessment
-from postroom.verify.base_health import check_base
+from postroom.verify.base_health import check_base, find_breakage
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.merge import prepare_merge
 from postroom.verify.model import Verification
@@ -91,6 +91,7 @@ class Recheck:
     environment: Environment
     model_keys: list[str]
     compare: bool
+    waits_for_broken_base: bool
 
     def perform(self, interruption: Callable[[], str | None]) -> RecheckResult:
         git = Repository(self.config.repository, **self.environment.fetch_variables)
@@ -168,6 +169,10 @@ class Recheck:
         verification = verifier.verify_change(merge.commit, keep_edits=False)
         assess = partial(Assessment, verifier, merge.commit, base=tip, compare=self.compare, merge_of=request.commit)
         assessment = assess(verification)
+        if self.waits_for_broken_base and find_breakage(verification):
+            breakage = find_breakage(verifier.run(tip.commit))
+            if breakage:
+                raise Unavailable(f"also on {tip.name}, {breakage}")
         if not assessment.has_passed:  # a flaky test should notify nobody
             verification = verifier.verify_change(merge.commit, keep_edits=False)
             assessment = assess(verification)

@@ -82,7 +82,12 @@ class Rechecker:
         environment = replace(scheduler.environment(runner.name), fetch_variables=credentials)
         keys = program_of(variant).model_keys(environment.variables, config.sandbox_config.folders.login)
         return Recheck(
-            request=request, config=config, environment=environment, model_keys=list(keys), compare=runner.evidence
+            request=request,
+            config=config,
+            environment=environment,
+            model_keys=list(keys),
+            compare=runner.evidence,
+            waits_for_broken_base=runner.pause_on_broken_base,
         )
 
 

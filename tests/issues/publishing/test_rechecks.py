@@ -28,11 +28,11 @@ ADD_CALL = "echo total > calls/tax; echo Added the tax."
 class Shop(Project):
     """A project whose check fails if a file in `calls/` names no function."""
 
-    async def configure(self, **source):
+    async def configure(self, runner_settings=None, **source):
         runner = {"setup": 'test ! -e "$DATA/offline"', "check": "sh check.sh"}
         runner |= {"clean_check": True, "check_merge": True, "evidence": True}
         runner["environment"] = {"DATA": str(self.post.settings.data)}
-        await super().configure(runner=runner, poll_interval_s=3600, **source)
+        await super().configure(runner=runner | (runner_settings or {}), poll_interval_s=3600, **source)
 
     async def push(self, files, branch="main"):
         """Commit as a person, and let the daemon notice that."""
@@ -164,6 +164,21 @@ async def test_a_conflict_with_the_squashed_pull_request_costs_no_turn(shop, hos
     [run] = await shop.state.runners.list_runs(todo.id)
     assert run.rounds == 1
     assert "merge_conflict" in [finding.kind for finding in run.evidence]
+
+
+@on_sqlite
+async def test_a_broken_base_fails_no_pull_request_and_new_settings_are_tried(shop):
+    check = """test ! -e needs-redis && echo '<testsuite><testcase name="total"/></testsuite>' > {report}"""
+    await shop.configure({"pause_on_broken_base": True, "check": check})
+    await shop.work(ADD_CALL)
+    tip = await shop.push({"needs-redis": ""})
+    assert "also on main" in (await shop.recheck()).body
+
+    await shop.configure({"pause_on_broken_base": True})
+    pull = await shop.recheck(rechecks.RETRY_S)
+    assert "also on main" not in pull.body
+    assert tip[:7] in pull.body
+    assert shop.comments(pull.ref) == []
 
 
 @on_sqlite
