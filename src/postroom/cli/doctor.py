@@ -204,7 +204,8 @@ def _judge_preview(runner: "Runner") -> Finding:
     fix = "postroom init --update"
     if runner.sandbox and runner.clean_check:
         fix = "sudo apt install chromium # on Ubuntu that is a Snap, so install Google Chrome's .deb instead"
-    return Finding("preview", not obstacle, f"{runner.name}: {obstacle or 'it can take screenshots'}", fix)
+    seen = f"the browser starts; `postroom runner try {runner.name}` tries the application and its login"
+    return Finding("preview", not obstacle, f"{runner.name}: {obstacle or seen}", fix)
 
 
 def agents() -> Iterator[Finding]:

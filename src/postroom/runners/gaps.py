@@ -71,7 +71,7 @@ def _find_overridden(runner: Runner, in_file: Project, project: Project) -> Iter
     names = ", ".join(list_overridden(in_file, project))
     if not names:
         return
-    fix = f"postroom init --update --write-recipe  # in {runner.repository}, and merge the file"
+    fix = f"postroom init --update --write-recipe  # in {runner.repository}, unless you have; then merge the file"
     if not is_provisional(commands_of(runner)):
         fix += "; or remove the runner's own commands"
     yield Gap(f"{runner.name} has settings that override {names} in {FILE}", fix)

@@ -42,11 +42,14 @@ def _describe(before: Shot, after: Shot, folder: Path) -> Iterator[Finding]:
         kind = "page_new" if is_missing else "page_base_unobserved"
     else:
         kind = "page_same" if before.png == after.png else "page_changed"
+    reason = after.problem or before.problem
+    if reason and after.problem == before.problem:
+        reason += " (the same on the base)"
     shots = {"before": before, "after": after}
     yield Finding.about(
         kind,
         [after.path],
-        reason=after.problem or before.problem,
+        reason=reason,
         pictures={side: _store(shot.png, folder) for side, shot in shots.items() if shot.png},
         addresses={side: shot.address for side, shot in shots.items() if shot.address},
         left_out=list(dict.fromkeys([*before.left_out, *after.left_out])),
