@@ -39,6 +39,7 @@ def seen(address):
         (NOT_FOUND | {"last_step": 1}, seen("/a"), "Screenshot of /a, which is new: on main it answers 404"),
         (NOT_FOUND | {"last_step": 0}, seen("/a"), "No screenshot of /a on main: 404"),
         (seen("/a"), {"problem": "500"}, "No screenshot of /a with this change: 500"),
+        ({"problem": "500"}, {"problem": "500"}, "No screenshot of /a with this change: 500 (the same on the base)"),
     ],
 )
 def test_a_caption_names_the_address_that_was_seen(compare, before, after, caption):
