@@ -61,4 +61,6 @@ def test_a_wrong_login_can_be_corrected_from_its_fault(tmp_path):
     assert "GET /login" in fault
 
     trial = previews.try_preview(steps, Recipe([], preview=Preview(**WITH_LOGIN)))
-    assert trial == previews.PreviewTrial(fault="", seen='/account ("Account")')
+    assert trial.fault == ""
+    assert trial.seen == '/account ("Account")'
+    assert "ended at /account" in trial.page

@@ -43,4 +43,4 @@ def test_each_part_is_proved_as_its_ci_runs_it(begin):
     ]
     assert "{report}" in checks["frontend tests"]["command"]
     assert runner["preview"]["port"] == 8000
-    assert "`frontend eslint` is left out, since it fails on the base" in said
+    assert runner["left_out"]["node_modules/.bin/eslint"].startswith("it fails on the base")
