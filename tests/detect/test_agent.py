@@ -174,12 +174,13 @@ def test_the_agents_mcp_server_connects_without_a_daemon(ask):
 
 
 def test_checks_with_the_same_tools_share_one_setup(ask, trial):
-    shared = {"setup": "touch installed", "environment": ENVIRONMENT, "tools": {"git": "*"}}
+    require("node")
+    shared = {"setup": "touch installed", "environment": ENVIRONMENT, "tools": {"node": "*"}}
     checks = [{"name": name, "command": f"{UNITTEST} test_{name}", **shared} for name in ("cart", "tax")]
     outcome = ask(f"printf %s {shlex.quote(render({'checks': checks}))} > .postroom.toml")
     assert outcome.is_complete
     assert outcome.results[0].linters == ["tax (1 passed)"]
-    assert [step for step in trial.steps if step.startswith("setup on")] == []
+    assert [step for step in trial.steps if step.startswith(("setup on", "tools"))] == []
 
 
 def test_the_agent_is_asked_as_soon_as_a_slow_guess_has_failed(ask, trial, monkeypatch):
