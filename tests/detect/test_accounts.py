@@ -110,6 +110,7 @@ def test_many_skipped_tests_need_a_reason_and_most_have_no_excuse(account, skipp
 
 def test_each_step_of_ci_is_used_or_named(read_ci):
     used = ["pip install .", "npm rm eslint", "pytest", "uv run ruff check .", "docker compose run web mypy shop"]
+    used.append("docker exec web pip install flake8 pytest")
     root, jobs = read_ci(
         [*used, "python quicktest.py", "coverage report --fail-under=95", "./lint.sh", {"uses": "acme/scan@v1"}]
     )

@@ -16,6 +16,7 @@ from postroom.verify.testing import scripts
 MAX_NAME = 80
 UNEXPLAINED = "Steps of CI that no check runs, and that have no reason in `left_out`"
 _IN_CONTAINER = re.compile(r"\bdocker\b.* (run(?! -d| --detach)|exec|--exit-code-from|--abort-on-container-exit)\b")
+_INSTALLS_IN_CONTAINER = re.compile(r"docker\b[^;&|\n]* (pip3?|npm|apt-get) install\b[^;&|\n]*")
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
 _MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code")
 _THRESHOLD = re.compile(r"fail.under|check-coverage")
@@ -81,6 +82,8 @@ def _checks_changes(job: ResolvedJob) -> bool:
 
 def _provisions(command: Command) -> bool:
     """Return whether a command only prepares CI's machine, or sends a report."""
+    if _INSTALLS_IN_CONTAINER.fullmatch(command.text):
+        return True
     if command.purpose.role == "skip":
         return not any(pattern.search(command.text) for pattern in (_IN_CONTAINER, _THRESHOLD, _SIDE_CHECK))
     return command.purpose.role in ("install", "file", "database")
