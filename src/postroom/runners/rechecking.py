@@ -17,11 +17,13 @@ from pydantic_core import to_json
 
 from postroom.core.db import Transaction
 from postroom.core.settings import Runner
+from postroom.runners.job import RunnerConfig
 from postroom.runners.launch import supervisor_variables
 from postroom.runners.model import Run
 from postroom.runners.recheck_process import Recheck, RecheckRequest, RecheckResult
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.variants import config_of, program_of, variants
+from postroom.sandbox.config import Environment
 from postroom.verify.evidence.model import Finding
 
 POLL_S = 0.1
@@ -75,17 +77,22 @@ class Rechecker:
             if others != run.evidence:
                 await tx.run("runners.set_evidence", id=run_id, evidence=to_json([*others, *findings]).decode())
 
-    def _plan(self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]) -> Recheck:
+    def conditions(self, runner: Runner, credentials: dict[str, str]) -> tuple[RunnerConfig, Environment, list[str]]:
+        """Return what a runner's checks run with, and the keys of its model, which they must not get."""
         scheduler = self._scheduler
         variant = variants(runner)[0]
         config = config_of(variant, scheduler.data, private=scheduler.secrets.files)
         environment = replace(scheduler.environment(runner.name), fetch_variables=credentials)
         keys = program_of(variant).model_keys(environment.variables, config.sandbox_config.folders.login)
+        return config, environment, list(keys)
+
+    def _plan(self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]) -> Recheck:
+        config, environment, model_keys = self.conditions(runner, credentials)
         return Recheck(
             request=request,
             config=config,
             environment=environment,
-            model_keys=list(keys),
+            model_keys=model_keys,
             compare=runner.evidence,
             waits_for_broken_base=runner.pause_on_broken_base,
         )

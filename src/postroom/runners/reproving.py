@@ -15,7 +15,7 @@ from postroom.runners.fleet import Member
 from postroom.runners.gaps import find_gaps
 from postroom.runners.rechecking import Rechecker, run_process
 from postroom.runners.scheduler import Scheduler
-from postroom.runners.variants import commands_of, config_of, program_of, variants
+from postroom.runners.variants import commands_of
 from postroom.sandbox.variables import is_model_key
 from postroom.verify.ci_record import CiProofs
 from postroom.verify.project import Project
@@ -79,11 +79,7 @@ class Reprover:
         return commit if change and change.needs_proof else None
 
     def _plan(self, runner: Runner, commit: str, variables: dict[str, str]) -> object:
-        scheduler = self._scheduler
-        variant = variants(runner)[0]
-        config = config_of(variant, scheduler.data, private=scheduler.secrets.files)
-        environment = replace(scheduler.environment(runner.name), fetch_variables=variables)
-        keys = program_of(variant).model_keys(environment.variables, config.sandbox_config.folders.login)
+        config, environment, keys = self._rechecker.conditions(runner, variables)
         if runner.sandbox:  # a trial without an agent does not know these keys
             kept = {name: value for name, value in environment.variables.items() if not is_model_key(value, keys)}
             environment = replace(environment, variables=kept)
