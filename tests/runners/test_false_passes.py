@@ -75,3 +75,17 @@ async def test_a_check_in_place_says_that_setup_was_not_repeated(rig):
     await rig.configure("echo 2 > price", setup="true", check="true")
     _, run = await rig.finish()
     assert "setup_reused" in [finding.kind for finding in run.evidence]
+
+
+@on_sqlite
+async def test_a_clean_check_repeats_a_setup_whose_tool_only_asks_for_a_size(rig, tmp_path):
+    """The tool is outside the repository, and nothing there names the file."""
+    (tmp_path / "tool").write_text("perl -e 'exit((-s q(price)) > 3)'")
+    sh(rig.shop, "commit price 1")
+    settings = {"setup": f"sh {tmp_path}/tool", "check": "true", "clean_check": True, "check_rounds": 1}
+    await rig.configure("echo 2 > price", **settings)
+    _, run = await rig.finish()
+    assert run.outcome == "done"
+    await rig.configure("echo 2000 > price", **settings)
+    _, run = await rig.finish()
+    assert run.fails_check

@@ -6,7 +6,7 @@ from postroom.git.listings import Listings
 from postroom.git.repository import Git
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
-from postroom.verify.setups import setup_holds
+from postroom.verify.setups import runs_only_package_managers, setup_holds
 from runners.repositories import sh
 
 FILES = """
@@ -83,3 +83,22 @@ def test_only_a_package_manager_may_list_a_changed_file_without_running_again(tm
     new = sh(tmp_path, f"echo more >> src/cart.py; echo test > tests/test_tax.py; {COMMIT}")
     recipe = Recipe.of(Project(setup=setup, check="pytest"))
     assert setup_holds(recipe, Listings(Git(tmp_path)), old=old, new=new, read=["", "src"]) is holds
+
+
+@pytest.mark.parametrize(
+    ("setup", "files", "is_plain"),
+    [
+        ("pip install uv && uv sync --locked", ":", True),
+        ("npm ci", """echo '{"scripts": {"test": "jest"}}' > package.json""", True),
+        ("yarn --immutable", ":", True),
+        ("yarn && yarn measure", ":", False),
+        ("npm ci", """echo '{"scripts": {"postinstall": "measure"}}' > package.json""", False),
+        ("pip install -e .", "touch setup.py", False),
+        ("make install", ":", False),
+        ("uv sync; measure", ":", False),
+    ],
+)
+def test_a_package_manager_may_start_other_programs(tmp_path, setup, files, is_plain):
+    commit = sh(tmp_path, f"git init -q {FILES} {files}; {COMMIT}")
+    recipe = Recipe.of(Project(setup=setup, check="pytest"))
+    assert runs_only_package_managers(recipe, Listings(Git(tmp_path)), commit) is is_plain

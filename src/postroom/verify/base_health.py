@@ -1,6 +1,5 @@
 """Decide whether the base is so broken that its checks can say nothing about a change."""
 
-from postroom.verify.check_workspace import CheckWorkspace
 from postroom.verify.evidence.comparison import FEW_FAILURES_SHARE, has_many_failures
 from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.tally import Tally
@@ -17,7 +16,6 @@ def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> 
     """
     if trusts_store and not find_breakage(verifier.verify(base.commit, name="the base")):
         return ""
-    assert isinstance(verifier.workspace, CheckWorkspace)
     verifier.workspace.forget_setup()
     verification = verifier.run(base.commit, name="the base")
     verifier.results.put(verifier.key(base.commit, None), verification)

@@ -27,7 +27,7 @@ from postroom.verify.inputs import ReadWatcher
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
-from postroom.verify.setups import setup_holds
+from postroom.verify.setups import runs_only_package_managers, setup_holds
 
 HOME = "home"
 COLD_CACHE_BYTES = 10 * 1024 * 1024
@@ -180,8 +180,10 @@ class CheckWorkspace:
         self._last_base_file.write_text(commit)
         return True
 
+    def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
+        return not runs_only_package_managers(recipe, self._listings, commit)
+
     def forget_setup(self) -> None:
-        """Let the next tree start from nothing but the caches."""
         self._state_file.unlink(missing_ok=True)
 
     def renew(self) -> bool:

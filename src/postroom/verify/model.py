@@ -137,6 +137,12 @@ class VerifierWorkspace(Protocol):
     def checkout(self, commit: str, recipe: Recipe) -> None:
         """Put a commit's files there. The work of the recipe's setup is kept if it still holds."""
 
+    def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
+        """Whether the verdict on a commit must not rely on the setup of another tree."""
+
+    def forget_setup(self) -> None:
+        """Let setup run again for the next tree."""
+
     def begin_setup(self) -> None: ...
 
     def end_setup(self, *, has_passed: bool) -> None: ...

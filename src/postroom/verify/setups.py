@@ -26,11 +26,16 @@ _UNTRACED_QUERY = r"\b(wc +-\w*c|(du|stat) +\S|ls +-\w*[lsS]|getsize|st_size|sta
 """Asks for a file's size, or computes the name of a test module. Access times show neither."""
 _INSTALLER = re.compile(
     r"uv|pip[\d.]*|venv|virtualenv|poetry|pdm|pipenv|hatch|npm|pnpm|yarn|bun|corepack|go|cargo|bundle|composer|make"
-    r"|cd|export|mkdir|echo"
+    r"|cd|export|mkdir|echo|true"
 )
 """Package managers and the commands around them. They list folders to find packages, and read what they build."""
 _PYTHON_MODULE = re.compile(r"\S*python[\d.]* +-m +")
-_RUNS_PROGRAM = re.compile(r" (run|exec|dlx|generate) ")
+_RUNS_PROGRAM = re.compile(
+    r" (run|run-script|exec|dlx|generate) |\b(?<!install )(npm|pnpm|yarn|bun|pdm|composer) +(?!(ci|i|install|sync)\b)\w"
+)
+_BUILD_SCRIPT = re.compile(r"(.*/)?(setup\.py|(\w+_)?build\.py|build\.rs|binding\.gyp|extconf\.rb|\.pnpmfile\.\w+)")
+_INSTALL_HOOK = r'"((pre|post)?(install|prepare)|prepublish|(pre|post)-[a-z-]+-(cmd|dump|install))" *:'
+"""Package managers run the project's build scripts, and these hooks of npm and Composer."""
 _DATA_SUFFIXES = (".md", ".rst", ".txt", ".toml", ".cfg", ".json", ".yaml", ".lock")
 _MAX_SEARCHED_FILES = 1000
 
@@ -60,6 +65,20 @@ def setup_holds(recipe: Recipe, listings: Listings, *, old: str, new: str, read:
         return False
 
     return not _may_have_asked(recipe, listings, old, read=read, changed=changed, test_modules=probed)
+
+
+def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) -> bool:
+    """Return whether setup starts no other program. What such a program asks about a file can only be guessed."""
+    if not recipe.setups:
+        return True
+    script = recipe.setup_script
+    if not _only_installs(script) or "make" in map(program_name, find_programs(script)):
+        return False
+    files = listings.files(commit)
+    if any(map(_BUILD_SCRIPT.fullmatch, files)):
+        return False
+    packages = [path for path in files if path.endswith(("package.json", "composer.json"))]
+    return not _may_match(listings, commit, files=packages, patterns=[_INSTALL_HOOK])
 
 
 def _may_have_asked(

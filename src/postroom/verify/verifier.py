@@ -55,8 +55,13 @@ class Verifier:
         """Check the commit that is to be judged. Only a pass in a clean checkout is taken from the store."""
         key = self.key(commit, None)
         earlier = self.results.get(key)
+        needs_own_setup = self.workspace.needs_own_setup(commit, self.recipe)
+        if earlier and earlier.reuses_setup and needs_own_setup:
+            earlier = None
         if earlier and earlier.is_clean and not (earlier.failures or earlier.edits):
             return earlier
+        if needs_own_setup:
+            self.workspace.forget_setup()
         verification = self.run(commit, keep_edits=keep_edits, around=around)
         if earlier:
             results = {name: flaky.after(earlier.results[name], now) for name, now in verification.results.items()}

@@ -87,6 +87,13 @@ class InPlaceWorkspace:
         self._setup_commit = commit if is_set_up else None
         self.is_set_up = is_set_up
 
+    def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
+        """A check in the agent's folder makes no claim about a fresh clone."""
+        return False
+
+    def forget_setup(self) -> None:
+        self._setup_commit = None
+
     def begin_setup(self) -> None:
         self._setup_start_ns = time.time_ns()
         time.sleep(CLOCK_TICK_S)
