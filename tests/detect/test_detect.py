@@ -101,6 +101,17 @@ def test_a_check_of_the_users_gets_a_verdict_for_each_part(trial):
     assert trial.run(setup="", check=IMPORT_CART).unchecked == ["*.js"]
 
 
+def test_the_linter_of_a_part_without_tests_is_named(trial):
+    trial.install("mypy", LINT)
+    trial.install("pytest", IMPORT_CART)
+    part = PYTHON | {"requirements.txt": ""}
+    recipe = 'checks = [{directory = "api", command = "pytest"}, {directory = "web", command = "mypy"}]'
+    trial.commit(under("api", part) | under("web", part) | {".postroom.toml": recipe})
+    [web] = [result for result in trial.run().results if result.name == "web"]
+    assert web.verdict == "no_check"
+    assert web.linters == ["mypy"]
+
+
 def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     for name, script in {"mypy": LINT, "flake8": "echo error: too long; false", "pylint": "echo >> cart.py"}.items():
         trial.install(name, script)

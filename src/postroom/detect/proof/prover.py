@@ -71,7 +71,8 @@ class Prover:
         if not tests and not any(self._runs_tests(check, base) for check in base.checks):
             tests = [check for check in checks if self._purpose(check).role != "lint"] or checks[:1]
         if not tests:
-            return PartResult(name=part.name, verdict="no_check", reason="no check tests it")
+            linters = [self._name_beside(check, base, part) for check in checks]
+            return PartResult(name=part.name, verdict="no_check", reason="no check tests it", linters=linters)
         results = []
         for check in sorted(tests, key=lambda check: check.directory != part.directory):
             judgement = self._judge_tests(recipe, base, check, part.sources)
