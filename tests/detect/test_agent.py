@@ -8,7 +8,9 @@ import pytest
 
 from detect.projects import CASE, workflow
 from postroom.detect.model import Budget
+from postroom.detect.steps import TrialProgress
 from postroom.onboarding.trial_agent import TrialAgent
+from postroom.sandbox.model import CommandResult
 from postroom.verify.project_file import render
 from requirements import require
 
@@ -192,3 +194,13 @@ def test_the_agent_is_asked_as_soon_as_a_slow_guess_has_failed(ask, trial, monke
     ask("true")
     assert "9 of 11 tests" in trial.agent.prompts[0]
     assert trial.steps.count("check") == 1
+
+
+def test_an_action_of_the_agent_does_not_get_the_result_of_a_running_check():
+    kinds = []
+    progress = TrialProgress(lambda kind, _text: kinds.append(kind), ask=bool)
+    progress.begin("check", "pytest")
+    progress.show_agent("recipe wait")
+    progress.end("check", CommandResult(0, None, ""))
+    progress.show_agent("git status")
+    assert kinds == ["step", "output", "result", "step"]

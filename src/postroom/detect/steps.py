@@ -68,8 +68,13 @@ class TrialProgress(Progress):
         super().write(text)
 
     def end(self, step: str, result: CommandResult) -> None:
+        self._step = ""
         is_expected = result.failure and step.startswith("check") and step.endswith(mutation.TREE)
         super().end(step, result._replace(failure="failed as it should") if is_expected else result)
+
+    def show_agent(self, action: str) -> None:
+        """Show what the agent does. During a command it is no step, since it would get that command's result."""
+        self.report("output" if self._step else "step", f"agent: {action}")
 
     def refuse(self, hosts: Sequence[str]) -> None:
         self.refused.update(hosts)

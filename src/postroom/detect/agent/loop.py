@@ -85,8 +85,8 @@ class AgentLoop:
         return f"It was stopped after {MAX_TURNS} turns."
 
     def _take_turn(self, prompt: str, channel: Channel | None) -> AgentTurn:
-        report = self._steps.progress.report
-        report("part", f"asking {self._agent.name}")
+        progress = self._steps.progress
+        progress.report("part", f"asking {self._agent.name}")
         shell = self._shell
         if channel:
             shell = replace(shell, area=shell.area._replace(writable=[*shell.area.writable, channel.folder]))
@@ -97,7 +97,7 @@ class AgentLoop:
                 prompt,
                 session=self._turns[-1].session if self._turns else None,
                 budget=self._remaining(),
-                show=lambda action: report("step", f"agent: {action}"),
+                show=progress.show_agent,
             )
             while channel and wait([turn], POLL_S).not_done:
                 with suppress(OSError):  # if the agent damages the folder, its recipe is proved after the turn
