@@ -77,6 +77,7 @@ def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
     matches = steps.git.records("grep", "-lIiE", _PASSWORD_FIELD, steps.commit)
     with_password = {match.removeprefix(f"{steps.commit}:") for match in matches}
     forms = [page for page in _find_pages(steps) if page in with_password or _LOGIN_NAME.search(page)]
+    forms.sort(key=lambda page: not _LOGIN_NAME.search(page))
     return f"the application has a login form ({forms[0]}), but the preview has no `login`" if forms else ""
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.checks import Check
+from postroom.core.text import plain
 from postroom.detect import mutation
 from postroom.detect.agent_protocol import Agent
 from postroom.detect.candidates.folder import Folder
@@ -63,7 +64,7 @@ class TrialProgress(Progress):
         super().begin(step, script)
 
     def write(self, text: str) -> None:
-        self.status = f"{self._step}: {text[-300:].strip()}"
+        self.status = f"{self._step}: {plain(text[-300:]).strip()}"
         self.has_seen_marker |= mutation.MARKER in text
         super().write(text)
 

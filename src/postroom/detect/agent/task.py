@@ -16,7 +16,8 @@ MAX_OUTPUT = 8000
 USAGE = """\
     {command} prove                # the whole proof; only this counts
     {command} prove NAME           # runs one check, or `preview`
-    {command} run NAME 'COMMAND'   # any command, after that check's setup, services and prepare"""
+    {command} run NAME 'COMMAND'   # any command, after that check's setup, services and prepare
+    {command} wait                 # waits for a call that is still running"""
 _WITH_TOOL = """\
 These commands read your recipe, and work in a checkout of their own, which is reset each time:
 
