@@ -6,7 +6,8 @@ import signal
 import subprocess
 import tempfile
 import threading
-from collections.abc import Iterable, Iterator
+import time
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
@@ -16,6 +17,8 @@ from postroom.git import commit_cache
 
 TIMEOUT_S = 600.0
 FETCH_TIMEOUT_S = 120.0
+WATCH_EVERY_S = 0.002
+"""Shorter than git needs to connect to a server."""
 ERROR_BYTES = 1000
 MAX_OUTPUT_BYTES = 128 * 1024 * 1024
 DOMAIN = "@postroom.localhost"
@@ -116,9 +119,17 @@ class Git:
 
     @contextmanager
     def stream(
-        self, *arguments: str, stdin: str | IO[bytes] = "", timeout_s: float = TIMEOUT_S, ok: Iterable[int] = (0,)
+        self,
+        *arguments: str,
+        stdin: str | IO[bytes] = "",
+        timeout_s: float = TIMEOUT_S,
+        ok: Iterable[int] = (0,),
+        only_while: Callable[[], bool] | None = None,
     ) -> Iterator[IO[bytes]]:
-        """Yield the output as a pipe. Read it to its end, or close it to stop git without an error."""
+        """Yield the output as a pipe. Read it to its end, or close it to stop git without an error.
+
+        Git is killed as soon as `only_while` returns False.
+        """
         with tempfile.TemporaryFile() as text, tempfile.TemporaryFile() as errors:
             if isinstance(stdin, str):
                 text.write(os.fsencode(stdin))
@@ -132,8 +143,11 @@ class Git:
                 start_new_session=True,
             ) as process:
                 assert process.stdout
+                ends_at = time.monotonic() + timeout_s
                 deadline = threading.Timer(timeout_s, _kill, [process.pid])
                 deadline.start()
+                if only_while:
+                    threading.Thread(target=_watch, args=[process, only_while]).start()
                 try:
                     yield process.stdout
                     if process.stdout.closed or process.wait() in ok:
@@ -143,6 +157,8 @@ class Git:
                     if process.poll() is None:
                         _kill(process.pid)
             if process.returncode == -signal.SIGKILL:
+                if only_while and time.monotonic() < ends_at:
+                    raise GitError(f"git {arguments[0]} was interrupted")
                 raise GitError(f"git {arguments[0]} did not finish within {timeout_s:g} s")
             error = GitError(f"git {arguments[0]}: {_read_ends(errors).decode(errors='replace').strip()}")
             error.exit_code = process.returncode
@@ -338,6 +354,14 @@ def _read_ends(errors: IO[bytes]) -> bytes:
     errors.seek(max(len(start), size - ERROR_BYTES))
     gap = b"\n[...]\n" if size > 2 * ERROR_BYTES else b""
     return start + gap + errors.read()
+
+
+def _watch(process: subprocess.Popen[bytes], only_while: Callable[[], bool]) -> None:
+    while process.returncode is None:
+        if not only_while():
+            _kill(process.pid)
+            return
+        time.sleep(WATCH_EVERY_S)
 
 
 def _kill(group: int) -> None:

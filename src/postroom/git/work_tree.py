@@ -8,7 +8,7 @@ would miss what a running agent adds. So the search begins only when a command t
 import os
 import stat
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import IO, Self
 
@@ -30,7 +30,12 @@ class WorkTreeGit(Git):
 
     @contextmanager
     def stream(
-        self, *arguments: str, stdin: str | IO[bytes] = "", timeout_s: float = TIMEOUT_S, ok: Iterable[int] = (0,)
+        self,
+        *arguments: str,
+        stdin: str | IO[bytes] = "",
+        timeout_s: float = TIMEOUT_S,
+        ok: Iterable[int] = (0,),
+        only_while: Callable[[], bool] | None = None,
     ) -> Iterator[IO[bytes]]:
         work_tree = UntrustedFolder(self.folder, trusts_parents=False)
         if not work_tree.is_dir(""):
@@ -38,7 +43,7 @@ class WorkTreeGit(Git):
         finished = threading.Event()
         threading.Thread(target=_watch, args=(work_tree, finished), daemon=True).start()
         try:
-            with super().stream(*arguments, stdin=stdin, timeout_s=timeout_s, ok=ok) as output:
+            with super().stream(*arguments, stdin=stdin, timeout_s=timeout_s, ok=ok, only_while=only_while) as output:
                 yield output
         finally:
             finished.set()

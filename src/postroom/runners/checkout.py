@@ -70,6 +70,8 @@ class PushRequest:
     """Whether the branch was merged during the run."""
     confirm: Callable[[], None] = lambda: None
     """Called just before the push, which it prevents by raising."""
+    has_lease: Callable[[], bool] = lambda: True
+    """Called all through the push, which is interrupted once it returns False."""
 
 
 BranchPusher = Callable[[PushRequest], Pushed]
@@ -88,6 +90,7 @@ def push_branch(request: PushRequest) -> Pushed:
         may_send=request.may_send,
         is_merged=request.is_merged,
         confirm=request.confirm,
+        has_lease=request.has_lease,
     )
 
 

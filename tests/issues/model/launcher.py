@@ -89,6 +89,8 @@ def _serve(*, data, database, clock, is_real):
     elif _has_dispositions():
         moved = SimpleNamespace(monotonic=lambda: time.monotonic() + read_offset_ms(memory) / 1000)
         _replace("issues.service.time", moved)
+    if find_spec("postroom.runners.machines"):
+        _replace("outbox.worker.time", SimpleNamespace(time=lambda: time.time() + read_offset_ms(memory) / 1000))
     places = {"data": Path(data), "config": Path(data, "postroom.toml"), "database": database}
     settings = import_module("postroom.settings").Settings(**places, port=0, hooks_port=0)
     import_module("postroom.serve").run(settings)

@@ -66,6 +66,13 @@ class Machine(Daemon):
     def has_run(self):
         return any(self.data.glob("runs/*.started"))
 
+    def is_pushing(self):
+        for process in self.process.children(recursive=True) if self.state == "up" else ():
+            with suppress(psutil.NoSuchProcess):
+                if "push" in process.cmdline():
+                    return True
+        return False
+
     def close(self):
         self._frozen = self._freeze()
         self._signal_frozen(psutil.Process.kill)

@@ -22,8 +22,10 @@ from standins.forges.web import Reply, serve
 from standins.server import Cut
 
 REQUESTS = 3
-MOMENTS = {"run": 4, "publication": 3, "push": 3, "write": 2, "any": 1}
+MOMENTS = {"run": 4, "publication": 3, "start of push": 3, "push": 3, "write": 2, "any": 1}
 """When a machine vanishes, with weights. `publication` is between a run's end and its push."""
+HANDSHAKE_S = 0.1
+"""How long git takes to connect before it sends a push. Loopback takes no time, so the model waits instead."""
 LONG_S = 4000
 """Longer than any lease, and than a machine may be silent."""
 QUIET_S = 2.0
@@ -118,7 +120,12 @@ class _Week:
     def answer(self, machine, request):
         """Handle a machine's request to the forge, or its agent's call."""
         moment = moment_of(request)
-        is_push = "git-receive-pack" in f"{request.path} {request.query}"
+        if request.query.get("service") == "git-receive-pack":
+            moment = "start of push"
+        elif moment == "push":
+            time.sleep(HANDSHAKE_S)
+            if not machine.is_pushing():
+                raise Cut
         with self._lock:
             self._active_at = time.monotonic()
             if moment == "run":
@@ -134,8 +141,6 @@ class _Week:
                 reply = self._hosted.server.answer(request)
                 if moment == "push":
                     self._see_push(machine)
-                if outage and is_push:  # its connection does not outlast the outage
-                    raise Cut
                 return reply
         self._end_outage_during_run(machine)
         return Reply(200, b"")

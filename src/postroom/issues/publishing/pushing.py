@@ -88,6 +88,7 @@ class Pusher:
             is_merged=work.run.started_at <= merged_at,
             may_send=not pull or auto_merge_hold in released or not await work.forge.merges_by_itself(pull.number),
             confirm=_confirm_from_thread(work.attempt),
+            has_lease=work.attempt.has_lease,
         )
         try:
             pushed = await asyncio.to_thread(self._push_branch, request)

@@ -36,6 +36,8 @@ class Attempt:
     """An earlier attempt may have taken effect: look before writing again."""
     confirm: Callable[[], Awaitable[None]]
     """Raises EffectFailed unless this attempt still has its lease, which a suspended machine loses unawares."""
+    has_lease: Callable[[], bool]
+    """Whether the lease's last renewal still holds. It does not ask the database, and any thread may call it."""
 
 
 @dataclass(frozen=True, kw_only=True)

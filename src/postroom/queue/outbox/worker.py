@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import partial
@@ -13,6 +14,7 @@ from postroom.errors import Unavailable
 from postroom.queue.outbox.model import Attempt, EffectFailed, PermanentFailure, RetryAfter
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Claim, Lease, Outcome
 
@@ -25,6 +27,24 @@ MAX_WAIT_S = 3600
 """Caps a Retry-After, in case the header is wrong."""
 
 logger = logging.getLogger(__name__)
+
+
+class _HeldLease:
+    """An effect's lease, with its end by the wall clock. The monotonic clock stands still while a machine sleeps."""
+
+    def __init__(self, claims: Claims, effect: Todo) -> None:
+        self._claims = claims
+        self._lease = Lease(id=effect.id, lease_id=effect.lease_id or "")
+        self._ends_at = time.time() + LEASE_S
+
+    async def renew(self) -> bool:
+        sent_at = time.time()
+        is_renewed = bool(await self._claims.renew([self._lease]))
+        self._ends_at = sent_at + LEASE_S if is_renewed else 0
+        return is_renewed
+
+    def is_valid(self) -> bool:
+        return time.time() < self._ends_at
 
 
 class OutboxWorker:
@@ -63,7 +83,7 @@ class OutboxWorker:
                         await changed.wait()
 
     async def _work_on(self, effect: Todo) -> None:
-        lease = Lease(id=effect.id, lease_id=effect.lease_id or "")
+        lease = _HeldLease(self.claims, effect)
         try:
             async with asyncio.TaskGroup() as group:
                 attempt = group.create_task(self._attempt(effect, lease))
@@ -75,7 +95,7 @@ class OutboxWorker:
         except Exception:
             logger.exception("cannot finish %s; it is retried when its lease expires", effect.id)
 
-    async def _keep(self, lease: Lease) -> None:
+    async def _keep(self, lease: _HeldLease) -> None:
         """Renew a lease. Return when it is lost, or could not be renewed in time: another daemon may have it then."""
         clock = asyncio.get_running_loop().time
         with suppress(TimeoutError):
@@ -84,12 +104,12 @@ class OutboxWorker:
                     await asyncio.sleep(HEARTBEAT_S)
                     with suppress(Unavailable):
                         sent_at = clock()
-                        if not await self.claims.renew([lease]):
+                        if not await lease.renew():
                             return
                         expiry.reschedule(sent_at + LEASE_S)
 
-    async def _attempt(self, effect: Todo, lease: Lease) -> Outcome:
-        outcome = partial(Outcome, id=lease.id, lease_id=lease.lease_id)
+    async def _attempt(self, effect: Todo, lease: _HeldLease) -> Outcome:
+        outcome = partial(Outcome, id=effect.id, lease_id=effect.lease_id or "")
         try:
             return outcome(result=await self._perform(effect, lease))
         except RetryAfter as wait:
@@ -100,16 +120,16 @@ class OutboxWorker:
             logger.exception("the handler of %s failed", effect.id)
             return outcome(outcome="failed", note=f"{type(error).__name__}; the daemon's log has the traceback")
 
-    async def _confirm(self, lease: Lease) -> None:
+    async def _confirm(self, lease: _HeldLease) -> None:
         """Raise EffectFailed if a lease is lost. During an outage of the database, wait until `_keep` gives up."""
         while True:
             with suppress(Unavailable):
-                if await self.claims.renew([lease]):
+                if await lease.renew():
                     return
                 raise EffectFailed("another attempt has taken over")
             await asyncio.sleep(POLL_S)
 
-    async def _perform(self, effect: Todo, lease: Lease) -> object:
+    async def _perform(self, effect: Todo, lease: _HeldLease) -> object:
         handler = self.outbox.handlers.get(effect.kind)
         if handler is None:  # a newer daemon may have added it
             raise EffectFailed(f"this daemon has no handler for {effect.kind}")
@@ -119,6 +139,7 @@ class OutboxWorker:
             payload=payload,
             is_repeat=effect.note is not None,
             confirm=partial(self._confirm, lease),
+            has_lease=lease.is_valid,
         )
         try:
             async with asyncio.timeout(handler.timeout_s):

@@ -86,6 +86,7 @@ class Push:
         may_send: bool = True,
         is_merged: bool = False,
         confirm: Callable[[], None] = lambda: None,
+        has_lease: Callable[[], bool] = lambda: True,
     ) -> Pushed:
         """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point.
 
@@ -129,7 +130,7 @@ class Push:
         self._upload(lfs.find_new(git, commit, published=kept))
         confirm()
         try:
-            self._push(commit, branch, tip=tip)
+            self._push(commit, branch, tip=tip, has_lease=has_lease)
         except Rejected:
             if self._fetch(self._url, [branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
@@ -186,21 +187,24 @@ class Push:
                 except GitError:
                     raise error from None
 
-    def _push(self, commit: str, branch: str, *, tip: str) -> None:
+    def _push(self, commit: str, branch: str, *, tip: str, has_lease: Callable[[], bool]) -> None:
         """Move the branch on the forge from `tip` to `commit`.
 
-        `commit` contains `tip`, so the lease forces nothing. It refuses a branch that was just reset or deleted.
+        `commit` contains `tip`, so `--force-with-lease` only refuses a branch that was just reset or deleted.
         """
         options = ["--quiet", "--no-follow-tags", "--no-signed", "--recurse-submodules=no"]
         if tip:
             options.append(f"--force-with-lease=refs/heads/{branch}:{tip}")
+        arguments = ["push", *options, self._url, f"{commit}:refs/heads/{branch}"]
+        git = self._git.using(**self._forge.git_environment(resend=False))
         self._heads.begin_push(commit, self._run.id)
         try:
-            self._remote("push", *options, self._url, f"{commit}:refs/heads/{branch}", resend=False)
-        except ForgeError as error:
+            with git.stream(*arguments, timeout_s=TIMEOUT_S, only_while=has_lease) as output:
+                output.read()
+        except GitError as error:
             if _REFUSED.search(str(error)):  # the forge may have kept the objects all the same
                 self._heads.end_push(commit, has_arrived=False)
-            raise
+            raise self._forge.git_error(str(error)) from None
         self._heads.end_push(commit, has_arrived=True)
 
     def _forge_has(self, commit: str) -> bool:
@@ -244,8 +248,8 @@ class Push:
             self._remote("fetch", "--quiet", "--no-tags", "--no-write-fetch-head", url, *missing)
         return {refs[ref]: commit for ref, commit in tips.items()}
 
-    def _remote(self, *arguments: str, resend: bool = True) -> str:
+    def _remote(self, *arguments: str) -> str:
         try:
-            return self._git.using(**self._forge.git_environment(resend=resend))(*arguments, timeout_s=TIMEOUT_S)
+            return self._git.using(**self._forge.git_environment())(*arguments, timeout_s=TIMEOUT_S)
         except GitError as error:
             raise self._forge.git_error(str(error)) from None
