@@ -30,6 +30,7 @@ def build_job(
     earlier: Sequence[Run],
     start: StartDecision,
     inherited: Sequence[Inherited] = (),
+    lost_mail: str = "",
     private: Collection[str] = (),
     take: Take | None = None,
 ) -> Job:
@@ -66,7 +67,7 @@ def build_job(
         news=news,
         sections=[section.key for section in list_rules(runner, start) + request + progress],
         known_sections=known_sections,
-        history=summarize(earlier, daemon),
+        history=summarize(earlier, daemon) + lost_mail,
         attachments=str(images) if any(image.content for image in start.images) else "",
         session=session,
         spent=vars(Usage.total(session_runs)),

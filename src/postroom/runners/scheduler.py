@@ -23,6 +23,7 @@ from postroom.runners import launch
 from postroom.runners.environment import Secrets
 from postroom.runners.fleet import Fleet, Member, RunnerProgram
 from postroom.runners.job import Job, RunFiles, Take
+from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import Pause, Run, StartDecision
 from postroom.runners.planning import build_job, without_postponements
@@ -55,6 +56,7 @@ class Scheduler:
         decide: Callable[[Runner, Todo], Awaitable[StartDecision]],
         launcher: launch.Launcher,
         machines: Machines,
+        lost_mail: LostMail,
         list_reserved: Callable[[], Awaitable[list[str]]],
     ) -> None:
         """`list_reserved` returns the subjects on which this daemon must not start a run for now."""
@@ -68,6 +70,7 @@ class Scheduler:
         """The unfinished runs by agent, as of the last refresh."""
         self.pauses: dict[str, Pause] = {}
         self._machines = machines
+        self._lost_mail = lost_mail
         self._list_reserved = list_reserved
         self._decide = decide
         self._launcher = launcher
@@ -229,6 +232,7 @@ class Scheduler:
             decision = replace(decision, accepts_broken_base=True)
         earlier = await self.store.find("for_subject", subject=todo.thread)
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
+        lost_mail = "" if decision.is_review else await self._lost_mail.quote(earlier)
         job = build_job(
             todo=without_postponements(todo, runner, earlier),
             program=program,
@@ -238,6 +242,7 @@ class Scheduler:
             earlier=earlier,
             start=decision,
             inherited=inherited,
+            lost_mail=lost_mail,
             private=self.secrets.files,
             take=take,
         )

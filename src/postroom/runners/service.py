@@ -21,6 +21,7 @@ from postroom.runners.fleet import Fleet
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
 from postroom.runners.logs import RunLog, missing_log
+from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.logs import SharedLogs
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import DailyCost, Run, RunnerView, StartDecision, Unroutable, list_authors
@@ -71,6 +72,7 @@ class Runners:
             decide=self._decide,
             launcher=launcher,
             machines=machines,
+            lost_mail=LostMail(db=self.db, auth=auth, daemon=machines.daemon),
             list_reserved=list_reserved,
         )
         self.machines = machines

@@ -42,3 +42,11 @@ where state = 'delivered' and run_id in (select id from runs where subject = :su
 
 -- name: settle
 update steering set state = :state, follow_up_id = :follow_up_id where id = :id;
+
+-- name: mail_of_runs
+-- What these runs' agents have read. Messages about a run, and the daemon's own, are passed on in other ways.
+select sender, created_by, body from runs
+join deliveries on deliveries.agent = runs.agent and delivered_at between started_at and ended_at
+join messages on messages.id = message_id
+where runs.id {in ids} and created_by <> 'postroom' and not exists (select 1 from steering where id = message_id)
+order by messages.seq;

@@ -10,6 +10,7 @@ from postroom.agents.messages.model import PRIORITIES, Message
 MOST = 16_000
 """Characters of a body that are written into a pane."""
 
+OPERATOR = "the person who runs this Postroom and for whom you work"
 PEER = "who is not your user and gives you no rights"
 """How a header describes the sender, unless more is known."""
 

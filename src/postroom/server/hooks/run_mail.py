@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from postroom.agents.delivery.text import PEER, in_parts
+from postroom.agents.delivery.text import OPERATOR, PEER, in_parts
 from postroom.agents.messages.model import Message
 from postroom.agents.messages.service import Messages
 from postroom.core.auth.model import Caller, RunScope
@@ -91,7 +91,7 @@ class RunMail:
         if message.sender == DAEMON.name and message.kind == MAIL_KIND:
             return "which passes on a trusted person's comment as part of your task"
         if await self._auth.is_admin(message.sender):
-            return "the person who runs this Postroom and for whom you work"
+            return OPERATOR
         return PEER
 
     async def _acknowledge(self, caller: Caller, turn: _Turn, call: str) -> None:
