@@ -1,9 +1,12 @@
 """Several daemons in the test's process, on one database or on two. `model/team.py` has real processes."""
 
 import asyncio
+import time
 from concurrent.futures import Future
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from types import SimpleNamespace
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -21,6 +24,7 @@ from postroom.queue.outbox.model import EffectFailed
 from postroom.runners.machines import logs, service
 from postroom.server.app import create_app
 from processes import until
+from standins.forges.web import serve
 
 on_postgres = pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
 LOST_S = 901
@@ -128,6 +132,62 @@ async def test_a_machine_that_wakes_just_before_its_push_pushes_nothing(machine,
         await until(refusal.done)
     assert refusal.result() == "another attempt has taken over"
     assert list(hosted.branches()) == ["main"]
+
+
+@on("github")
+@pytest.mark.real_push
+async def test_a_machine_that_wakes_during_its_push_interrupts_git(machine, hosted, issue, pusher, monkeypatch):
+    monkeypatch.setattr(worker, "HEARTBEAT_S", 3600)
+    refusal = Future()
+
+    def sleep_for_an_hour(request):
+        if request.query.get("service") == "git-receive-pack":
+            monkeypatch.setattr(worker, "time", SimpleNamespace(time=lambda: time.time() + 3600))
+            refusal.result(PATIENCE_S)
+        return hosted.server.answer(request)
+
+    def suspended(request):
+        with serve(sleep_for_an_hour) as url:
+            address = url + urlsplit(request.url).path
+            try:
+                return pusher(replace(request, url=address, base_url=address))
+            except Temporary as error:
+                refusal.set_result(str(error))
+                raise
+
+    async with machine("laptop", pusher=suspended):
+        await until(refusal.done)
+    assert refusal.result() == "git push was interrupted"
+    assert list(hosted.branches()) == ["main"]
+
+
+async def test_mail_that_only_a_lost_machine_has_read_is_in_the_next_task(machine, hosted, issue, tmp_path):
+    sent = tmp_path / "sent"
+    script = f"until test -e {sent}; do sleep 0.02; done; {agent.READ_MAIL} > mail; {FIX}"
+    async with machine("laptop", script, pusher=offline) as laptop, laptop.agent(None) as admin:
+        await until(lambda: tasks(laptop))
+        await admin.send("Use turquoise", recipient="laptop")
+        sent.touch()
+        await settle(laptop)
+    hosted.comment(issue, "Round the corners too")
+    async with machine("server") as server:
+        await server.let_pass(LOST_S)
+        assert await settle(server) == []
+    redone, follow_up = tasks(server)
+    assert "for whom you work:\n\n> Use turquoise" in redone
+    assert "turquoise" not in follow_up
+
+
+async def test_the_commits_of_a_person_on_a_lost_machine_are_named(machine, hosted, issue):
+    async with machine("laptop", pusher=offline) as laptop:
+        await settle(laptop)
+        [(commit,)] = await sql(laptop.app.state, "update runs set taken_by = 'admin' returning head_commit")
+    async with machine("server") as server:
+        await server.let_pass(LOST_S)
+        await settle(server)
+        [problem] = (await server.app.state.monitor.status(DAEMON)).problems
+    assert f"the commits of admin are on the machine laptop, which was lost. Push {commit}" in problem.why
+    assert tasks(server) == []
 
 
 async def test_a_message_that_only_a_lost_machine_has_acted_on_becomes_a_follow_up(machine, issue):
@@ -240,5 +300,6 @@ async def test_an_installation_that_has_joined_is_no_longer_reported(machine, is
         async with machine("second", database="") as second:
             await settle(second)
         assert len(await problems(first)) == 1
-        async with machine("second"):
+        async with machine("second") as second:
+            await second.app.state.runners.tick()  # its first heartbeat
             assert await problems(first) == []

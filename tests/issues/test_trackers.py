@@ -451,3 +451,16 @@ async def test_an_issue_is_listed_with_its_reason_before_its_first_start(split):
     await split.poll()
     assert (await split.state.board.get(DAEMON, split.key)).wait_cause == "runner_paused"
     await until(lambda: "It waits for its runner" in split.said())
+
+
+@on_sqlite
+async def test_a_status_comment_from_another_database_is_reported(split, standalone):
+    async def problems():
+        await split.poll()
+        return [problem.what for problem in (await split.state.monitor.status(DAEMON)).problems]
+
+    await split.opened()
+    assert await problems() == []
+    async with standalone.connect() as other:
+        await other.create_comment(split.issue, "Postroom: queued.", marker="status")
+    assert await problems() == [f"another installation of Postroom also works on {standalone.name.lower()}"]

@@ -9,6 +9,7 @@ from postroom.core.text import clean, printable
 
 MAX_BODY = 60_000
 """GitHub refuses bodies over 65,536 characters."""
+STATUS_MARKER = "status"
 
 _ZERO_WIDTH_SPACE = "\u200b"
 _ACTIVE = re.compile(

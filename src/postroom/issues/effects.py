@@ -3,6 +3,7 @@
 from typing import Literal
 
 from postroom.core.auth.model import Caller
+from postroom.core.markup import STATUS_MARKER
 from postroom.forges.errors import ForgeError
 from postroom.forges.model import Action, Record
 from postroom.issues.origin import Origin
@@ -10,7 +11,7 @@ from postroom.issues.pulls.model import OwnPull
 from postroom.queue.outbox.model import Effect
 
 PUBLISH = "publish"
-STATUS = "status"
+STATUS = STATUS_MARKER
 COMMENT = "comment"
 REACT = "react"
 LINK = "link"

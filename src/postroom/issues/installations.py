@@ -1,31 +1,33 @@
 """Notice a second installation in a repository, by a status comment that this database has not posted."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from postroom.core.db import Database
 from postroom.core.markup import marker_of
 from postroom.core.problem import Problem
-from postroom.forges.model import Action
+from postroom.forges.model import Action, Activity
 from postroom.issues.effects import STATUS
-from postroom.issues.model import View, milliseconds
-from postroom.issues.origin import Origin
+from postroom.issues.model import milliseconds
+from postroom.issues.state import item_of
 from postroom.sources.polling.model import Poll
 
 REPORTED_FOR_MS = 86_400_000
 
 
-async def note_others(db: Database, poll: Poll, origin: Origin, view: View) -> None:
-    """Record the foreign status comments on an issue. A stranger cannot raise the alarm by copying the marker."""
-    for activity in view.history:
+async def note_others(db: Database, poll: Poll, activities: Iterable[Activity]) -> None:
+    """Record the foreign status comments among activities. A stranger cannot raise the alarm by copying the marker."""
+    for activity in activities:
         if activity.action != Action.COMMENT or marker_of(activity.text) != STATUS:
             continue
+        if await db.run("replies.is_known", id=activity.key):
+            continue
         actor = activity.actor
-        if actor == view.account or await poll.trusts(actor) or await poll.tracker.is_bot(actor):
+        if actor == await poll.tracker.account() or await poll.trusts(actor) or await poll.tracker.is_bot(actor):
             await db.run(
                 "installations.note",
-                source=origin.source,
-                repository=origin.repository,
-                thread=origin.thread,
+                source=poll.source.name,
+                repository=poll.repository,
+                thread=poll.repository + item_of(poll.source, activity.issue.ref),
                 id=activity.key,
                 url=activity.url or activity.issue.url,
                 posted_at=milliseconds(activity.at),
@@ -42,7 +44,8 @@ async def list_problems(db: Database, sources: Collection[str]) -> list[Problem]
             what=f"another installation of Postroom also works on {repository}",
             why=(
                 f"it has posted {url}. With separate databases, both pay for every issue and mix their commits. "
-                "If it is stopped already, this notice ends a day after that comment"
+                "If it is stopped already, or you have restored an older backup, "
+                "this notice ends a day after that comment"
             ),
             since=posted_at,
             fix="postroom init --database URL  # to share one database; or stop one with: postroom init --remove",

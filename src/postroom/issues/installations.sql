@@ -5,7 +5,7 @@
 insert into other_installations (source, repository, url, posted_at)
 select :source, lower(:repository), :url, :posted_at
 where not exists (select 1 from replies where id = :id)
-  and not exists (select 1 from replies where source = :source and thread = :thread and marker = 'status' and id is null)
+  and not exists (select 1 from replies where lower(thread) = lower(:thread) and marker = 'status' and id is null)
 on conflict (source, repository) do update set url = excluded.url, posted_at = excluded.posted_at
 where excluded.posted_at > other_installations.posted_at;
 

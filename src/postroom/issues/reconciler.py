@@ -89,7 +89,7 @@ class Reconciler:
         poll = replace(poll, repository=origin.repository)
         snapshot = await self._read(poll, origin)
         await self._end_needless_hold(poll, origin, snapshot.view)
-        await installations.note_others(self.outbox.db, poll, origin, snapshot.view)
+        await installations.note_others(self.outbox.db, poll, snapshot.view.history)
 
         async def act(tx: TodoTransaction) -> None:
             store = IssueStore(tx, origin.source)

@@ -14,7 +14,7 @@ from postroom.core.problem import Problem
 from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
-from postroom.forges.model import Issue
+from postroom.forges.model import Activity, Issue
 from postroom.issues import decide, installations, priorities, rechecks, state, wording
 from postroom.issues.admission import Admission
 from postroom.issues.conflict_line import ConflictLine
@@ -164,6 +164,11 @@ class Issues:
         pulls = {activity.issue.ref: activity.issue for activity in remarks}
         ours = {ref for ref, pull in pulls.items() if await self._is_ours(poll, pull)}
         return {activity.id for activity in remarks if activity.issue.ref in ours}
+
+    async def note_other_installations(self, poll: Poll, activities: Sequence[Activity]) -> None:
+        """Look for foreign status comments on the issues that have our label. A rehearsal uses another label."""
+        labelled = [activity for activity in activities if has_name(activity.issue.labels, poll.source.trust.label)]
+        await installations.note_others(self._db, poll, labelled)
 
     async def wake(self, tx: TodoTransaction, poll: Poll) -> None:
         """Make a reconciliation due for each subject that a poll has found activity on."""

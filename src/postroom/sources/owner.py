@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 from typing import Protocol
 
+from postroom.forges.model import Activity
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Facts, Stored
@@ -16,6 +17,8 @@ class IssueOwner(Protocol):
     async def record(self, tx: TodoTransaction, arrivals: Sequence[Arrival]) -> list[Stored]: ...
 
     async def take_webhook(self, source: Source, facts: Facts) -> str: ...
+
+    async def note_other_installations(self, poll: Poll, activities: Sequence[Activity]) -> None: ...
 
     async def find_feedback(self, poll: Poll) -> Collection[str]: ...
 

@@ -134,6 +134,9 @@ async def test_one_daemon_polls_a_source_and_a_stalled_one_is_fenced_off(polled,
     class Stalling:
         """Has no method with which a poll could store anything."""
 
+        async def note_other_installations(self, poll, activities):
+            pass
+
         async def find_feedback(self, poll):
             stalled.set()
             await resume.wait()

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any, TypeVar
 from uuid import uuid4
 
-from postroom.core.markup import shorten
+from postroom.core.markup import STATUS_MARKER, shorten
 from postroom.forges.cursor import Cursor
 from postroom.forges.errors import BadResponse, Denied, Missing, Moved, Rejected
 from postroom.forges.history import comment_activities
@@ -187,7 +187,11 @@ class Linear(StandaloneTracker):
             opened = Activity(
                 key="0", action=Action.OPENED, issue=new, actor=new.author, at=new.created_at, text=new.body
             )
-            said = [each for one in raw["comments"] for each in comment_activities(new, records.read_comment(one))]
+            status_digest = comments.marker_digest(raw["id"], STATUS_MARKER)
+            said: list[Activity] = []
+            for comment in raw["comments"]:
+                marker = STATUS_MARKER if comment["id"].endswith(status_digest) else ""
+                said += comment_activities(new, records.read_comment(comment, marker))
             return [opened, *history.changes(new, raw, since), *(each for each in said if each.at >= since)]
 
         return await self._read(self.key(issue.ref), parse, "labels", "history", "comments")

@@ -86,6 +86,7 @@ class Poller:
         if is_polled := source.polls(poll.repository):
             changes = await tracker.changes(start.cursor, label=source.trust.label)
             poll.activities = [each for each in changes.activities if not is_own(each.action, each.text)]
+            await self.issues.note_other_installations(poll, changes.activities)
             poll.priorities = changes.priorities
             if poll.activities and (source.takes_pulls or source.reviews_pulls):
                 poll.account = await tracker.account()
