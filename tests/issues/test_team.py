@@ -294,12 +294,14 @@ async def test_two_installations_report_each_other(machine, hosted, issue):
 
 
 @on_postgres
-async def test_an_installation_that_has_joined_is_no_longer_reported(machine, issue):
+async def test_an_installation_that_has_joined_is_no_longer_reported(machine, hosted, issue):
     async with machine("first") as first:
         await settle(first)
         async with machine("second", database="") as second:
             await settle(second)
         assert len(await problems(first)) == 1
+        posted_at = hosted.server.now().timestamp()  # the stand-in's clock runs ahead
+        await until(lambda: time.time() > posted_at)
         async with machine("second") as second:
             await second.app.state.runners.tick()  # its first heartbeat
             assert await problems(first) == []
