@@ -34,7 +34,7 @@ def test_each_mistake_is_named_by_its_place(tmp_path: Path) -> None:
     with pytest.raises(ValueError) as mistakes:
         load({"port": "x"}, {"POSTROOM_PORT": "2", "POSTROOM_DATA": str(tmp_path)})
     assert str(mistakes.value).splitlines() == [
-        "--port: Input should be a valid integer, unable to parse string as an integer",
+        "--port: must be a whole number, without a unit",
         f"{file}:2: prot: there is no such field; did you mean port?",
     ]
 

@@ -100,6 +100,10 @@ def explain(mistake: Mapping[str, Any]) -> str:
             return "must be text; put it in quotes"
         case "model_type" | "model_attributes_type" if isinstance(mistake["input"], str):
             return "must have named fields, not just text"
+        case "int_parsing":
+            return "must be a whole number, without a unit"
+        case "float_parsing":
+            return "must be a number, without a unit"
         case "extra_forbidden":
             return "there is no such field"
     return str(mistake["msg"]).removeprefix("Value error, ")
