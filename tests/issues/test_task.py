@@ -106,6 +106,18 @@ async def test_an_issue_is_linked_by_its_address_as_a_work_item(talk, hosted):
     assert "## Linked: Taxes" in talk.tasks()[0]
 
 
+async def test_a_new_conversation_gets_the_question_of_an_earlier_answer(talk, hosted):
+    await talk.begin("true" + agent.ask("Red or blue?"))
+    await talk.rest()
+    talk.script(FIX)
+    await talk.next_second()
+    hosted.comment(talk.issue, "The second")
+    await talk.rest()
+    hosted.review(hosted.pulls()[0].ref, "Darker")
+    await talk.rest()
+    assert "## A question from earlier work\n\nYou asked: Red or blue?" in talk.tasks()[-1]
+
+
 async def test_a_resumed_conversation_gets_only_what_is_new(talk, hosted, launcher):
     launcher.reported = {"session": "1"}
     hosted.edit(talk.issue, body="It is grey")

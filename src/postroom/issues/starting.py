@@ -15,7 +15,7 @@ from postroom.forges.tracker import Tracker
 from postroom.issues import confidentiality, decide, fetching, guidance, redoing, routing, state, synced, task, tracked
 from postroom.issues.admission import Admission
 from postroom.issues.conversation import RemarkHandler
-from postroom.issues.effects import describe
+from postroom.issues.effects import DAEMON, describe
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, PART, REPAIR, Decline, PushMode, Record, Work
 from postroom.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
@@ -25,11 +25,12 @@ from postroom.issues.theirs import reading
 from postroom.issues.theirs import starting as theirs
 from postroom.issues.thread import VisibleThread, read_thread
 from postroom.queue.todos.changes import TodoChanges
-from postroom.queue.todos.model import Todo
+from postroom.queue.todos.model import Question, Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import TAKE, Run, Section, StartDecision
+from postroom.runners.prompt import list_answers
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
 from postroom.sources.service import proves_own_code
@@ -270,13 +271,27 @@ class Starter:
                 await self._include(side.poll, side.record, thread, work.todo)
         for thread in threads[1:]:
             threads[0].add(thread)
+        context = task.write_context(record, work, threads[0], templates=templates, subjects=subjects)
         return StartDecision(
             task=task.write_request(record, work),
-            context=task.write_context(record, work, threads[0], templates=templates, subjects=subjects),
+            context=[*context, *await self._list_earlier_answers(record, work.todo)],
             images=images,
             may_decline=work.todo.kind == FEEDBACK,
             may_answer=bool(record.at_issue.origin.item) or work.todo.kind in (FEEDBACK, REPAIR),
         )
+
+    async def _list_earlier_answers(self, record: Record, todo: Todo) -> list[Section]:
+        """Quote the questions of the subject's other todos. The conversation has at most their answers."""
+        questions: list[Question] = []
+        for other in reversed(record.work):
+            if other.todo.trusted and other.todo.id != todo.id:
+                questions += (await self.todos.get(DAEMON, other.todo.id)).questions
+        own = list_answers(todo.questions)
+        return [
+            Section(f"## A question from earlier work\n\n{answer.text}", answer.identity)
+            for answer in list_answers(questions)
+            if answer not in own
+        ]
 
     async def _await_push(self, origin: Origin) -> None:
         """Wait a little while for the subject's publication to end.

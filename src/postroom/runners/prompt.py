@@ -6,7 +6,7 @@ from pathlib import Path
 
 from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
-from postroom.queue.todos.model import Todo
+from postroom.queue.todos.model import Question, Todo
 from postroom.runners.job import TASK_FOLLOWS
 from postroom.runners.markdown import describe_payload, to_json
 from postroom.runners.model import Run, Section, StartDecision
@@ -105,14 +105,19 @@ def _list_attempts_and_answers(todo: Todo) -> list[Section]:
     times = {}  # by text, so that a repeated one is quoted once
     for attempt in attempts[-RECENT:]:
         times[f"An earlier attempt {attempt.outcome}: {attempt.note}"] = attempt.ended_at
-    for question in todo.questions:
+    sections = [Section(text, f"{time} {text}") for text, time in times.items()]
+    sections += list_answers(todo.questions)
+    return [Section("## Earlier attempts and answers"), *sections] if sections else []
+
+
+def list_answers(questions: Sequence[Question]) -> list[Section]:
+    """Quote the answered questions, and a repeated one only once."""
+    times = {}
+    for question in questions:
         if question.answer:
             text = f"You asked: {question.question}\n{question.answered_by} answered: {question.answer}"
             times[text] = question.asked_at
-    if not times:
-        return []
-    sections = [Section(text, f"{time} {text}") for text, time in times.items()]
-    return [Section("## Earlier attempts and answers"), *sections]
+    return [Section(text, f"{time} {text}") for text, time in times.items()]
 
 
 def _describe_images(images: Sequence[Attachment], folder: Path) -> str:
