@@ -33,8 +33,8 @@ _ONLY_NEWS = "Below is only what is new. What you were told earlier in this conv
 _HISTORY = "`git log` shows its commits, and the tool `get_todo` its todos."
 _MISSING_WORK = (
     "The latest of this work was done on a machine that did not get to publish it. Your branch has only what was "
-    "pushed, so do not rely on what the notes or questions say was written: read the files, and do again what they "
-    "lack. The tool `get_todo` shows the todos."
+    "pushed, which may be nothing. Changes that the earlier notes and questions describe may be missing, so read the "
+    "files and make any missing change again. The tool `get_todo` shows the todos."
 )
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
