@@ -166,7 +166,7 @@ async def main(*, waiting: int, services: list[str], write: bool) -> None:
     )
     print(f"{text}\n\nThis took {time.process_time():.0f} s of CPU.")
     if write:
-        report.write("A backlog", "make bench-backlog ARGS=--write", text)
+        report.write("A backlog", "make bench NAME=backlog ARGS=--write", text)
 
 
 if __name__ == "__main__":

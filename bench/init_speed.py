@@ -58,7 +58,7 @@ def main() -> None:
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
     print(text)
     if options.write:
-        report.write("Finding and proving a recipe", "make bench-init ARGS=--write", text)
+        report.write("Finding and proving a recipe", "make bench NAME=init ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The speed of dependencies, schedules and the edit hook: `make bench-plans`."""
+"""The speed of dependencies, schedules and the edit hook: `make bench NAME=plans`."""
 
 import asyncio
 import subprocess
@@ -123,7 +123,9 @@ def main(parts: tuple[str, ...], write: bool) -> None:
                 rows.append([title, *shown])
     print(text := f"{report.to_markdown(rows)}\n\n{METHOD}")
     if write:
-        report.write("Plans, schedules and reservations", f"make bench-plans ARGS='{' '.join(sys.argv[1:])}'", text)
+        report.write(
+            "Plans, schedules and reservations", f"make bench NAME=plans ARGS='{' '.join(sys.argv[1:])}'", text
+        )
 
 
 if __name__ == "__main__":

@@ -114,7 +114,7 @@ def main() -> None:
     text = f"{ABOUT.format(modules=MODULES, rounds=options.rounds)}\n{report.to_markdown(rows)}\n\n"
     print(text := f"{text}Postroom adds {added / peer:.2f} times what Chromium alone takes.")
     if options.write:
-        report.write("Screenshots", "make bench-preview ARGS=--write", text)
+        report.write("Screenshots", "make bench NAME=preview ARGS=--write", text)
 
 
 if __name__ == "__main__":

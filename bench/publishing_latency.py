@@ -51,7 +51,7 @@ def main() -> None:
     text += "".join(f"| {name} | {statistics.median(s):.2f} s | {max(s):.2f} s |\n" for name, s in rows.items())
     print(text)
     if "--write" in sys.argv:
-        report.write("From an event to its pull request", "make publishing-latency ARGS=--write", text)
+        report.write("From an event to its pull request", "make bench NAME=publishing ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -107,7 +107,7 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, writ
     )
     print(text)
     if write:
-        report.write("Polling", "make bench-polling ARGS=--write", text)
+        report.write("Polling", "make bench NAME=polling ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -84,7 +84,7 @@ def main(*, minutes: float, write: bool) -> None:
     )
     print(text)
     if write:
-        report.write("Use of quotas", "make bench-quotas ARGS=--write", text)
+        report.write("Use of quotas", "make bench NAME=quotas ARGS=--write", text)
 
 
 if __name__ == "__main__":

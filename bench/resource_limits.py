@@ -73,7 +73,7 @@ def main() -> None:
     table = report.to_markdown(rows)
     print(table)
     about = ABOUT.format(rounds=ROUNDS, load=os.getloadavg()[0])
-    report.write("Limits on memory and processes", "make bench-limits", f"{about}\n{table}")
+    report.write("Limits on memory and processes", "make bench NAME=limits", f"{about}\n{table}")
 
 
 if __name__ == "__main__":

@@ -84,7 +84,7 @@ def main() -> None:
     }
     for section, text in texts.items():
         print(text)
-        report.write(section, "make bench-review", text)
+        report.write(section, "make bench NAME=review", text)
 
 
 if __name__ == "__main__":

@@ -60,7 +60,7 @@ async def main() -> None:
     for name, line in cases.items():
         rows.append(f"| {name} | {await measure(line)} |")
         print(rows[-1], flush=True)
-    report.write("Large run logs", "make bench-logs", "\n".join([ABOUT, *rows]))
+    report.write("Large run logs", "make bench NAME=logs", "\n".join([ABOUT, *rows]))
 
 
 if __name__ == "__main__":

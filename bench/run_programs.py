@@ -117,7 +117,7 @@ def main() -> None:
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
     print(text)
     if options.write:
-        report.write("Programs that a run executes", "make bench-programs ARGS=--write", text)
+        report.write("Programs that a run executes", "make bench NAME=programs ARGS=--write", text)
 
 
 if __name__ == "__main__":

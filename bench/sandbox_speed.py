@@ -76,7 +76,7 @@ def main() -> None:
     ]
     print(table := report.to_markdown(rows))
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("The sandbox", "make bench-sandbox", text)
+    report.write("The sandbox", "make bench NAME=sandbox", text)
 
 
 if __name__ == "__main__":

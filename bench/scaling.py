@@ -1,4 +1,4 @@
-"""How daemons on one PostgreSQL do while the table `todos` grows: `make scaling`."""
+"""How daemons on one PostgreSQL do while the table `todos` grows: `make bench NAME=scaling`."""
 
 import asyncio
 import time
@@ -112,7 +112,7 @@ def main(most: int) -> None:
             table.append([f"{count:,}", size, f"{median(started_s):.1f} s", asyncio.run(measure_clean_up(url))])
             print("\t".join(table[-1]), *("\t".join(row) for row in work[-3:]), sep="\n", flush=True)
     tables = f"{ABOUT}\n\n{to_markdown(work)}\n\n{to_markdown(table)}"
-    report.write("Retention and several daemons", "make scaling", tables)
+    report.write("Retention and several daemons", "make bench NAME=scaling", tables)
 
 
 if __name__ == "__main__":

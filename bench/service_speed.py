@@ -79,7 +79,7 @@ def main() -> None:
         rows.append([TITLES[name], f"{own - none:.2f} s", f"{peer:.2f} s", f"{(own - none) / peer:.2f}"])
     print(table := report.to_markdown(rows))
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("Services", "make bench-services", text)
+    report.write("Services", "make bench NAME=services", text)
 
 
 if __name__ == "__main__":

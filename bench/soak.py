@@ -1,4 +1,4 @@
-"""The work of six hours in twenty minutes, and what Postroom needs for it, which must not grow: `make soak`."""
+"""Do the work of six hours in twenty minutes, and check that resource use does not grow: `make bench NAME=soak`."""
 
 import asyncio
 import os
@@ -108,7 +108,7 @@ def main(engine: str, seconds: int, write: bool) -> None:
     )
     print(text)
     if write:
-        report.write(f"A soak on {ENGINES[engine]}", f"make soak ARGS='--engine {engine} --write'", text)
+        report.write(f"A soak on {ENGINES[engine]}", f"make bench NAME=soak ARGS='--engine {engine} --write'", text)
     sys.exit(bool(grown))
 
 

@@ -105,7 +105,7 @@ def main() -> None:
     )
     print(text)
     if "--write" in sys.argv:
-        report.write("Twenty issues on two daemons", "make bench-team ARGS=--write", text)
+        report.write("Twenty issues on two daemons", "make bench NAME=team ARGS=--write", text)
 
 
 if __name__ == "__main__":

@@ -47,7 +47,7 @@ def main() -> None:
         rows.append([title, f"{plain_s:.3f} s", f"{tools_s:.3f} s", f"{tools_s - plain_s:.3f} s"])
     table = report.to_markdown(rows)
     print(table)
-    report.write("Tools", "make bench-tools", f"{ABOUT.format(goal_s=GOAL_S, rounds=rounds)}\n{table}")
+    report.write("Tools", "make bench NAME=tools", f"{ABOUT.format(goal_s=GOAL_S, rounds=rounds)}\n{table}")
 
 
 if __name__ == "__main__":

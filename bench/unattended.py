@@ -1,4 +1,4 @@
-"""What runners and blocked todos cost, measured through a daemon's HTTP interface: `make bench-runners`."""
+"""What runners and blocked todos cost, measured over HTTP: `make bench NAME=runners`."""
 
 import asyncio
 import subprocess
@@ -209,7 +209,7 @@ def main(write: bool, blocked: int, rounds: int) -> None:
             found[engine] |= uvloop.run(measure_claims(Path(folder, engine), server, blocked=blocked, rounds=rounds))
     print(text := describe(found, blocked))
     if write:
-        command = f"make bench-runners ARGS='{' '.join(sys.argv[1:])}'"
+        command = f"make bench NAME=runners ARGS='{' '.join(sys.argv[1:])}'"
         report.write("Runners and blocked todos", command, text)
 
 

@@ -115,7 +115,7 @@ def main() -> None:
         rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
     print(text := f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}")
     if options.write:
-        report.write("From the agent's last word to the pull request", "make bench-verdict ARGS=--write", text)
+        report.write("From the agent's last word to the pull request", "make bench NAME=verdict ARGS=--write", text)
 
 
 if __name__ == "__main__":

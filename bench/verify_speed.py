@@ -67,14 +67,16 @@ def measure(repository: Path, lines: int) -> list[float]:
     with_settings = statistics.median(verify() for _ in range(ROUNDS))
     script = "coverage run -m pytest --disable-plugin-autoload; coverage xml; diff-cover --compare-branch=main *.xml"
     peer = time_command(script, repository, expected="Coverage: 100%")
-    return [first, peer, first / peer, unchanged, with_settings]
+    tests = time_command(CHECK.format(report="report.xml"), repository, expected="1 passed")
+    return [first, tests, first / tests, peer, first / peer, unchanged, with_settings]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
-    rows = [["changed lines", "first call", "peer", "ratio", "unchanged", "unchanged, with a settings file"]]
+    comparisons = ["pytest alone", "ratio to pytest", "peer", "ratio to the peer"]
+    rows = [["changed lines", "first call", *comparisons, "unchanged", "unchanged, with a settings file"]]
     with TemporaryDirectory(prefix="postroom-") as folder:
         for lines in SIZES:
             figures = measure(Path(folder, str(lines)), lines)
@@ -82,7 +84,7 @@ def main() -> None:
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
     print(text)
     if options.write:
-        report.write("Checking a branch", "make bench-verify ARGS=--write", text)
+        report.write("Checking a branch", "make bench NAME=verify ARGS=--write", text)
 
 
 if __name__ == "__main__":

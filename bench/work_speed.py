@@ -85,7 +85,7 @@ def main() -> None:
     ]
     print(text := f"{ABOUT.format(poll_s=POLL_S, rounds=options.rounds)}\n{report.to_markdown(rows)}")
     if options.write:
-        report.write("From a task or a merge to the agent", "make bench-work ARGS=--write", text)
+        report.write("From a task or a merge to the agent", "make bench NAME=work ARGS=--write", text)
 
 
 if __name__ == "__main__":

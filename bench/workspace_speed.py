@@ -106,7 +106,7 @@ def main() -> None:
     rows += [[name, f"{seconds:.2f}", f"{seconds / git:.2f}"] for name, seconds in zip(names, times, strict=True)]
     print(table := report.to_markdown(rows))
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("Workspaces", "make bench-workspaces", text)
+    report.write("Workspaces", "make bench NAME=workspaces", text)
 
 
 if __name__ == "__main__":

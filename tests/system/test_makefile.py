@@ -18,7 +18,8 @@ RECIPE = r"(?:PYTHONPATH=(\S+) )?\$\(BIN\)/python (?:-W ignore )?(\S+\.py)"
 def group_scripts():
     """Return the Makefile's scripts by their import path. Those with the same path can share an interpreter."""
     groups = defaultdict(list)
-    for path, script in re.findall(RECIPE, (ROOT / "Makefile").read_text()):
+    recipes = (ROOT / "Makefile").read_text() + (ROOT / "bench/benchmarks.mk").read_text()
+    for path, script in re.findall(RECIPE, recipes):
         folders = dict.fromkeys([str(Path(script).parent), *filter(None, path.split(":"))])
         groups[os.pathsep.join(folders)].append(Path(script).stem)
     return groups
@@ -31,3 +32,30 @@ def test_a_script_finds_its_imports_on_the_path_of_its_target(path, scripts):
     variables = os.environ | {"PYTHONPATH": path}
     ran = subprocess.run(command, cwd=ROOT, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
     assert ran.returncode == 0, ran.stderr
+
+
+def make(*arguments):
+    variables = {"PATH": os.environ["PATH"]}
+    command = ["make", *arguments]
+    return subprocess.run(command, cwd=ROOT, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
+
+
+@pytest.mark.parametrize(
+    ("name", "target", "script"),
+    [
+        ("queue", "bench", "speed"),
+        ("verify", "bench-verify", "verify_speed"),
+        ("publishing", "publishing-latency", "publishing_latency"),
+        ("scaling", "scaling", "scaling"),
+    ],
+)
+def test_a_benchmark_runs_by_its_name_and_by_its_target(name, target, script):
+    assert f"  {name} " in make("bench", "NAME=list").stdout
+    assert f"bench/{script}.py --write" in make("--dry-run", "bench", f"NAME={name}", "ARGS=--write").stdout
+    assert f"bench/{script}.py --write" in make("--dry-run", target, "ARGS=--write").stdout
+
+
+def test_an_unknown_benchmark_is_refused():
+    result = make("bench", "NAME=verfy")
+    assert result.returncode == 2
+    assert "There is no benchmark named 'verfy'" in result.stderr

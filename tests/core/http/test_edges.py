@@ -234,7 +234,7 @@ async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, mon
 @pytest.mark.skipif(not Path("/proc/self/fd").exists(), reason="only Linux says what a process has open")
 @pytest.mark.matrix
 async def test_strangers_leave_nothing_behind(tmp_path: Path) -> None:
-    """This is a short form of `make strangers`."""
+    """This is a short form of `make bench NAME=strangers`."""
     assert find_leaks(await run(Plan(2, 100, 50, tmp_path, free_port(), free_port()))) == []
 
 
