@@ -47,7 +47,8 @@ def measure(rounds: int) -> tuple[Rates, Rates]:
             versions.reverse()
             for python, rates in versions:
                 command = [python, "-W", "ignore", __file__, "--server", server]
-                for work, system, rate in json.loads(subprocess.check_output(command, timeout=ROUND_TIMEOUT_S)):
+                output = subprocess.check_output(command, timeout=ROUND_TIMEOUT_S)
+                for work, system, rate in json.loads(output.splitlines()[-1]):  # the daemons print too
                     rates[work, system].append(rate)
     return current, released
 
