@@ -2,15 +2,13 @@
 
 import os
 import subprocess
-from contextlib import contextmanager
 from itertools import cycle
 
 import pytest
 
 from issues.feedback.waiting import wait_for, wait_for_update
 from issues.publishing.project import STATUS_MARKER
-from postroom import SyncClient
-from processes import client, serve
+from release.upgrading import daemon, merge, said, status
 from releases import COMMITS, released_python
 
 pytestmark = [pytest.mark.journey, pytest.mark.matrix, pytest.mark.no_tables]
@@ -43,31 +41,6 @@ def set_up(data, gitea, python, version):
     subprocess.run(
         [python, "-m", "postroom", "init", *flags], cwd=gitea.clone(data / "shop"), env=variables, check=True
     )
-
-
-@contextmanager
-def daemon(data, database_url, **options):
-    """Yield a client, and stop the daemon as an upgrade does."""
-    with serve(data, POSTROOM_DATABASE=database_url, **options) as process:
-        with SyncClient(client(data, "boss")) as boss:
-            yield boss
-        process.terminate()
-        assert process.wait() == 0
-
-
-def said(gitea, ref):
-    """Return what Postroom has posted besides its status comment."""
-    return [each.body for each in gitea.comments(ref) if each.author == "bot" and STATUS_MARKER not in each.body]
-
-
-def status(gitea, issue):
-    return "".join(each.body for each in gitea.comments(issue) if STATUS_MARKER in each.body)
-
-
-def merge(gitea, pull):
-    """Gitea refuses until it has checked the pull request after the last push or merge."""
-    wait_for(lambda: gitea.api("GET", f"pulls/{pull.ref.number}")["mergeable"])
-    gitea.merge(pull.ref)
 
 
 # The engines take turns, since test_data.py migrates every release's data on both.
