@@ -94,7 +94,7 @@ def test_what_is_no_backup_of_this_version_is_refused(backup: Path, tmp_path: Pa
     shutil.copy(backup, tmp_path / "newer")
     shutil.copy(backup.with_name("postroom.db"), tmp_path)
     apsw.Connection(str(tmp_path / "newer")).execute("insert into schema_version values (999)")
-    for file, problem in {"text": "no backup", "postroom.db": "no backup", "newer": "version 999"}.items():
+    for file, problem in {"text": "not a backup", "postroom.db": "not a backup", "newer": "version 999"}.items():
         assert problem in refuse(tmp_path / "new", "restore", tmp_path / file)
     assert (tmp_path / "new/postroom.db").stat().st_size == 0
 
@@ -160,7 +160,7 @@ def test_a_damaged_backup_changes_nothing(backup, tmp_path):
     files = {"postroom.db": b"garbage", "postroom.toml": b"[[", "backup": data[:8192] + bytes(8192) + data[16384:]}
     for name, content in files.items():
         (tmp_path / name).write_bytes(content)
-    assert "no backup" in refuse(tmp_path, "restore", tmp_path / "backup", "--replace")
+    assert "not a backup" in refuse(tmp_path, "restore", tmp_path / "backup", "--replace")
     assert {file.name: file.read_bytes() for file in tmp_path.iterdir()} == files
 
 

@@ -83,13 +83,13 @@ async def test_each_fault_has_a_fix(home: Path, monkeypatch: pytest.MonkeyPatch)
     assert code == 1
     wrong = "\n".join(f"{finding['check']}: {finding['what']} > {finding['fix']}" for finding in found)
     for fault in (
-        "version: the daemon is .*, but this command 9 > postroom serve",
+        "version: the daemon is .*, but this command is 9 > postroom serve",
         "work: webhooks from slack are refused: it was signed .* > postroom event list --refused",
         "work: the newest settings are not used: .*gitee.* > correct postroom.toml",
         "sources: forge has never sent anything > postroom source test forge .*ALLOWED_HOST_LIST",
         "sources: slack .* clock right.* > timedatectl",
         "mcp: .*No such file",
-        "privacy: other users can look into .* > chmod 700",
+        "privacy: other users can read .* > chmod 700",
         "agents: Cursor is connected to a postroom that is gone > postroom setup cursor",
         "tmux: it is not installed.* > .* install tmux",
     ):

@@ -57,7 +57,11 @@ def test_work_that_no_check_tests_is_named(tmp_path):
     FailedTrial(tmp_path, "half").store(TrialOutcome(verdict="partial", reason="web: no Node"), Commands(check="true"))
     with serve(tmp_path):
         screens = run(tmp_path, "status"), run(tmp_path, "doctor")
-    expected = ("bare has no check", "half has a part that is not proved: web: no Node", "typo cannot read .postroom")
+    expected = (
+        "bare has no check",
+        "half has a subproject whose check is not proved: web: no Node",
+        "typo cannot read .postroom",
+    )
     for said in screens:
         assert [each in said for each in (*expected, "failed its trial")] == [True, True, True, False], said
 

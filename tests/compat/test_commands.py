@@ -69,7 +69,7 @@ def test_current_commands_neither_import_nor_show_the_old_ones(shell):
     [
         ("send bob", 2, "Missing argument 'TEXT'"),
         ("send --to bob", 2, "exactly one of TEXT, --file"),
-        ("send --to bob Hello --ttl soon", 2, "'soon' is no duration"),
+        ("send --to bob Hello --ttl soon", 2, "'soon' is not a duration"),
         ("todo add builds Build --priority 500", 2, "--priority"),
         ("channel lisst", 2, "postroom channel list"),
         ("mcp --token-file /dev/null", 1, "/dev/null is empty"),

@@ -152,7 +152,7 @@ def test_in_the_sandbox_the_agent_has_the_services_and_the_proof_as_a_tool(ask, 
     outcome = ask("; ".join(calls), sandbox=True)
     [output] = outcome.caveats
     assert "EUR PONG" in output
-    assert "it has no check 'lint', but 'tests'" in output
+    assert "it has no check 'lint'; its checks are 'tests'" in output
     assert output.count("The recipe is PROVED") == 2
     assert outcome.is_complete
     assert len(trial.agent.prompts) == 1

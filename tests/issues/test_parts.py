@@ -63,7 +63,7 @@ async def test_a_remainder_that_is_not_taken_up_is_named(talk, hosted, reason, m
         await talk.rest()
     assert len(hosted.pulls()) == 2 - ("label" in reason)
     [notice] = talk.comments()
-    assert notice.startswith(f"Postroom does not go on, since {reason}. The agent has left this undone:\n\n> Always")
+    assert notice.startswith(f"Postroom will not continue, since {reason}. The agent has left this undone:\n\n> Always")
     assert "the rest is not begun" in talk.status()
 
 

@@ -116,6 +116,7 @@ async def test_a_new_conversation_gets_the_question_of_an_earlier_answer(talk, h
     hosted.review(hosted.pulls()[0].ref, "Darker")
     await talk.rest()
     assert "## A question from earlier work\n\nYou asked: Red or blue?" in talk.tasks()[-1]
+    assert "Red or blue?\nowner answered: The second" in talk.tasks()[-1]
 
 
 async def test_a_resumed_conversation_gets_only_what_is_new(talk, hosted, launcher):

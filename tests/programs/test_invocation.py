@@ -53,12 +53,12 @@ def test_invalid_inline_configuration_is_named(config):
         ("codex", "commands that write nothing, and what its own settings allow"),
         ("codex -s read-only", "commands that write nothing"),
         ("codex --sandbox=workspace-write", "editing the workspace, and running commands"),
-        ("codex --yolo", "all that you may do"),
+        ("codex --yolo", "everything that your user account may do"),
         ("claude --allowedTools Edit", "reading, and what its own settings allow; --allowedTools Edit"),
         ("claude --permission-mode acceptEdits", "editing the workspace"),
-        ("claude --dangerously-skip-permissions", "all that you may do"),
-        ("opencode", "all that its own settings do not refuse"),
-        ("./fix.sh", "all that you may do"),
+        ("claude --dangerously-skip-permissions", "everything that your user account may do"),
+        ("opencode", "everything that its own settings do not refuse"),
+        ("./fix.sh", "everything that your user account may do"),
     ],
 )
 def test_permissions_follow_the_arguments(command, description):

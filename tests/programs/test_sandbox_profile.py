@@ -94,7 +94,7 @@ def test_opencode_finds_its_last_model_in_the_catalog_and_no_other_key_is_usable
     [
         ("codex", {".codex/config.toml": "="}, {}, "config.toml cannot be read"),
         ("opencode", {".config/opencode/opencode.json": "{"}, {}, "opencode.json must be a JSON object"),
-        ("claude", {}, {"ANTHROPIC_BASE_URL": "gate.example"}, "no web address"),
+        ("claude", {}, {"ANTHROPIC_BASE_URL": "gate.example"}, "not a web address"),
         ("./fix.sh", {}, {"OPENAI_API_KEY": "a\nb"}, "HTTP does not allow"),
     ],
 )

@@ -95,10 +95,10 @@ async def test_pages_and_doctor_show_runners(rig):
         log, *_ = re.findall(r'href="(/runs/[^"]*\.log)"', todo)
         assert "It is �[31mfixed" in (await browser.get(log)).text
     assert f"<code data-copy>{run.branch}</code>" in todo
-    assert "All that you may do" in agents
+    assert "Everything that your user account may do" in agents
     assert "painter cannot start" in overview
     doctor = await asyncio.to_thread(run_command, rig.folder, "doctor")
-    assert "fixer may do without asking: all that you may do" in doctor
+    assert "fixer may do without asking: everything that your user account may do" in doctor
     assert "painter cannot start: there is no program brush" in doctor
 
 

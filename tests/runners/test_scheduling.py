@@ -90,8 +90,8 @@ async def test_settings_are_reloaded_and_a_broken_runner_claims_nothing(rig):
         ({"program": "brush"}, "there is no program brush"),
         ({"copy": ["../admin-token"]}, "must be inside the repository"),
         ({"environment": {"KEY": "env:NOT_SET"}}, "has no variable NOT_SET"),
-        ({"repository": str(rig.folder / "gone")}, "is no git repository"),
-        ({"at_once": 0}, "is no git repository"),  # an invalid file changes nothing
+        ({"repository": str(rig.folder / "gone")}, "is not a git repository"),
+        ({"at_once": 0}, "is not a git repository"),  # an invalid file changes nothing
     ]:
         await rig.configure(**options)
         [view] = rig.runners.list_runners()

@@ -50,7 +50,8 @@ async def test_an_ignored_file_cannot_make_the_check_pass(rig, begin):
     assert "No module named 'lib'" in rig.prompts[1]
     assert "ignores these files of yours, so they are not there: lib/money.py" in rig.prompts[1]
     run, lines = await begin(script, clean_check=False, command=f"mkdir -p out; touch out/log; {PYTEST}")
-    assert "⚠️ The check ran beside ignored files of the agent, which a clone lacks (`lib/money.py`)" in lines
+    warning = "The check ran with ignored files of the agent, which a fresh clone would not have"
+    assert f"⚠️ {warning} (`lib/money.py`)" in lines
 
 
 @pytest.mark.parametrize("clean_check", [True, False])

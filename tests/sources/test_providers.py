@@ -142,7 +142,7 @@ def test_a_sample_is_genuine_and_has_its_facts(provider: str) -> None:
     facts = receive(theirs, headers, body).facts
     assert {name: getattr(facts, name) for name in known["facts"]} == known["facts"]
     assert theirs.decide(facts, "1").todos or theirs.accounts == []
-    with pytest.raises(Refused, match="fits no secret"):
+    with pytest.raises(Refused, match="matches no secret"):
         receive(source(provider, secrets=["whsec_b3RoZXI="]), headers, body)
     for off in (-400, 400) if theirs.contract.time_header or theirs.contract.time_path else ():
         with pytest.raises(Refused, match=f"signed {off} s ago"):

@@ -174,7 +174,7 @@ async def test_refused_requests_are_kept_without_secrets(post: Post, anna: Clien
     assert "secret" not in answers[0].text
     refusals: Any = await anna.request("GET", "/v1/refusals")
     assert MAX_REFUSALS_PER_S <= len(refusals) < 60  # only ten a second are stored
-    assert refusals[0]["reason"] == "the x-hub-signature-256 header fits no secret of this source"
+    assert refusals[0]["reason"] == "the x-hub-signature-256 header matches no secret of this source"
     assert [word for word in ("private", "sha256=", "the secret") if word in str(refusals)] == []
     store = post.app.state.webhooks.store
     for _ in range(KEEP_REFUSALS):

@@ -44,7 +44,7 @@ def test_old_failures_are_excused_unless_the_command_may_fail_for_another_reason
     report = check_change(shop, FIX)
     assert report.has_passed
     assert lines(report)[:2] == [
-        "▫️ `tests`: 1 test passes, and only those fail that fail on `main` too",
+        "▫️ `tests`: 1 test passes, and every failing test also fails on `main`",
         "▫️ `test_printer` fails here and on `main`",
     ]
     assert not check_change(shop, FIX, checks=checks_with(f"{PYTEST} && true")).has_passed
@@ -157,7 +157,8 @@ def test_each_new_test_is_accounted_for(shop):
     report = check_change(shop, f"{FIX} echo 'fee = 1' >> cart.py; {tests}")
     assert lines(report) == [
         "✅ `tests`: 5 tests pass (2 skipped)",
-        "✅ `test_fix` fails without the fix; 1 other test cannot run without it; 2 other tests pass either way",
+        "✅ `test_fix` fails without the fix; 1 other new or changed test cannot run without the fix; 2 other new or "
+        "changed tests pass with or without the fix",
         "⚠️ New or changed: `test_extra.py`, `test_later` are skipped, or expected to fail",
         "▫️ Not measured: `cart.py`",
     ]
@@ -169,7 +170,7 @@ def test_an_old_failure_with_another_cause_is_not_excused(shop):
     sh(shop, add_test("test_rate", "assert cart.rate == 19") + "git commit -qam red")
     report = check_change(shop, "echo 'rate = 0' >> cart.py")
     assert not report.has_passed
-    assert "test_rate fails here in another way than on main" in report.explanation
+    assert "test_rate fails differently here than on main" in report.explanation
 
 
 @pytest.mark.parametrize("failing_run", [1, 2], ids=["in the check", "beside it"])

@@ -105,4 +105,4 @@ def detach(name: str) -> None:
     if name.startswith("ep_"):  # an endpoint's id
         name = next((each["name"] for each in call("GET", "/v1/agents") if each["endpoint_id"] == name), name)
     call("DELETE", f"/v1/agents/{quote(name, safe='')}")
-    output.answer({"detached": name}, f"Messages for {name} wait from now on.")
+    output.answer({"detached": name}, f"Messages for {name} will stay queued from now on.")

@@ -135,7 +135,7 @@ class Duration(click.ParamType[float]):
             seconds = sum(float(number) * SECONDS[unit.lower()] for number, unit in terms)
             if seconds <= 365 * SECONDS["d"]:
                 return seconds
-        return self.fail(f"{value!r} is no duration; write it as 90s, 15m, 1h30m or 1d, up to 365d", param, context)
+        return self.fail(f"{value!r} is not a duration; write it as 90s, 15m, 1h30m or 1d, up to 365d", param, context)
 
 
 class Value(click.ParamType[Any]):

@@ -59,7 +59,7 @@ def status() -> Iterator[Finding]:
     """Ask the daemon how it is, and what is stuck."""
     said = call("GET", "/v1/status")
     mine, its = version("postroom"), said["version"]
-    same = f"daemon and command are both {mine}" if mine == its else f"the daemon is {its}, but this command {mine}"
+    same = f"daemon and command are both {mine}" if mine == its else f"the daemon is {its}, but this command is {mine}"
     yield Finding("version", mine == its, same, "postroom serve # after you have ended the old one")
     yield Finding("database", not said["fault"], said["fault"] or "it can be read and written", "postroom config")
     apart = abs((datetime.now(UTC) - datetime.fromisoformat(said["now"])).total_seconds())
@@ -147,7 +147,7 @@ def privacy() -> Iterator[Finding]:
     """Look whether others can read the database or the admin's token."""
     folder = data_folder()
     is_private = not folder.stat().st_mode & 0o077
-    what = f"{'only you' if is_private else 'other users'} can look into {folder}"
+    what = f"{'only you' if is_private else 'other users'} can read {folder}"
     yield Finding("privacy", is_private, what, f"chmod 700 {folder}")
 
 
@@ -246,7 +246,7 @@ def agents() -> Iterator[Finding]:
         other = " # or, for labelled issues: postroom init" * (known[name] != GONE)
         yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}{other}")
     if not wrong:
-        none = "none, which runners do not need" if is_enough else "none, and none is installed"
+        none = "none is connected, and runners do not need one" if is_enough else "none is connected or installed"
         yield Finding("agents", True, f"connected: {', '.join(connected) or none}")
     for name in connected:
         if PROGRAMS[name].lacks_edit_hook():
@@ -298,7 +298,9 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
         hosts = [each for each in sources.values() if each.is_forge and each.publish]
         if deaf := ", ".join(each.name for each in hosts if not each.respond_to):
             yield Finding(
-                "settings", True, f'optional for {deaf}: respond_to = "comments" lets the agent hear comments on issues'
+                "settings",
+                True,
+                f'optional for {deaf}: respond_to = "comments" lets the agent receive comments on issues',
             )
 
 

@@ -25,19 +25,33 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.command()
 @click.option("-y", "--yes", is_flag=True, help="Ask no questions, for scripts.")
 @click.option("--program", help="Agent program. By default the first installed of claude, codex, opencode and others.")
-@click.option("--fallback", metavar="PROGRAM", multiple=True, help="Go on with this program at a usage limit.")
+@click.option("--fallback", metavar="PROGRAM", multiple=True, help="Switch to this program at a usage limit.")
 @click.option("--setup", metavar="COMMAND", help='Shell command that prepares a workspace; "" for none.')
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
 @click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
-@click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every part is proved.")
-@click.option("--ask-agent", is_flag=True, help="Let the agent find the checks if the rules fall short. Costs money.")
-@click.option("--agent-usd", metavar="N", type=_POSITIVE, default=Options.agent_usd, help="Its budget; 5 by default.")
+@click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every subproject is proved.")
 @click.option(
-    "--agent-minutes", metavar="N", type=_POSITIVE, default=Options.agent_minutes, help="Its time; 60 by default."
+    "--ask-agent", is_flag=True, help="Let the agent find the checks if Postroom cannot detect them. This costs money."
+)
+@click.option(
+    "--agent-usd",
+    metavar="N",
+    type=_POSITIVE,
+    default=Options.agent_usd,
+    help="The budget for --ask-agent; 5 by default.",
+)
+@click.option(
+    "--agent-minutes",
+    metavar="N",
+    type=_POSITIVE,
+    default=Options.agent_minutes,
+    help="The time limit for --ask-agent; 60 by default.",
 )
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
 @click.option("--install-tools/--no-install-tools", default=None, help="Download missing tools from conda-forge.")
-@click.option("--update", is_flag=True, help="Offer today's settings to a repository that is set up already.")
+@click.option(
+    "--update", is_flag=True, help="Offer the current recommended settings to a repository that is set up already."
+)
 @click.option(
     "--write-recipe/--no-write-recipe", default=None, help="Write the checks into .postroom.toml, for you to commit."
 )
@@ -50,7 +64,11 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("--forge", type=click.Choice(list(KINDS), case_sensitive=False), help="Skip detecting the forge.")
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
-@click.option("--tracker", type=click.Choice(list(TRACKERS), case_sensitive=False), help="Also take its issues.")
+@click.option(
+    "--tracker",
+    type=click.Choice(list(TRACKERS), case_sensitive=False),
+    help="Also work on the issues of this tracker.",
+)
 @click.option("--project", metavar="KEY", help="The tracker's team or project, such as ENG for ENG-7.")
 @click.option("--tracker-url", metavar="URL", help="The tracker's address, such as https://acme.atlassian.net.")
 @click.option("--tracker-token-file", metavar="FILE", help="Read the tracker's token from this file.")
@@ -111,7 +129,10 @@ def _summarize(connected: Connected, settings: Settings, terminal: Terminal, *, 
     if "runner" in plan.tables and not outcome:
         notes = [*notes, f"The commands were not tried. To do that: postroom runner try {runner.name}"]
         if runner.sandbox and not runner.allow_hosts:
-            notes.append(f"So the sandbox knows no hosts. To add one: postroom runner allow {runner.name} HOST")
+            notes.append(
+                "For now, the sandbox blocks package registries and other hosts. To allow one: postroom runner allow "
+                f"{runner.name} HOST"
+            )
     rows = [
         *summary.describe_checks(outcome, recipe_of(runner)),
         *tools.describe_downloads(runner, recipe_of(runner), settings.data),
@@ -145,7 +166,8 @@ def _conclude(
         *logins,
         *[summary.advise(outcome)] if outcome and outcome.verdict == "partial" else [],
         "postroom open" if is_running else "postroom serve  # nothing happens until the daemon runs",
-        *["postroom rehearse  # proves the loop, at no cost"] * (_is_new_forge(connected) and not terminal.may_ask),
+        *["postroom rehearse  # tests the steps from label to pull request, at no cost"]
+        * (_is_new_forge(connected) and not terminal.may_ask),
     )
 
 

@@ -63,7 +63,9 @@ def list_issues(repository: str | None, limit: int | None, cursor: str | None) -
     tables = [
         output.draw(page[name], columns) for name, columns in (("totals", TOTALS), ("issues", ISSUES)) if page[name]
     ]
-    output.answer(page, "\n\n".join(tables) or "No issue has had work yet. Run `postroom init`, and label one.")
+    output.answer(
+        page, "\n\n".join(tables) or "Postroom has not worked on any issue yet. Run `postroom init`, and label one."
+    )
     if page["next_cursor"] and not output.as_json():
         click.echo(f"For older issues: postroom issues list --cursor '{output.clean(page['next_cursor'])}'", err=True)
 

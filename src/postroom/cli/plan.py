@@ -39,9 +39,9 @@ COLUMNS = [
 
 @plan.command("import")
 @click.argument("file", type=click.Path(allow_dash=True))
-@click.option("-q", "--queue", type=QUEUE, help="The queue of steps that name none.")
+@click.option("-q", "--queue", type=QUEUE, help="The queue for steps that do not name one.")
 @click.option("--title", help="The plan's title, which identifies it. The file's name by default.")
-@click.option("--key", help="Identifies the plan instead. A new key creates the same steps again.")
+@click.option("--key", help="Identifies the plan instead of its title. A new key creates the same steps again.")
 @click.option("--notify", is_flag=True, help="Get a message when the plan has finished or is stuck.")
 @click.option("--dry-run", is_flag=True, help="Check and show the plan, and store nothing.")
 def import_plan(file: str, **options: Any) -> None:

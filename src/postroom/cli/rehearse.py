@@ -29,9 +29,10 @@ _ENDINGS = (signal.SIGTERM, signal.SIGHUP)
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
 def rehearse(yes: bool, report: Path | None, ignore_webhooks: bool, **flags: Any) -> int:
-    """Prove the loop on this repository, with a script as the agent.
+    """Test the steps from label to pull request, without a model.
 
-    Asks, then plays issue, label, pull request, comment, follow-up and failed status, and cleans up. Merges nothing.
+    After you confirm, this opens and labels an issue on your forge. A script acts as the agent: it opens a pull
+    request, and responds to a comment and to a failed status. Both are then closed, and nothing is merged.
     The exit code is 1 if a step fails, or if the token is not enough for Postroom.
     """
     return _perform(

@@ -52,7 +52,7 @@ def replay_line(adapter: CoordinationEngineAdapter, line: str) -> dict[str, str]
         if not re.fullmatch("[a-z_]+", request["op"]):
             return {"outcome": "refused", "message": f"{request['op']!r} is not an operation"}
         if request["op"] != "send":
-            return {"outcome": "skipped", "message": f"it is no message, but {request['op']}"}
+            return {"outcome": "skipped", "message": f"it is not a message, but {request['op']}"}
     except json.JSONDecodeError as error:
         return {"outcome": "refused", "message": f"invalid JSON at column {error.colno}: {error.msg}"}
     except (ValueError, TypeError, KeyError, RecursionError):

@@ -31,7 +31,7 @@ def reservation() -> None:
 @click.argument("paths", nargs=-1, required=True)
 @click.option("--reason", "-m", required=True, help="What you are changing. Other agents see this.")
 @click.option("--ttl", "ttl_s", type=Duration(), default="1h", help="Time limit, up to 1d. 1h by default.")
-@click.option("--todo", "todo_id", help="The todo to end with. By default your only claimed one.")
+@click.option("--todo", "todo_id", help="Release the files when this todo ends. By default, your only claimed todo.")
 @repository_option
 def add(paths: tuple[str, ...], repository: str | None, **fields: Any) -> None:
     """Reserve or renew files, folders or quoted globs, all or none."""

@@ -86,7 +86,7 @@ def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> 
         raise NotFound(f"{runner.name} has no program {wanted}", hint="postroom runner list")
     runner, program = found[0], program_of(found[0])
     if not (login := program.login):
-        raise Invalid(f"{runner.program} has no login that Postroom knows", hint=f"give it {program.key}")
+        raise Invalid(f"{runner.program} has no login command that Postroom knows", hint=f"give it {program.key}")
     logins = folders_of(settings.data.resolve(), runner.name).login
     (logins / login.folder).mkdir(0o700, parents=True, exist_ok=True)
     with TemporaryDirectory(dir=logins) as empty:

@@ -45,7 +45,7 @@ COLUMNS = [
 @click.argument("queue", type=QUEUE)
 @click.argument("title")
 @click.option("--cron", help='Five fields in quotes, such as "0 9 * * mon", or @daily.')
-@click.option("--timezone", "--tz", help="For --cron. This machine's by default.")
+@click.option("--timezone", "--tz", help="The time zone for --cron. By default, this machine's.")
 @click.option("--every", "every_s", type=Duration(), help="An interval, instead of --cron.")
 @click.option("--missed", type=click.Choice(["one", "skip", "all"]), help="Which missed runs to catch up.")
 @click.option("--overlap", is_flag=True, help="Also fire while one of its todos is unfinished.")
@@ -91,14 +91,14 @@ def pause(name: str) -> None:
 @schedule.command()
 @name_argument
 def resume(name: str) -> None:
-    """Resume a schedule. Runs that fell into the pause are not caught up."""
+    """Resume a schedule. Runs that were due during the pause are skipped."""
     _show(call("POST", f"/v1/schedules/{name}/resume"))
 
 
 @schedule.command("run-now")
 @name_argument
 def run_now(name: str) -> None:
-    """Create a schedule's todo now. The next planned run stays."""
+    """Create a schedule's todo now. The next planned run is not affected."""
     todo = call("POST", f"/v1/schedules/{name}/run-now")
     remember(todo["id"])
     output.answer(todo, f"{short(todo['id'])} created in {todo['queue']}: {output.clean(todo['title'])}")

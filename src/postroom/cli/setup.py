@@ -235,7 +235,7 @@ def _plan_settings(program: AgentProgram, remove: bool) -> dict[str, Callable[[]
     steps: dict[str, Callable[[], None]] = {}
     known, wanted = program.find_server(), [] if remove else server()
     if known is not None and f"{NAME} mcp" not in " ".join(known):
-        raise program.refuse(f'has a "{NAME}" that is something else')
+        raise program.refuse(f'has a "{NAME}" entry that belongs to another program')
     if (known or [])[:2] != wanted:  # the user may have added --channel
         what = f"add {shlex.join(wanted)} to" if wanted else f"remove {NAME} from"
         steps[f"{what} {program.file}"] = partial(change_entry, program, None if remove else program.entry)

@@ -13,7 +13,7 @@ Step = dict[str, Any]
 MAX_INDENT = 8
 """Deeper steps start again at the left margin."""
 WAITS = {"unfinished": "{}", "unmerged": "the merge of {}", "failed": "{} (did not succeed)"}
-OTHER_WAITS = {"approval": "approval", "answer": "an answer", "subject": "an earlier todo of its subject"}
+OTHER_WAITS = {"approval": "approval", "answer": "an answer", "subject": "an earlier todo with the same subject"}
 
 
 def draw_tree(steps: list[Step], *, with_ids: bool = True) -> str:

@@ -31,7 +31,15 @@ OPTIONS = {"queues": "--queue", "lease_s": "--lease", "time_limit_s": "--time-li
 
 @click.command(cls=Command)
 @click.argument("handler", metavar="MODULE:FUNCTION")
-@click.option("--queue", "-q", "queues", type=Name("/v1/queues"), multiple=True, required=True, help="May be repeated.")
+@click.option(
+    "--queue",
+    "-q",
+    "queues",
+    type=Name("/v1/queues"),
+    multiple=True,
+    required=True,
+    help="A queue to claim todos from. May be repeated.",
+)
 @click.option("--concurrency", type=click.IntRange(1, 10_000), default=1, help="Handler calls at once; 1 by default.")
 @click.option("--lease", "lease_s", type=Duration(), default="60s", help="Lease duration; 60s by default.")
 @click.option("--time-limit", "time_limit_s", type=Duration(), help="Fail a handler call that takes longer.")

@@ -31,7 +31,7 @@ class ClaimVerbs(TodoVerbs):
             wait_s: How long to wait for the first todo, up to 50 seconds.
             lease_s: Whole seconds that the claim lasts without a heartbeat. By default the queue's setting applies,
                 and any call by the agent renews the lease.
-            claim_key: Repeating a key returns what is still held of the first claim.
+            claim_key: Repeating a key returns the todos of the first claim that you still hold.
             trusted_only: Skip untrusted todos that are not approved.
         """
         response = await self._call(
@@ -50,7 +50,7 @@ class ClaimVerbs(TodoVerbs):
         return await self._on_todo("POST /v1/todos/{id}/claim", id, lease_s=lease_s)
 
     async def heartbeat(self, todos: Sequence[Mapping[str, Any]], lease_s: int | timedelta | None = None) -> list[Any]:
-        """Renew leases. Return for each None, or a dictionary with an error's `code` and `message`.
+        """Renew leases. For each todo, return None or a dictionary with an error's `code` and `message`.
 
         Args:
             lease_s: The new lease duration; unchanged by default.
@@ -104,7 +104,7 @@ class ClaimVerbs(TodoVerbs):
         return await self._end("POST /v1/todos/{id}/ask", id, lease_id, question=question)
 
     async def finish(self, outcomes: Sequence[dict[str, Any]]) -> list[Any]:
-        """Report up to 10,000 outcomes. Return for each None or an error, like `heartbeat`.
+        """Report up to 10,000 outcomes. For each, return None or an error, like `heartbeat`.
 
         Args:
             outcomes: Each has `id` and `lease_id`, and may have `outcome` (`done`, `failed`, `released` or `asked`)

@@ -31,7 +31,7 @@ class QueueVerbs(Verbs):
         Args:
             paused: A paused queue accepts todos but gives none out.
             max_running: How many todos may be claimed at once, across all workers; 0 for no limit.
-            lease_s: The lease of claims that name none; 0 for the default.
+            lease_s: The lease duration for claims that do not give one; 0 for the default.
             max_attempts: The default for new todos.
             backoff_s: The delay before the first retry, which doubles with each attempt.
             backoff_cap_s: The longest delay before a retry.

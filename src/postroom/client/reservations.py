@@ -45,7 +45,7 @@ class ReservationVerbs(Verbs):
             paths: Files, folders or globs: absolute, or relative to the working directory.
             reason: What you are changing. Other agents see this.
             ttl_s: The time limit: an hour by default, a day at most.
-            todo_id: The claimed todo to end with. By default the caller's only one.
+            todo_id: The reservations end when this todo does. By default, the caller's only claimed todo.
             repository: A clone URL or name. Paths are then relative to its root.
         """
         files = _locate(paths, repository)._asdict()

@@ -64,7 +64,7 @@ class ScheduleVerbs(Verbs):
         max_attempts: int | None = None,
         subject: str | None = None,
     ) -> Schedule:
-        """Create or replace a schedule. Unless its timing changes, the next run stays, so call this at every start.
+        """Create or replace a schedule. The next run moves only if the timing changes, so repeating this is safe.
 
         Args:
             cron: Five fields, or a name such as `@daily`.
@@ -104,11 +104,11 @@ class ScheduleVerbs(Verbs):
         return Schedule(await self._call("POST /v1/schedules/{name}/pause", name=name))
 
     async def resume_schedule(self, name: str) -> Schedule:
-        """Resume a schedule. Runs that fell into the pause are not caught up."""
+        """Resume a schedule. Runs that were due during the pause are skipped."""
         return Schedule(await self._call("POST /v1/schedules/{name}/resume", name=name))
 
     async def run_schedule(self, name: str) -> Todo:
-        """Create a schedule's todo now. The next planned run stays."""
+        """Create a schedule's todo now. The next planned run is not affected."""
         return Todo(await self._call("POST /v1/schedules/{name}/run-now", name=name))
 
     async def remove_schedule(self, name: str) -> Schedule:

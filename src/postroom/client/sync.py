@@ -31,7 +31,7 @@ def _blocking(
 
 
 class SyncClient:
-    """The verbs of `Client` without `await`. Thread-safe, fork-safe, and usable while an event loop runs.
+    """The methods of `Client` without `await`. Thread-safe, fork-safe, and usable while an event loop runs.
 
     Args:
         client: What to connect to: `Client(url, token)` or `connect(database_url)`. By default `Client()`.

@@ -34,7 +34,7 @@ class Service:
     port: int = 0
     """Port on the sandbox's own loopback. By default, the usual one."""
     host: str = ""
-    """A further host name that leads to it, such as `db`."""
+    """An additional host name for the service, such as `db`."""
     user: str = ""
     """Account with all rights, besides the server's usual one."""
     password: str = ""
@@ -165,7 +165,7 @@ def check_from_ci(ids: dict[str, str]) -> dict[str, str]:
 
 def check_only(command: str) -> str:
     if command and not FILES.search(command):
-        raise ValueError("only needs the placeholder {files}")
+        raise ValueError("the `only` setting needs the placeholder {files}")
     return command
 
 
@@ -179,7 +179,7 @@ def check_coverage(command: str) -> str:
 
 def check_command(command: str) -> str:
     if FILES.search(command):
-        raise ValueError("{files} is a placeholder of only; a check runs all tests")
+        raise ValueError("{files} can be used in the `only` setting, but not in a check, which runs all tests")
     return command
 
 
@@ -191,7 +191,7 @@ def find_typos(check: Check) -> list[str]:
         for name in get_close_matches(braced[1].lower(), names, 1, 0.8):
             if braced[0] != f"{{{name}}}":
                 found.append(
-                    f"{braced[0]} in a check is no placeholder, and is passed as it is. Did you mean {{{name}}}?"
+                    f"{braced[0]} in a check is not a placeholder, and is passed as it is. Did you mean {{{name}}}?"
                 )
     return found
 

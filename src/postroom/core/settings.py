@@ -126,7 +126,7 @@ class Fallback(Table):
     """`[[runner.fallback]]`: a program that goes on when those before it are paused. Its name alone is enough."""
 
     program: Annotated[str, Field(min_length=1)]
-    """As the runner's `program`."""
+    """The agent program. It takes the same values as the runner's `program`."""
     arguments: list[str] = []
     """Its command-line arguments. The runner's do not apply."""
     protocol: Protocol | None = None
@@ -151,7 +151,7 @@ class Runner(Table):
     allow_tools: list[Annotated[str, AfterValidator(_check_rule)]] = []
     """What an ACP program is granted outside the sandbox, such as `edit` and `execute(make *)`."""
     fallback: Annotated[list[Annotated[Fallback, BeforeValidator(_name_program)]], Field(max_length=10)] = []
-    """Programs that go on, in this order, at a usage limit, an expired login or an outage."""
+    """Programs that take over, in this order, at a usage limit, an expired login or an outage."""
     environment: dict[str, str] = {}
     """Extra environment variables for setup, program and check. `env:NAME` is the daemon's variable NAME."""
     instructions: str = ""
@@ -161,7 +161,7 @@ class Runner(Table):
     serves: list[str] = []
     """Repositories whose todos the runner takes, as `owner/name` or `*`. By default, those of its git remotes."""
     publish_to: str = ""
-    """The source on whose forge the work gets a pull request, also if no issue there has asked for it."""
+    """The source whose forge gets the pull requests, even for work that did not come from one of its issues."""
     base: Annotated[str, Field(pattern="^[^-]")] = "HEAD"
     """Revision that each branch starts from."""
     fetch: bool = True
@@ -173,7 +173,7 @@ class Runner(Table):
     reuse_workspace: bool = False
     """Whether a subject keeps its workspace between runs, so that `setup` is repeated only when needed."""
     disk_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] = 20
-    """Disk space for idle workspaces and the sandbox's package caches. The longest idle go first."""
+    """Disk space for idle workspaces and the sandbox's package caches. The least recently used are deleted first."""
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
     check: Annotated[str, AfterValidator(check_command)] = ""
@@ -191,7 +191,7 @@ class Runner(Table):
     from_ci: Annotated[dict[str, str], AfterValidator(check_from_ci)] = {}
     """Written by `init`: the CI files that the checks were proved against. If they change, the proof is repeated."""
     provisional: str = ""
-    """Written by `init`: unless you edit them, these commands give way to the next ones in `.postroom.toml`."""
+    """Written by `init`: a newer recipe in `.postroom.toml` replaces the runner's commands, unless you edited them."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False
@@ -201,7 +201,7 @@ class Runner(Table):
     check_merge: bool = False
     """Whether a change is checked as merged into its target branch, and again when that moves. Needs `clean_check`."""
     pause_on_broken_base: bool = False
-    """Whether no agent starts while much of the suite fails on the base, or cannot run. Needs `clean_check`."""
+    """Whether the runner pauses while much of the test suite fails or cannot run on the base. Needs `clean_check`."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
     evidence: bool = False
@@ -241,13 +241,13 @@ class Runner(Table):
     memory_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] | None = None
     """Memory for each turn, setup, check or preview, with its services and all that it starts. Unset means no limit."""
     process_limit: Annotated[int, Field(ge=1)] | None = None
-    """How many processes each of those may have at once. Threads do not count. Unset means no limit."""
+    """Maximum number of processes (not threads) in each turn, setup, check or preview. Unset means no limit."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
     """Rate limit: the maximum number of runs started per hour."""
     daily_budget_usd: Annotated[float, Field(gt=0)] | None = None
     """No run starts once the reported cost of the UTC day has reached this amount."""
     daily_budget_tokens: Annotated[int, Field(gt=0)] | None = None
-    """The same for input plus output tokens, for programs that report no cost."""
+    """A daily budget in input plus output tokens, for programs that report no cost."""
 
     @model_validator(mode="after")
     def _check_boundary(self) -> Self:
@@ -294,7 +294,7 @@ class Settings(Table):
     machine: AgentName | None = None
     """This machine's name in `status` and on the pages. By default, its host name at the daemon's first start."""
     lost_after_s: Annotated[int, Field(ge=60, le=30 * 86_400)] = 900
-    """How long another machine may be silent before this one does its unpublished work again."""
+    """Seconds that another machine may be offline before this one redoes that machine's unpublished work."""
     log: Literal["text", "json"] = "text"
     """Log format: plain text, or one JSON object per line."""
     port: Annotated[int, Field(ge=0, le=65535)] = 7373
@@ -302,7 +302,7 @@ class Settings(Table):
     hooks_port: Annotated[int, Field(ge=0, le=65535)] = 7374
     """Loopback port that serves only incoming webhooks, for a tunnel or reverse proxy. 0 picks a free port."""
     pages_url: Annotated[str, AfterValidator(_check_pages_url)] = ""
-    """Address at which colleagues reach the web pages, such as `https://postroom.example.com`. Links lead there."""
+    """Address of the web pages in links for colleagues, such as `https://postroom.example.com`."""
     config: Path
     """Path of the settings file: `postroom.toml` in the data folder unless a flag or variable names another."""
     origin: dict[str, str] = {}

@@ -24,11 +24,11 @@ _PACKAGES = {
 _NAME_A_CHECK = "postroom init --update --setup COMMAND --check COMMAND"
 _DEFAULT_REMEDIES = {
     "red": f"Fix that on the base, or name a check that passes: {_NAME_A_CHECK}",
-    "blind": f"Name a check that tests the files of the workspace, and no installed copy: {_NAME_A_CHECK}",
+    "blind": f"Name a check that tests the files of the workspace, rather than an installed copy: {_NAME_A_CHECK}",
     "unsound": f"Name a check that runs the tests as they are, and exits with their result: {_NAME_A_CHECK}",
     "no_setup": f"Fix that on the base, or name the commands: {_NAME_A_CHECK}",
     "no_check": "If it has tests, add their command to the runner's `checks`.",
-    "unproved": "See for yourself that the check runs the tests.",
+    "unproved": "Confirm by hand that the check runs the tests.",
 }
 
 

@@ -77,7 +77,7 @@ class _Trial:
         """Search for the commands of each part."""
         proposer = self._proposer()
         if len(self._parts) > MAX_PARTS:
-            self._steps.notes.append(f"The rules try only the {MAX_PARTS} largest of {len(self._parts)} parts.")
+            self._steps.notes.append(f"Postroom tries only the {MAX_PARTS} largest of {len(self._parts)} subprojects.")
         return self._guess(proposer, self._approved_options(proposer, self._parts[:MAX_PARTS]), own_hook=self._hook)
 
     def complete(self, *, is_plain: bool) -> Candidate:

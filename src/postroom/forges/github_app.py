@@ -73,7 +73,7 @@ def _sign(id: str, file: str) -> str:
     except OSError as error:
         problem = f"cannot be read: {error.strerror}"
     except (ValueError, TypeError, AttributeError, jwt.PyJWTError):
-        problem = "is no RSA private key without a passphrase"
+        problem = "is not an RSA private key without a passphrase"
     raise BadToken(f"{file} {problem}", hint="Generate a private key in the app's settings, and save it there.")
 
 

@@ -2,8 +2,8 @@
 
 from postroom.issues.model import FEEDBACK, REPAIR, PushMode, Record, Work
 
-_NEW_COMMENTS = "New comments reach you by themselves, as messages from postroom, and are part of the task."
-_QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You go on once it is answered."
+_NEW_COMMENTS = "New comments reach you automatically, as messages from postroom, and are part of the task."
+_QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You continue once it is answered."
 _TITLE = (
     "that names the change, in the style of the repository's commits, and the whole `commit_message` if it needs a body"
 )
@@ -17,7 +17,7 @@ _FAILING_MERGE = (
 )
 _RULES = (
     'If a reviewer states a standing rule, such as one that begins with "from now on", also add it to the '
-    "repository's CLAUDE.md if that is all it has, or else to AGENTS.md. Postroom keeps no memory of it."
+    "repository's AGENTS.md, or to its CLAUDE.md if it has only that file. Postroom keeps no memory of it."
 )
 FOR_REVIEW = """\
 You are reviewing a pull request, and your workspace has its commit. Fix nothing, even if a check fails.
@@ -25,7 +25,7 @@ Look for what its author should change: wrong behavior, missed cases, security p
 Read the code around the diff, and confirm a suspicion before you report it. Leave out praise and matters of taste.
 Call `complete` once, with a result of this form: \
 {"summary": "Your conclusion, in a few sentences", "remarks": [{"path": "src/cart.py", "line": 12, "text": "…"}]}
-Texts are Markdown. `path` is from the repository's root, and `line` counts in the file as it is in your workspace. \
+Texts are Markdown. `path` is from the repository's root, and `line` is a line number of the file in your workspace. \
 It need not be in the diff. If you find nothing, say so and give no remarks.
 Postroom posts the remarks on their lines, and its own report below your summary: do not repeat the report, but \
 explain the cause of a failure. The review neither approves nor rejects."""
@@ -37,7 +37,7 @@ def for_local_work(reason: str, record: Record | None = None) -> str:
     if record and record.source.replies:
         lines.append("The result may be shown to the people on the issue.")
     lines += [
-        f"No pull request follows, since {reason}. The work stays on its branch. The ways to end:",
+        f"No pull request follows, since {reason}. The work stays on its branch. Finish in one of these ways:",
         "- A change: call `complete`, and say in the result what you changed and why.",
         "- An answer, if the task needs no change: change no file, and call `complete` with the answer as the result.",
         _QUESTION,
@@ -75,11 +75,12 @@ def _for_new_pull(record: Record, base: str) -> list[str]:
     place = "is posted on the issue" if asked.origin.item and asked.source.replies else "goes to whoever asked"
     return [
         f"Postroom pushes your work, and opens a pull request into {base} of {record.origin.repository}. "
-        "The ways to end:",
+        "Finish in one of these ways:",
         "- A change: call `complete`. The result is the description of the pull request: write it in Markdown for a "
-        "reviewer, and say what you changed and why. Fill in the repository's template, if the task shows one. "
-        f"Also give a `title` {_TITLE}. They cover all the unmerged work on the branch, also that of earlier "
-        "turns and runs. Postroom itself links the request, reports the checks, and names the agent: add none of that.",
+        "reviewer, and say what you changed and why. Fill in the repository's template, if the task shows one. Also "
+        f"give a `title` {_TITLE}. These texts must cover all the unmerged work on the branch, including that of "
+        "earlier turns and runs. Do not add a link to the issue, the results of the checks, or any attribution such "
+        "as a `Co-Authored-By` trailer. Postroom adds its own to the pull request and the commits.",
         "- One part, if several pull requests are asked for, or the whole is too large for one review: finish a part "
         "that can be merged alone, and also give `complete` what is left, as `remaining`. After the merge you go on "
         "with that, from the new base. Create no todos for it. Only the last part, "
@@ -94,7 +95,7 @@ def _for_appending(branch: str, work: Work) -> list[str]:
     lines = [
         f"Postroom pushes your work to {branch}, the branch of somebody else's pull request. Do not rebase "
         "or amend its commits, and change only what you are asked to. Its title and description stay as they are. "
-        "The ways to end:",
+        "Finish in one of these ways:",
         "- A change: call `complete`. The result is posted there as a comment: write it in Markdown, and say what you "
         f"changed and why. Also give a `title` for your commit {_TITLE}.",
         "- A reply, such as an answer or a review: change no file, and call `complete` with the reply as the result.",
@@ -109,16 +110,16 @@ def _for_follow_up(record: Record, work: Work, base: str) -> list[str]:
     use = "is posted there as a comment" if record.source.replies else "may be shown to the reviewers"
     if record.pull and record.pull.remaining:
         parts = (
-            "  This pull request is one part. Give `remaining` only if what is left has changed: an empty one says "
-            "that nothing is."
+            "  This pull request is one part. Give `remaining` only if what is left has changed. An empty "
+            "`remaining` means that no work is left."
         )
     else:
-        parts = "  If some of the work should wait for a further pull request, say what as `remaining`."
+        parts = "  If some of the work should wait for a further pull request, describe it in `remaining`."
     reply = "- A reply, if no change is needed: change no file, and call `complete` with the reply as the result."
     if work.todo.kind == FEEDBACK:
         reply += " If no reply is needed either, as with thanks, call `complete` without a result."
     return [
-        f"Postroom pushes your work to your open pull request into {base}. The ways to end:",
+        f"Postroom pushes your work to your open pull request into {base}. Finish in one of these ways:",
         f"- A change: call `complete`. The result {use}: write it in Markdown, and say what you changed this time and "
         f"why. Also give a `title` for your commit {_TITLE}.",
         "  If the pull request's description is no longer true, give the whole new one as `description`. With that, "

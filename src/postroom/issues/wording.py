@@ -72,7 +72,7 @@ def mail(new: Remark, todo: Todo) -> str:
 def next_part(merged: OwnPull) -> str:
     return (
         f"Your last part is merged: {merged.url}\n\nYou are on a new branch, which starts from {merged.base} as it is "
-        f"now. Go on with what you have left:\n\n{quoted(merged.remaining)}"
+        f"now. Continue with the work that you listed as remaining:\n\n{quoted(merged.remaining)}"
     )
 
 
@@ -141,7 +141,10 @@ def awaits_approval(record: Record, todo_id: str) -> str:
     command = f"run `postroom todo approve {todo_id}`"
     if decide.is_over_daily_limit(record.source, record.work):
         limit = record.source.todos_per_issue
-        return f"This waits for approval, since the issue has had its {limit} todos for a day. To go on, {command}."
+        return (
+            f"This waits for approval, since the issue has reached its limit of {limit} todos a day. To continue, "
+            f"{command}."
+        )
     way = f"Set the label again, or {command}" if record.source.is_forge else f"To approve it, {command}"
     return f"This waits until the issue's present text is approved. {way}."
 
@@ -150,7 +153,7 @@ def label_awaits_approval(record: Record, todo_id: str) -> str:
     notice = awaits_approval(record, todo_id)
     if decide.is_over_daily_limit(record.source, record.work):
         return notice
-    cause = "The text is from an integration, an automation rule or a person who is no member"
+    cause = "The text is from an integration, an automation rule or a person who is not a member"
     if record.source.provider == "linear":
         rule = "after the issue's first three minutes, and after the last edit"
     else:
@@ -159,7 +162,7 @@ def label_awaits_approval(record: Record, todo_id: str) -> str:
 
 
 def unfinished(reason: str, remaining: str, *, can_reopen: bool = False) -> Message:
-    text = f"Postroom does not go on, since {reason}."
+    text = f"Postroom will not continue, since {reason}."
     if can_reopen:
         text += " If the merge of a part has closed it too early, reopen it, and the next part starts."
     return Message(text=f"{text} The agent has left this undone:", quote=remaining)

@@ -18,19 +18,21 @@ def offer(
     if outcome.preview_gap:
         rows = [*rows, ("preview", outcome.preview_gap)]
     dialog.say()
-    dialog.show("The checks are proved" if outcome.is_complete else "The rules' guess falls short", rows)
+    dialog.show("The checks are proved" if outcome.is_complete else "The detected checks are not sufficient", rows)
     dialog.say()
     if runner.sandbox and boundary.needs_login(variants(runner)[0], data):
-        dialog.say("After `postroom runner login`, the agent can go on from here: postroom init --update --ask-agent")
+        dialog.say(
+            "After `postroom runner login`, the agent can continue the search: postroom init --update --ask-agent"
+        )
         return False
     program = name_of(runner.program)
     place = "in the sandbox, and may reach any outside host" if runner.sandbox else "with all your rights"
     if runner.wrapper:
         place = "in your wrapper"
     dialog.say(
-        f"{program} can go on from here with its model, for at most {budget.minutes:g} minutes and, if it reports its"
-        f" cost, ${budget.usd:g}. The commands that it proposes run {place}."
-        " Tools that they need are downloaded from conda-forge."
+        f"{program} can continue the search with its model, for at most {budget.minutes:g} minutes and, if it reports "
+        f"its cost, ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are downloaded "
+        "from conda-forge."
     )
     return is_agreed or dialog.confirm(f"Let {program} find the commands?", default=True)
 
@@ -43,5 +45,5 @@ def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:
         if outcome.reached:
             dialog.say(f"It reaches {', '.join(outcome.reached)}.")
     if outcome.caveats:
-        dialog.say("The agent says, which Postroom has not checked:")
+        dialog.say("The agent's own summary, which Postroom has not checked:")
         dialog.quote("\n\n".join(outcome.caveats))

@@ -10,7 +10,9 @@ def check_target(url: str) -> str:
     import apprise
 
     if not (url.startswith(("env:", "file:")) or apprise.Apprise.instantiate(url)):
-        raise Invalid("this is no address for notifications", hint="use an Apprise URL, such as ntfys://ntfy.sh/TOPIC")
+        raise Invalid(
+            "this is not an address for notifications", hint="use an Apprise URL, such as ntfys://ntfy.sh/TOPIC"
+        )
     return url
 
 
@@ -30,7 +32,7 @@ def offer_notifications(plan: Plan, account: str, *, url: str | None, dialog: Di
         dialog.say(f"{note}.")
         while url is None:
             try:
-                typed = dialog.ask("Notify you at, such as ntfys://ntfy.sh/TOPIC (Enter for nowhere)", default="")
+                typed = dialog.ask("URL for notifications, such as ntfys://ntfy.sh/TOPIC (Enter for none)", default="")
                 url = typed and check_target(typed)
             except Invalid as error:
                 dialog.say(f"{error}; {error.hint}")

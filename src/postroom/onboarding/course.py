@@ -82,8 +82,9 @@ def _connect(checkout: Checkout, options: Options, settings: Settings, dialog: D
     course.propose()
     saved = f"; it will be saved in {plan.token_file}" * (not credential.reference)
     what = (
-        f'When a person with write access puts "{plan.label}" on an issue, or has done so, Postroom runs the '
-        "agent, pushes a branch, opens a pull request and comments. Their comments can start further runs."
+        f'When a person with write access puts "{plan.label}" on an issue, Postroom runs the agent, pushes a branch, '
+        "opens a pull request and comments. This includes open issues that already have the label. "
+        "Comments by people with write access can start further runs."
     )
     title = f"{'Updating' if plan.source else 'Connecting'} {location.repository} on {location.url}"
     token = [("token", f"from {credential.origin}{saved}")]

@@ -22,7 +22,7 @@ def offer_fallbacks(plan: RunnerPlan, named: Sequence[str], *, data: Path, dialo
         outside = runner.model_copy(update={"fallback": [Fallback(program=name)], "sandbox": False})
         if not (account := accounts.account_of(variants(outside)[1], data)).is_found:
             continue
-        offer = f"{name} could go on when {present[0]} is at its limit. It would use {account.description}."
+        offer = f"{name} could take over when {present[0]} is at its limit. It would use {account.description}."
         dialog.say(offer if dialog.may_ask else f"{offer} To add it: postroom init --update --fallback {name}")
         if dialog.may_ask and dialog.confirm(f"Add {name} as a fallback?", default=False):
             added.append(name)

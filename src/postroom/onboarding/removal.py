@@ -142,7 +142,9 @@ class Removal:
             each.name for each in self.known.runner if each not in self.runners and {*each.queues} & {*self.queues}
         ]
         rows += [("runner", f"{each}, which also has other work; edit {self.file}") for each in shared]
-        return rows + [("source", f"{each}, which init has not written so; edit {self.file}") for each in self.foreign]
+        return rows + [
+            ("source", f"{each}, which differs from what init writes; edit {self.file}") for each in self.foreign
+        ]
 
     def _list_pushed(self) -> list[tuple[Path, dict[str, str]]]:
         """Return the branches to delete. A runner that stays or an unfinished run may need those of its clone."""

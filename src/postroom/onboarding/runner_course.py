@@ -136,11 +136,13 @@ class RunnerCourse:
             dialog.say(f"Already set up, so its runner stays as it is. To change it, add --update or edit {plan.file}.")
             return
         first = "The project's setup and tests are run in a temporary checkout."
-        hosts = " They may reach any outside host then, and the sandbox will admit those that they contact."
+        hosts = (
+            " During this trial they may reach any outside host. Later runs may reach the hosts that they contacted."
+        )
         rows = [*before, *[("first", first + hosts * runner.sandbox)] * self.is_tried, what, *after]
         if "runner" in plan.tables:
             if plan.has_team_recipe:
-                rows.append(("checks", f"Those of the team: {recipe_of(runner).summary}"))
+                rows.append(("checks", f"The team's checks are used: {recipe_of(runner).summary}"))
             rows += _describe_rights(runner, is_tried=self.is_tried)
             if runner.install_tools:
                 rows.append(tools.describe_consent(self.settings.data))
@@ -201,7 +203,9 @@ def _describe_rights(runner: Runner, *, is_tried: bool) -> list[tuple[str, str]]
         ("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each, before_trial=is_tried)}.")
         for each in programs
     ]
-    rows += [("", "It also gets the tools of the setup and tests that are found.")] * (is_tried and not runner.sandbox)
+    rows += [("", "It may also run the tools that the detected setup and tests use.")] * (
+        is_tried and not runner.sandbox
+    )
     is_confined = runner.sandbox or runner.wrapper
     return rows + [("", "Without a sandbox, its code runs with all your rights.")] * (not is_confined)
 

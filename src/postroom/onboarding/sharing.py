@@ -111,7 +111,9 @@ class Sharing:
         except (OSError, ValueError) as error:
             return _describe_refusal(error)
         if not self.is_wanted:
-            self.dialog.say(f"With this {FILE} in the repository, colleagues and `postroom verify` need no search:")
+            self.dialog.say(
+                f"With this {FILE} in the repository, colleagues and `postroom verify` use the same checks:"
+            )
             self.dialog.quote(text.rstrip())
             if not self.dialog.confirm("Write it into your clone?", default=True):
                 return ""

@@ -31,11 +31,11 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
         rows = [("check", _shorten(each.command)) for each in recipe.checks]
     rows = rows or [("check", "✗ not known" if outcome else "✗ none")]
     if outcome and outcome.is_complete:
-        rows.append(("recipe", "✓ proved: its test files and the steps of CI are run, or named in the notes"))
+        rows.append(("recipe", "✓ proved: the checks run every test file and CI step, except any listed in the notes"))
     elif outcome and outcome.gaps:
         rows.append(("recipe", "! only partly proved; its gaps are listed below"))
     if recipe.unchecked:
-        rows.append(("unchecked", f"{', '.join(recipe.unchecked)}: a pull request that changes this says so"))
+        rows.append(("unchecked", f"{', '.join(recipe.unchecked)} (a pull request will say if it changes these files)"))
     if preview := recipe.preview:
         place = f" in {preview.directory}" * bool(preview.directory)
         rows.append(("preview", f"{_shorten(preview.command)}{place}, on port {preview.port}, for screenshots"))
@@ -113,12 +113,12 @@ def _describe_result(result: PartResult) -> Rows:
         result.origin and f"from {result.origin}",
     ]
     shown, rest = result.old_failures[:SHOWN_TESTS], len(result.old_failures[SHOWN_TESTS:])
+    more = f" and {rest} more" if rest else ""
     details = [
         "; ".join(str(each) for each in facts if each),
-        f"broken one at a time: {', '.join(result.broken)}" if result.broken else "",
+        f"it failed when Postroom broke each of these files: {', '.join(result.broken)}" if result.broken else "",
         f"also passing: {'; '.join(map(_shorten, result.linters))}" * bool(result.linters),
-        f"failing on the base, as pull requests will say: {', '.join(shown)}{f' and {rest} more' * bool(rest)}"
-        * bool(shown),
+        f"already failing on the base, as pull requests will say: {', '.join(shown)}{more}" if shown else "",
     ]
     first = f"{verdict}: {command}" if command else verdict
     return [(result.name or "check", first), *(("", each) for each in details if each)]

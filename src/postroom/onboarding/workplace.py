@@ -161,14 +161,17 @@ class Workplace:
         found = project_of(self.plan.planned_runner)
         merged = carry_over(old, found)
         if Recipe.of(merged) != Recipe.of(found):
-            self.dialog.say("Adding what only the former recipe had.")
+            self.dialog.say("Adding the settings of the former recipe that the new one lacks.")
             tried = self._try_recipe(prove, merged.recipe_settings)
             if tried.verdict == outcome.verdict and len(tried.gaps) <= len(outcome.gaps):
                 self.plan.set_recipe(self._masking_file(merged.recipe_settings))
                 self._adopt(tried, set())
                 outcome = replace(outcome, results=tried.results, gaps=tried.gaps, is_behind_ci=tried.is_behind_ci)
             else:
-                note = f"What only the former recipe had is not kept, since then: {tried.reason or tried.gaps[0]}"
+                note = (
+                    "The former recipe's extra settings are not kept, because they cause a problem: "
+                    f"{tried.reason or tried.gaps[0]}"
+                )
                 outcome = replace(outcome, notes=[*outcome.notes, note])
         self.dialog.say("The search has found a better recipe. The former one was:")
         self.dialog.quote(render(old.recipe_settings).rstrip())

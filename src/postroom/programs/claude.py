@@ -222,7 +222,7 @@ class ClaudeCode(Program):
         """Describe the permission mode."""
         mode = option_value(self.arguments, "--permission-mode")
         if mode == "bypassPermissions" or "--dangerously-skip-permissions" in self.arguments:
-            return self._with_arguments("all that you may do")
+            return self._with_arguments("everything that your user account may do")
         granted = {"acceptEdits": "reading, editing the workspace", "auto": "what its classifier approves"}
         description = f"{granted.get(mode or '', 'reading')}, and what its own settings allow"
         commands = describe_suggested(self.arguments[2:])

@@ -24,7 +24,7 @@ from postroom.sandbox.model import Invocation
 SANDBOXES = {
     "read-only": "reading, and running commands that write nothing",
     "workspace-write": "reading, editing the workspace, and running commands in its sandbox",
-    "danger-full-access": "all that you may do",
+    "danger-full-access": "everything that your user account may do",
 }
 DEFAULT_SANDBOX = "reading, running commands that write nothing, and what its own settings allow"
 UNCONFINED = ("--dangerously-bypass-approvals-and-sandbox", "--yolo")

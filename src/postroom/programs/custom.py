@@ -35,7 +35,7 @@ class CustomProgram(Program):
 
     def permissions(self) -> str:
         """Report that nothing restricts the program."""
-        return "all that you may do"
+        return "everything that your user account may do"
 
     def _configure_sandbox(self, builder: ProfileBuilder) -> None:
         builder.relay_sdk_variables()

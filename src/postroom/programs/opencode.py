@@ -160,7 +160,7 @@ class Opencode(Program):
 
     def permissions(self) -> str:
         """Report that opencode allows every tool by default."""
-        return self._with_arguments("all that its own settings do not refuse")
+        return self._with_arguments("everything that its own settings do not refuse")
 
     def transcript(self, line: str) -> list[TranscriptEntry]:
         """Return the entries of a line. A failed model request in the log becomes an error."""

@@ -116,4 +116,4 @@ def placeholder(number: int = 0) -> str:
 def _check_url(name: str, url: str) -> None:
     parts = urlsplit(url)
     if parts.scheme not in ("http", "https") or not parts.hostname:
-        raise ValueError(f"the base URL for {name} is no web address")
+        raise ValueError(f"the base URL for {name} is not a web address")

@@ -196,7 +196,7 @@ class Member:
         if missing := self.programs[0].fault:
             return missing
         if git_error:
-            return f"{runner.repository} is no git repository ({git_error})"
+            return f"{runner.repository} is not a git repository ({git_error})"
         check_copy_paths(runner.repository, runner.copy_paths)
         self.is_disk_full = shutil.disk_usage(data).free < MIN_FREE_BYTES
         if self.is_disk_full:

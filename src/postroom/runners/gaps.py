@@ -64,7 +64,9 @@ def _describe_ci_change(runner: Runner, change: CiChange | None) -> Iterator[Gap
         fix = f"postroom init --update  # in {runner.repository}"
         yield Gap(f"{what} no longer match it. {' '.join(change.problems)}", fix)
     else:
-        yield Gap(f"{what} were not proved again yet", f"postroom runner try {runner.name}  # or wait for the daemon")
+        yield Gap(
+            f"{what} have not been tried against it yet", f"postroom runner try {runner.name}  # or wait for the daemon"
+        )
 
 
 def _find_overridden(runner: Runner, in_file: Project, project: Project) -> Iterator[Gap]:
@@ -118,7 +120,7 @@ def _find_unchecked(runner: Runner, project: Project, data: Path) -> Iterator[Ga
     failure = FailedTrial(data, name)
     commands = tried_commands(runner)
     if failure.is_partial(commands):
-        yield Gap(f"{name} has a part that is not proved: {failure.reason(commands)}", update)
+        yield Gap(f"{name} has a subproject whose check is not proved: {failure.reason(commands)}", update)
     elif not recipe.checks and project.check != "":
         yield Gap(f"{name} has no check, so its work is not tested", update)
     elif recipe.checks and recipe.unchecked:

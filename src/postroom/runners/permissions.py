@@ -7,9 +7,9 @@ from postroom.runners.variants import program_of, variants
 def describe_permissions(runner: Runner, *, before_trial: bool = False) -> str:
     """Say what the agent may do without asking. A trial adds hosts."""
     if runner.sandbox:
-        hosts = ", ".join(["its model", *runner.allow_hosts])
+        hosts = ", ".join(["the model's API", *runner.allow_hosts])
         if before_trial:
             hosts += " and the hosts that setup and tests contact in the trial, such as package registries"
-        return f"everything inside the sandbox, which shows the workspace and reaches only {hosts}"
+        return f"everything inside the sandbox, which contains the workspace and can connect only to {hosts}"
     permissions = program_of(variants(runner)[0]).permissions()
     return f"{permissions}, inside {runner.wrapper[0]}" if runner.wrapper else permissions

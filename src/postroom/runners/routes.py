@@ -124,7 +124,7 @@ async def stop(id: Id, runners: Service, caller: Annotated[Caller, Depends(ident
 
 @router.post("/runs/{id}/take")
 async def take(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)], request: TakeRequest) -> Run:
-    """For `postroom take`: stop the work on a run's subject, and start a run in which a person has the turns."""
+    """For `postroom take`: stop the work on a run's subject, and start a run that a person controls."""
     return await runners.takes.start(caller, await runners.get(id), request.socket)
 
 

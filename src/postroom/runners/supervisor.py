@@ -181,7 +181,7 @@ def _verdict_for_error(error: Exception, journal: Journal) -> Verdict:
     with suppress(OSError):
         trace = "".join(traceback.format_exception(error)).strip()
         journal.announce(f"an error of Postroom\n{trace}")
-    return Verdict(outcome="failed", note=f"Postroom has met an error of its own; the run's log has more\n{error!r}")
+    return Verdict(outcome="failed", note=f"Postroom had an internal error; the run's log has the details\n{error!r}")
 
 
 if __name__ == "__main__":

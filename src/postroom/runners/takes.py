@@ -121,7 +121,7 @@ class Takes:
         active = await self._todos.db.run("runners.active_todo", subject=subject, todo_id=last.todo_id)
         todo = await self._todos.get(caller, active[0][0] if active else last.todo_id)
         if todo.state == "claimed" and todo.claim_key not in (self._scheduler.claim_key, TAKE):
-            raise Conflict(f"{todo.owner} works on todo {todo.id}, and is no runner of this daemon")
+            raise Conflict(f"{todo.owner} works on todo {todo.id}, and is not a runner of this daemon")
 
         async def claim(tx: TodoTransaction) -> str:
             id = todo.id

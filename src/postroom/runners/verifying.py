@@ -12,8 +12,14 @@ from postroom.runners.report_requests import POLL_S, ReportRequests, WorkReport
 
 WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""
-_RUNNING = "This is still running. Ask again, which goes on waiting. If you edit files, they are used next."
-_NOT_OFFERED = "This run offers no report: it has no checks or preview, or it is a review, whose task has the report."
+_RUNNING = (
+    "This is still running. Repeat the same call to keep waiting. If you edit files first, the next result is for "
+    "the edited files."
+)
+_NOT_OFFERED = (
+    "This run offers no report. Either it has no checks or preview, or it is a review, in which case the report is "
+    "already in the task."
+)
 
 
 async def request_report(data: Path, caller: Caller, pages: Sequence[str] = ()) -> WorkReport:

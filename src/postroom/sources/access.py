@@ -77,23 +77,23 @@ class ApiSettings(BaseModel):
     publish: bool = False
     """Whether to push a finished run and open a pull request: on this forge, or else on the runner's `publish_to`."""
     disclose: bool = False
-    """Whether the work for this source's private requests goes to a public repository without a person's release."""
+    """Whether work on this source's private issues may be published in a public repository without approval."""
     fork: Annotated[str, AfterValidator(_check_fork)] = ""
     """A fork of the source's one repository, as `owner/name`, to which branches are pushed instead."""
     branch: Annotated[str, AfterValidator(_check_branch)] = ""
     """Name of an issue's branch, with `{number}` and optionally `{topic}`, such as `postroom/{number}-{topic}`."""
     max_open_pull_requests: Annotated[int, Field(ge=1)] | None = None
-    """While a repository has this many pull requests of ours, open or in the making, further issues wait."""
+    """Further issues wait while Postroom has this many pull requests open or in progress in a repository."""
     yield_to_pull_requests: bool = False
     """Whether an issue waits while somebody else's open pull request would close it."""
     wait_for_blockers: bool = False
     """Whether an issue waits while its tracker marks it as blocked by an open one."""
     respond_to: Literal["comments", "mentions"] | None = None
-    """Which trusted comments on a labelled issue or our pull request reach the agent: all, or those that mention us."""
+    """Which trusted comments on its issue or pull request reach the agent: all, or those that mention Postroom."""
     push_to_pull_requests: bool = False
-    """Whether, with `publish`, the label or a mention on a person's pull request leads to a push to its branch."""
+    """Whether the label or a mention on a person's pull request lets Postroom push to it. Needs `publish`."""
     review_pull_requests: bool = False
-    """Whether, with `publish` and `replies`, `@NAME review` or a review request to a bot's account posts a review."""
+    """Whether `@NAME review`, or a review request to a bot account, starts a review. Needs `publish` and `replies`."""
     repair_authors: list[str] = []
     """Accounts, such as `renovate[bot]`, whose pull requests get a repair pushed to their branch once a check fails."""
     ignore_checks: list[str] = []

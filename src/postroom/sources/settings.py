@@ -106,7 +106,7 @@ class Source(ApiSettings, BaseModel):
     trusted_authors: list[Annotated[str, AfterValidator(check_author)]] | None = None
     """Accounts that need no approval, or `["*"]`. Unset, a source without public authors or `publish` trusts all."""
     bots: list[str] = []
-    """Trusted accounts that are programs, although the forge does not say so. Their remarks use automatic rounds."""
+    """Trusted bots that the forge does not mark as bots. Their comments count toward the limit on automatic rounds."""
     trigger_label: str = "postroom"
     """The label with which a trusted person approves an issue or pull request, or `""` for none."""
     require_label: bool = False
@@ -114,7 +114,7 @@ class Source(ApiSettings, BaseModel):
     todos_per_issue: Annotated[int, Field(ge=1)] = 10
     """How many trusted todos an issue's events may create in 24 hours. Further todos need approval."""
     priorities: dict[str, Priority] = {}
-    """Priorities from -100 to 100 by the name of a label or a tracker's priority, besides those such as `urgent`."""
+    """Maps labels and a tracker's priority names to priorities from -100 to 100. Some, like `urgent`, are built in."""
     preset: bool = True
     """Whether the provider's built-in rules apply after the source's own."""
     rule: list[Rule] = []

@@ -74,7 +74,7 @@ def verify(sign: Sign, secrets: Sequence[str], request: WebhookRequest, signed: 
     header = " and ".join(expected)
     if header not in request.headers:
         raise Refused(f"there is no {header} header")
-    raise Refused(f"the {header} header fits no secret of this source")
+    raise Refused(f"the {header} header matches no secret of this source")
 
 
 def contains(header: str, expected: str) -> bool:

@@ -24,7 +24,7 @@ async def get_event(
     webhooks: Service,
     caller: Caller,
     id: Annotated[str, Field(description="The event_id of a todo.")],
-    part: Annotated[int | None, Field(ge=1, description="Page number, for a body too long for one result.")] = None,
+    part: Annotated[int | None, Field(ge=1, description="Which chunk of a long body to read.")] = None,
 ) -> CallToolResult:
     """Read the body of the webhook that created a todo."""
     return answer(await webhooks.read_body(caller, id), part)

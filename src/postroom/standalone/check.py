@@ -159,7 +159,7 @@ def require_verdict(report: ChangeReport) -> None:
             if finding.kind == "check_killed":
                 raise CannotCheck(finding.describe(), hint="raise the runner's limit, or give this machine more memory")
         raise CannotCheck(
-            f"what fails does not pass on {report.base.name} either, so the change cannot be judged",
+            f"the failing checks do not pass on {report.base.name} either, so the change cannot be judged",
             hint="repair the base or this machine, or name other commands with --setup and --check",
         )
 

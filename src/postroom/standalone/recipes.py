@@ -113,7 +113,7 @@ class RecipeChooser:
         task = "Learning which hosts the checks need" if self.learns_hosts else "Proving the checks"
         if searches:
             task = "Looking for the checks"
-        self.dialog.say(f"{task} on {self.base.name}, which will be remembered:")
+        self.dialog.say(f"{task} on {self.base.name} (the result is saved for next time):")
         progress = TrialProgress(self.dialog.progress, ask)
         with self.dialog.waiting("preparing the workspace"), lock_workspace(self.config, is_quarantined=True) as folder:
             delete(folder)

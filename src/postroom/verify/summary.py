@@ -15,8 +15,8 @@ _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
 _BESIDE_PROOF = {
-    "unloaded_without_fix": ("cannot run without it", "cannot run without it"),
-    "passes_either_way": ("passes either way", "pass either way"),
+    "unloaded_without_fix": ("cannot run without the fix", "cannot run without the fix"),
+    "passes_either_way": ("passes with or without the fix", "pass with or without the fix"),
 }
 """Beside a test that fails without the fix, these are only counted."""
 
@@ -83,7 +83,8 @@ class Summary:
         for other in self._of_same_check(finding):
             if other.kind in _BESIDE_PROOF and other.tests:
                 singular, plural = _BESIDE_PROOF[other.kind]
-                text += f"; 1 other test {singular}" if other.count == 1 else f"; {other.count:,} other tests {plural}"
+                ending = f"test {singular}" if other.count == 1 else f"tests {plural}"
+                text += f"; {other.count:,} other new or changed {ending}"
         return text
 
     def _on_base(self, finding: Finding) -> str:

@@ -96,7 +96,7 @@ async def test_who_is_where(post: Post, anna: Client, bob: Client) -> None:
     shown = await agent_named("bob", anna)
     expected = {"alive": True, "branch": "new/cart", "todo": todo["id"], "queues": ["builds"], "channels": ["#news"]}
     assert expected.items() <= shown.items()
-    with pytest.raises(Conflict, match="alive in another place"):
+    with pytest.raises(Conflict, match="already active in another pane"):
         await anna.request("POST", "/v1/agents", {"name": "bob", "place": "ses_2"})
     second = await anna.request("POST", "/v1/agents", {"name": "bob", "place": "ses_2", "replace": True})
     assert second["endpoint_id"] != first["endpoint_id"]

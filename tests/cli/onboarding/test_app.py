@@ -26,7 +26,7 @@ def key(github, tmp_path):
 def test_an_app_opens_the_pull_request_and_renews_its_token(github, init, daemon, key, tmp_path):
     shop, posts, flags = github.clone(tmp_path / "shop"), [], ["--yes", "--no-trial", "--program", "../bin/fixer"]
     assert "Check the app's id" in init(shop, *flags, "--app-id", "99", "--app-key", key)[1]
-    assert "no RSA private key" in init(shop, *flags, "--app-id", "1234", "--app-key", "README.md")[1]
+    assert "not an RSA private key" in init(shop, *flags, "--app-id", "1234", "--app-key", "README.md")[1]
     with serve_web(lambda request: posts.append(request.body) or Reply(200, b"")) as url:
         code, said = init(shop, *flags, "--app-id", "1234", "--app-key", key, "--notify", url.replace("http", "json"))
         assert code == 0, said
@@ -60,7 +60,7 @@ async def test_a_new_token_is_used_once_github_takes_it(github, key, tmp_path):
 def test_a_persons_token_is_named_with_what_it_lacks(github, init, tmp_path):
     github.server.scopes = "repo"
     shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["owner"]}
-    assert "no address for notifications" in init(shop, "--yes", "--notify", "nowhere", **token)[1]
+    assert "not an address for notifications" in init(shop, "--yes", "--notify", "nowhere", **token)[1]
     said = init(shop, "--yes", "--no-trial", "--no-sandbox", **token)[1]
     assert all(each in said for each in ("you cannot approve", "init --notify", "gh auth refresh -s workflow")), said
 

@@ -93,7 +93,7 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     shop = tmp_path / "shop"
     name = connect(place, "--sandbox")
     change(CHANGES[gain])
-    assert "were not proved again yet" in gaps(tmp_path)
+    assert "have not been tried against it yet" in gaps(tmp_path)
     init(shop, "try", name, name="runner")
     assert gain in gaps(tmp_path)
     assert "postroom init --update" in gaps(tmp_path)
@@ -141,7 +141,7 @@ def test_verify_proves_the_recipe_once_and_its_report_says_what_is_missing(conne
     for is_first in (True, False):
         _, output = init(tmp_path / "shop", "--no-sandbox", name="verify")
         assert ("Proving the checks" in output) == is_first
-        assert "the checks no longer match it; to follow it, run postroom init --update" in output
+        assert "the checks no longer match it; to update them, run postroom init --update" in output
 
 
 @pytest.mark.matrix

@@ -74,7 +74,7 @@ def test_the_sandbox_learns_a_local_mirror_and_doctor_proves_the_boundary(begin,
     assert "127.0.0.1" in init(tmp_path, "allow", runner["name"], "pypi.org", name="runner")[1]
     said = init(tmp_path, name="doctor")[1]
     assert "cannot reach your files" in said
-    assert "none, which runners do not need" in said
+    assert "none is connected, and runners do not need one" in said
 
 
 def test_update_replaces_a_check_that_fails_its_trial_and_keeps_the_users_settings(begin, tmp_path):

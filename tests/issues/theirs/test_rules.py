@@ -40,7 +40,7 @@ CHANGED_FORK = {"pull": {"fork": True}, "issue": {"updated_at": NOW + timedelta(
     [
         ("@bot do it", "ben", {}, ""),
         ("do it, `@bot`", "ben", {}, "does not mention"),
-        ("@bot do it", "ci[bot]", {}, "bots are heard only"),
+        ("@bot do it", "ci[bot]", {}, "comments by bots count only"),
         ("@ann do it", "ben", {"account": "ann"}, "a person's account"),
         ("@ann do it", "ann", {"account": "ann"}, ""),
         ("@ann do it", "ben", {"account": "ann", "issue": {"labels": ["postroom"]}}, ""),

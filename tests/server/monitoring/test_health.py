@@ -20,7 +20,8 @@ async def until_ready_is(client, status):
 
 
 @pytest.mark.parametrize(
-    ("error", "reason"), [(Unavailable("no route"), "no route"), (KeyError(), "traceback"), (None, "no tick")]
+    ("error", "reason"),
+    [(Unavailable("no route"), "no route"), (KeyError(), "traceback"), (None, "maintenance has not finished")],
 )
 @pytest.mark.usefixtures("quick_polls")
 async def test_readiness_follows_a_tick_that_fails_or_hangs(post, anna, monkeypatch, error, reason):

@@ -70,7 +70,7 @@ async def test_a_refused_plan_names_the_cause_and_stores_nothing(anna):
     async with Client(anna.daemon._replace(token=token["token"], agent=None)) as guest:
         for steps, cause in [
             ([DIAMOND[0] | {"after": ["b"]}, DIAMOND[1]], "a cycle: a after b after a"),
-            (DIAMOND[1:], "'b' comes after 'a', which is no step"),
+            (DIAMOND[1:], "'b' comes after 'a', which is not a step"),
             (DIAMOND * 2, "two steps are called 'a'"),
             ([{"title": "t", "after": secret.id}], f"no todo {secret.id}"),
             ([*DIAMOND, {"title": "t", "queue": "secret"}], "no queue secret"),
@@ -174,7 +174,7 @@ def test_the_tree_of_a_long_chain_stays_narrow_and_in_order():
 @on_sqlite
 async def test_the_pages_import_draw_and_free_a_plan(anna, browser):
     form = {"title": "Plan", "queue": "q", "key": "", "steps": json.dumps(DIAMOND[1:])}
-    assert "which is no step" in (await browser.post("/plans/new", data=form, headers=OWN)).text
+    assert "which is not a step" in (await browser.post("/plans/new", data=form, headers=OWN)).text
     path = (await browser.post("/plans/new", data=form | {"steps": json.dumps(DIAMOND)}, headers=OWN)).headers[
         "location"
     ]

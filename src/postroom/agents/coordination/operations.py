@@ -121,7 +121,7 @@ class Operations:
             answer = refuse(error)
         except Exception:
             logger.exception("an operation failed")
-            answer = refuse(PostroomError("a fault of the daemon; its log says more"))
+            answer = refuse(PostroomError("an internal error occurred; the daemon's log has the details"))
         if request.get("op") in CHANGES:
             self.capture.write(request, answer)
         return answer
@@ -269,7 +269,7 @@ class Operations:
         if living and endpoint_id is None:
             several = f"several agents work in {repository}: {', '.join(living)}"
             raise AmbiguousEndpoint(several, field="endpoint_id", hint="name one of them as endpoint_id")
-        missing = f"the endpoint {endpoint_id} does not live" if endpoint_id else "no agent works"
+        missing = f"the endpoint {endpoint_id} is not active" if endpoint_id else "no agent works"
         raise Unavailable(f"{missing} in {repository} now", field="target_repo")
 
 
@@ -282,4 +282,4 @@ def _read(line: bytes) -> dict[str, Any]:
     try:
         return {**read_json(line, max_values=limits.DEFAULT.values)}
     except (ValueError, TypeError) as error:
-        raise Invalid(f"the line is no usable JSON object: {error}") from None
+        raise Invalid(f"the line is not a usable JSON object: {error}") from None

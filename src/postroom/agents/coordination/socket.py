@@ -64,7 +64,7 @@ async def _read_line(reader: asyncio.StreamReader, writer: asyncio.StreamWriter)
     except asyncio.LimitOverrunError:
         raise TooLarge(f"the line is over {MAX_LINE} bytes") from None
     except asyncio.IncompleteReadError:
-        raise Invalid("the line has no end") from None
+        raise Invalid("the line does not end with a newline") from None
 
 
 def _user(connection: socket.socket) -> int:

@@ -169,7 +169,11 @@ class Agents:
 
         agent = await self.db.transaction(work)
         if agent is None:
-            raise Conflict(f"{name} is alive in another place", field="name", hint=f"postroom attach {name} --replace")
+            raise Conflict(
+                f"{name} is already active in another pane or session",
+                field="name",
+                hint=f"postroom attach {name} --replace",
+            )
         self.names.clear()
         self.db.signals.publish([Change(f"agent:{name}", "", "attached", name)])
         return agent
@@ -190,7 +194,7 @@ class Agents:
         """Forget an agent that has gone. Its name is free, and its messages wait for whoever takes it."""
         caller.check_admin()
         if not await self.db.transaction(lambda tx: AgentStore(tx).remove(name, ALIVE_MS)):
-            raise Conflict(f"{name} has not gone")
+            raise Conflict(f"{name} is still active")
         self._report_leave(name)
         self.names.clear()
         self.db.signals.publish([Change(f"agent:{name}", "", "removed", name)])

@@ -131,12 +131,12 @@ def _list_tables(sample: Side) -> dict[str, dict[str, str]]:
 def read_files(backup: Path) -> dict[str, str]:
     """Verify a backup, and return the files that it holds besides the database."""
     if damage := sqlite.find_damage(backup):
-        raise Invalid(f"{backup} is damaged, or is no backup of Postroom: {damage}")
+        raise Invalid(f"{backup} is damaged, or is not a backup of Postroom: {damage}")
     with open_side(f"sqlite:///{backup}", shared=True) as source:
         try:
             return dict(source.connection.execute("select name, content from files"))
         except apsw.Error:
-            raise Invalid(f"{backup} is no backup of Postroom") from None
+            raise Invalid(f"{backup} is not a backup of Postroom") from None
 
 
 def clear_damaged_database(url: str, *, replace: bool, set_aside: Callable[[Path], None]) -> None:

@@ -209,7 +209,7 @@ async def refuse(request: Request, error: Exception) -> Response:
         case ClientDisconnect():
             return Response()  # nobody is there to read it
         case _:
-            refusal, status = PostroomError("a fault of the daemon; its log says more"), 500
+            refusal, status = PostroomError("an internal error occurred; the daemon's log has the details"), 500
     if status < 500:
         _release_frames(error)
     if status == 401:

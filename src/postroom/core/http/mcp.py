@@ -30,7 +30,10 @@ MAX_ANSWER = 24 * 1024
 """What is longer, agent programs cut themselves, or put into a file."""
 PART = 8000
 """The characters in each part of a long answer."""
-CUT = "This was cut, since it is too long. To read all, call get_todo, get_event or swarm_read with its id and part=1."
+CUT = (
+    "This was cut, since it is too long. To read it in chunks, call get_todo, get_event or swarm_read with its id "
+    "and part=1."
+)
 
 _adapter = cache(TypeAdapter)
 build_tool = cache(FunctionTool.from_function)

@@ -76,7 +76,7 @@ class AgentLoop:
             if min(self._remaining()) <= 0:
                 return "Its budget is spent; --agent-usd and --agent-minutes raise it."
             if turn.failure:
-                return f"It broke off: {turn.failure}"
+                return f"It stopped with an error: {turn.failure}"
             if not has_news or (outcome.is_complete and not outcome.preview_gap):
                 return ""
             prompt = f"Postroom has tried your {FILE}. Correct it if you can.\n\n{task.describe(outcome)}"

@@ -62,7 +62,7 @@ def write_task(
         preview=_PREVIEW.format(example=previews.FORMAT.strip()) if has_services else "",
         known="\n\n".join(_list_facts(prover, guessed, known)),
     )
-    missing = [f"A version that the project names cannot be had: {problem}" for problem in guessed.missing]
+    missing = [f"A version that the project names is not available: {problem}" for problem in guessed.missing]
     return "\n\n".join([*missing, task])
 
 

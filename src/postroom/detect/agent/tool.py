@@ -162,4 +162,6 @@ def _find_check(recipe: Recipe, name: str) -> Check:
     for check in recipe.checks:
         if check.name == name:
             return check
-    raise ValueError(f"it has no check {name!r}, but {', '.join(repr(check.name) for check in recipe.checks)}")
+    raise ValueError(
+        f"it has no check {name!r}; its checks are {', '.join(repr(check.name) for check in recipe.checks)}"
+    )

@@ -161,7 +161,7 @@ class SuiteAccountant:
                 lacking = set()
             differences.append((sorted(added), sorted(lacking), check.name))
         if not differences:
-            return f"no check stands for {step.name}"
+            return f"no check corresponds to {step.name}"
         extra, missing, name = min(differences, key=lambda difference: len(difference[0] + difference[1]))
         if extra:
             return f"`{name}` has {_quote(extra)}, unlike {step.name}"

@@ -260,7 +260,7 @@ class Linear(StandaloneTracker):
         for team in data["teams"]["nodes"]:
             return team["id"], team["name"]
         hint = "Give the prefix of its issues, such as ENG. The key, and its owner, need access to the team."
-        raise Missing(f"Linear shows this key no team {self.project}", hint=hint)
+        raise Missing(f"Linear has no team {self.project} that this API key can see", hint=hint)
 
 
 def _endless() -> BadResponse:

@@ -206,7 +206,7 @@ def _not_for_us(record: Record, remark: Remark) -> Decline | None:
             return Decline(Skip.RESPOND_TO_UNSET, "the source has no respond_to")
         return None
     if remark.is_bot and not remark.on_pull:
-        return Decline(Skip.BOT_OUTSIDE_OUR_PULL, "bots are heard only on the pull request")
+        return Decline(Skip.BOT_OUTSIDE_OUR_PULL, "comments by bots count only on the pull request")
     if asks_for_changes(activity) or _mentions_us(source, activity.text, view.account):
         return None
     if source.respond_to == "mentions":

@@ -51,7 +51,7 @@ def screen_request(record: Record, remark: Remark) -> Decline | None:
     if not names:
         return Decline(Skip.NOT_MENTIONED, "it does not mention Postroom")
     if remark.is_bot:
-        return Decline(Skip.BOT_OUTSIDE_OUR_PULL, "bots are heard only on Postroom's own pull requests")
+        return Decline(Skip.BOT_OUTSIDE_OUR_PULL, "comments by bots count only on Postroom's own pull requests")
     people = [pull.author, record.forge.account if is_gh(source.token) else ""]
     is_for_person = all(has_name(people, name) and not has_name([activity.actor], name) for name in names)
     if is_for_person and not has_name(issue.labels, source.trust.label):
@@ -71,7 +71,8 @@ def screen_commit(record: Record, remark: Remark) -> Decline | None:
     is_approved = any(work.todo.trusted and work.facts.get("ref") == pull.head_sha for work in record.work)
     if pull.fork and not is_approved and issue.updated_at > remark.activity.at:
         reason = (
-            "the pull request has changed since, so its commit may not be the one that you saw. Look, and ask again"
+            "the pull request has changed since, so its commit may not be the one that you saw. Read the new "
+            "commits, and ask again"
         )
         return Decline(Skip.FORK_CHANGED, reason, tells_author=True)
     return None

@@ -74,7 +74,9 @@ class Publisher:
         try:
             todo = await self._todos.get(DAEMON, submission.todo_id)
         except NotFound:
-            raise PermanentFailure("the todo is past its retention. Push its branch yourself.") from None
+            raise PermanentFailure(
+                "the todo was deleted after its retention period. Push its branch yourself."
+            ) from None
         runs = await self._runners.list_runs(todo.id)
         if not runs or runs[0].lease_id != submission.lease_id or not runs[0].commit:
             return Publication(outcome="skipped", reason="the todo was not finished by a runner")

@@ -31,7 +31,7 @@ CATCH_UP_TASK = """\
 Your last work is not pushed yet, since somebody has changed or merged the branch meanwhile. Postroom has combined \
 {head} and your work in your workspace, and says below if that has left a conflict. Check that they fit together.
 
-Your work is pushed then, also if you change nothing more. Nobody has seen your last result, so call `complete` with \
+Your work is then pushed, even if you change nothing more. Nobody has seen your last result, so call `complete` with \
 all of it again: what you did and why, and any `title`, `description` and `commit_message` that you gave. It was:
 
 {result}"""

@@ -68,7 +68,7 @@ def new_verdict(block: evidence.Block, *, base: str, is_held: bool) -> Message:
 def question(todo: Todo, *, on_forge: bool) -> Message:
     text = "The agent has a question. Reply here to answer it."
     if todo.claim_key == TAKE:
-        text = "A person has taken this work over, and left it unfinished. Reply here to have the agent go on."
+        text = "A person has taken this work over, and left it unfinished. Reply here to have the agent continue."
     if on_forge:
         text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
     return Message(text=text, quote=todo.note or "")

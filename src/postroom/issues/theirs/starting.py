@@ -29,7 +29,7 @@ def find_obstacle(runner: Runner, record: Record, work: Work) -> str:
     if not pull:
         return ""
     if record.forge.is_about_our_pull and not is_review:
-        return "this pull request is its own, and gets its repairs without a label"
+        return "it opened this pull request itself, and repairs it without a label"
     if pull.fork and not (runner.sandbox or runner.wrapper):
         return "code from a fork runs only in a sandbox, and the runner has neither `sandbox` nor a `wrapper`"
     if not (pull.fork or runner.fetch):

@@ -48,7 +48,9 @@ def name_steps(new: NewPlan) -> dict[str, Named]:
             if titles[other] > 1:
                 raise Invalid(f"several steps have the title {other!r}; give them refs", field=f"steps.{place}.after")
             if other not in named and not other.startswith("td_"):
-                raise Invalid(f"{ref!r} comes after {other!r}, which is no step", field=f"steps.{place}.after")
+                raise Invalid(
+                    f"{ref!r} comes after {other!r}, which is not a step of the plan", field=f"steps.{place}.after"
+                )
     check_graph({ref: each.step.after for ref, each in named.items()})
     return named
 

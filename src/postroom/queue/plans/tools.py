@@ -69,7 +69,7 @@ async def get_todo(
     context: Context,
     caller: Caller,
     id: Id,
-    part: Annotated[int | None, Field(ge=1, description="Of a todo that is too long for one answer.")] = None,
+    part: Annotated[int | None, Field(ge=1, description="Which chunk of a long todo to read.")] = None,
 ) -> CallToolResult:
     """Read a todo: payload, result, earlier attempts and predecessors. With a plan's id, read its steps."""
     plans = services_of(request_of(context)).find(Plans)

@@ -17,7 +17,7 @@ async def list_schedules(wanted: ScheduleFilter, service: Schedules, caller: Cal
 
 @operation("PUT /v1/schedules/{name}")
 async def set_schedule(name: ScheduleName, definition: Definition, service: Schedules, caller: Caller) -> Schedule:
-    """Create or replace a schedule. Unless its timing changes, the next run stays."""
+    """Create or replace a schedule. The next run moves only if the timing changes."""
     return await service.set(caller, name, definition)
 
 
@@ -35,13 +35,13 @@ async def pause_schedule(name: ScheduleName, service: Schedules, caller: Caller)
 
 @operation("POST /v1/schedules/{name}/resume")
 async def resume_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Schedule:
-    """Resume a schedule. Runs that fell into the pause are not caught up."""
+    """Resume a schedule. Runs that were due during the pause are skipped."""
     return await service.resume(caller, name)
 
 
 @operation("POST /v1/schedules/{name}/run-now")
 async def run_schedule(name: ScheduleName, service: Schedules, caller: Caller) -> Todo:
-    """Create a schedule's todo now. The next planned run stays."""
+    """Create a schedule's todo now. The next planned run is not affected."""
     return await service.run_now(caller, name)
 
 

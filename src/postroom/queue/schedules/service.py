@@ -71,7 +71,7 @@ class Schedules:
         return _show(await self._change(caller, name, pause))
 
     async def resume(self, caller: Caller, name: str) -> Schedule:
-        """Fire again from now on. Runs that fell into the pause are not caught up."""
+        """Fire again from now on. Runs that were due during the pause are skipped."""
 
         async def resume(tx: TodoTransaction, stored: Stored) -> None:
             if stored.is_revoked:

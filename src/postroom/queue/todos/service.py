@@ -426,7 +426,7 @@ def _standing(todo: Todo) -> str:
         case "pending" if todo.blocked:
             return f"it waits for {todo.waits_for}"
         case "pending" if todo.available_at:
-            return "it waits for its time"
+            return "its delay has not ended yet"
         case "pending" if todo.assignee:
             return f"it is for {todo.assignee}"
     return f"it is {todo.state}"

@@ -116,7 +116,7 @@ class Inspector:
         )
         diff_block = fenced(patch, "diff")
         if is_cut:
-            diff_block += "\n\n[cut: the files have the rest]"
+            diff_block += "\n\n[cut: read the files for the rest]"
         after_rules = job.task.prompt.partition(TASK_FOLLOWS)[2]
         task = after_rules.partition("\n")[2]
         prompt = REVIEW.format(description=quoted(description), diff=diff_block, task=task)

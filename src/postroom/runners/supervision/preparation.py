@@ -147,7 +147,9 @@ class Preparation:
             return verdict
         failed_setups = self._set_up(placement.in_place, workspace)
         if placement.needs_new_workspace(failed_setups):
-            self._journal.announce("setup: starting again in a new workspace, since it only fails over earlier files")
+            self._journal.announce(
+                "setup: starting again in a new workspace, since it fails only with the files of an earlier setup"
+            )
             with self._workspace.replacing(self._journal.warn):
                 return self.prepare(replaced=prepared)
         if verdict := self._report_setup(failed_setups, prepared):
@@ -300,7 +302,8 @@ class Preparation:
         notes = []
         if self._observations.rounds and not self._merged_target:
             notes.append(
-                "Your work so far is saved, and more work of earlier steps is now merged. Check that all fits."
+                "Your work so far is saved, and more work of earlier steps is now merged. Check that the changes "
+                "work together."
             )
         if prepared.notice:
             notes.append(prepared.notice)

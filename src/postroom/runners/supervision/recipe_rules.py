@@ -10,7 +10,7 @@ from postroom.sandbox.needs import AGENT_VARIABLE
 from postroom.verify.recipe import Recipe
 from postroom.verify.testing.commands import without_report
 
-_CLEAN = " That is checked in a clean checkout of your commit, without ignored files or what you have installed."
+_CLEAN = " The checks run in a clean checkout of your commit, without ignored files or anything you installed."
 _VERIFY = (
     "Once you have changed files, call `verify` before `complete`, in place of running all checks yourself. It gives "
     "you the report that a reviewer will see: fix what it finds in your work, or explain that in your result. "

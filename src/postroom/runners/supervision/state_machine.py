@@ -59,7 +59,7 @@ The check also fails on the base, without this work:
 If you finish again, a pull request says that the check fails."""
 TARGET_MERGED = """\
 {reason}
-Postroom has now merged that branch into yours. Resolve any conflicts that `git status` shows, and make both fit.
+Postroom has now merged that branch into yours. Resolve any conflicts that `git status` shows, and fix what fails.
 
 {objection}"""
 MAX_TARGET_MERGES = 3

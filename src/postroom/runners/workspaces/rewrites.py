@@ -54,4 +54,7 @@ def replay(clone: Clone, stale: Stale, *, author: str) -> str:
     ref = f"refs/heads/{stale.branch}"
     if not source.is_checked_out(ref):
         source("update-ref", "-m", "postroom: follow a rewrite", ref, head, stale.tip)
-    return f"A person has rewritten this branch, and you continue from their version. Restore nothing.{notice}"
+    return (
+        "A person has rewritten this branch, and you continue from their version. Do not restore what they "
+        f"removed.{notice}"
+    )

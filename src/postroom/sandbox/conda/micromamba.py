@@ -98,7 +98,9 @@ class Micromamba:
 
     def _describe_network_failure(self, cause: str) -> str:
         host = urlsplit(self._channel).hostname
-        return f"the network failed ({_shorten(cause)}). Check the way to {host}, and HTTPS_PROXY and SSL_CERT_FILE"
+        return (
+            f"the network failed ({_shorten(cause)}). Check the connection to {host}, and HTTPS_PROXY and SSL_CERT_FILE"
+        )
 
     def _run(self, *arguments: str) -> tuple[int, str]:
         """Return the exit code and the output."""

@@ -29,7 +29,7 @@ class Ticker:
     def fault(self) -> str | None:
         """Why the daemon is not ready. A full disk shows only in `db.fault`, since most ticks write nothing."""
         age = time.monotonic() - self.finished_at
-        stale = f"no tick has finished for {age:.0f} s" if age > STALE_AFTER_S else None
+        stale = f"periodic maintenance has not finished for {age:.0f} s" if age > STALE_AFTER_S else None
         return self.db.fault or self.error or stale
 
     async def run(self) -> None:
@@ -50,6 +50,6 @@ class Ticker:
                     logger.warning("%s; trying again each second", problem)
                 break
             except Exception:
-                problem = "a part of the tick failed; the daemon's log has the traceback"
-                logger.exception("a part of the tick failed; the next one comes in a second")
+                problem = "a maintenance task failed; the daemon's log has the traceback"
+                logger.exception("a maintenance task failed; it runs again in a second")
         self.error, self.finished_at = problem, time.monotonic()

@@ -65,7 +65,7 @@ async def metrics(monitor: Service, caller: Caller) -> Response:
 
 @router.get("/ready")
 async def ready(monitor: Service) -> dict[str, Any]:
-    """Readiness probe: 200 if the tick and all background work run and the database takes writes, else 503."""
+    """Readiness probe: 200 if all background work is running and the database accepts writes, otherwise 503."""
     if fault := monitor.fault:
         raise Unavailable(fault)
     return {"status": "ready"}

@@ -67,7 +67,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
     if moments and (label := await _find_label(view, todo)):
         moments[0].who, moments[0].what = label.actor, label.action_phrase
     if rules := await _explain(view, todo):
-        moments[0].title, moments[0].more = "What today's rules make of it", rules
+        moments[0].title, moments[0].more = "Result of the current rules", rules
     payload = todo.payload or "null"
     return await view.show(
         "todo.html",

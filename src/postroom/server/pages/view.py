@@ -212,7 +212,7 @@ async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
         await _identify(request)  # the token may have been revoked while the body arrived
         yield form
     except (LookupError, ValueError) as error:
-        raise Invalid("this form lacks something, or has what cannot be used, so nothing was done") from error
+        raise Invalid("this form has a missing or invalid field, so nothing was done") from error
 
 
 Visit = Annotated[View, Depends(_open)]

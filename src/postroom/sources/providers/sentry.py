@@ -34,5 +34,5 @@ provider = Provider(
     subject=lambda facts: "" if facts.kind == "metric_alert" else facts.item,
     id_headers=("request-id",),
     no_work=("installation",),
-    setup="Open Settings > Developer Settings > your integration. Its client secret signs.",
+    setup="Open Settings > Developer Settings > your integration. Use its client secret as the secret.",
 )

@@ -20,7 +20,7 @@ from postroom.verify.recipe import covers, is_test
 from postroom.verify.testing.scripts import runs_tests
 from postroom.verify.verifier import Verifier
 
-UNCONFIRMED = "tests may run it unmeasured, as in a subprocess or from a built copy"
+UNCONFIRMED = "tests may run it where coverage is not recorded, such as in a subprocess or from a built copy"
 _TREE = "the change, with crashes on the lines that did not run"
 _STARTS_PROCESS = (
     r"Command::|cargo_bin|ProcessBuilder|Process[.(]|Open3|System\.cmd|subprocess|child_process|os/exec"

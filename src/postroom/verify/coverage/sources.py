@@ -93,7 +93,7 @@ class Source:
             return _to_ranges(line for line in categories if categories[line] == category)
 
         not_measured = ranges("not_measured")
-        reason = self.reason or "the coverage report does not tell about these lines"
+        reason = self.reason or "the coverage report has no data for these lines"
         return FileLines(
             path=self.change.path,
             run=ranges("run"),

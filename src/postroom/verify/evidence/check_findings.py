@@ -145,7 +145,7 @@ class CheckFindings:
         unknown = _having(account, "not_compared")
         alone = self._comparison.alone
         if alone and not (alone.tally and unknown.isdisjoint(alone.tally.failing)):
-            reason = "run without the other tests, they fail with the fix too"
+            reason = "when they run without the other tests, they fail with the fix too"
             findings += self._about("new_tests_unobserved", unknown, on_head, reason=reason, output=alone.output)
         else:
             findings += self._about("new_tests_unobserved", unknown, on_head, reason="the test report does not tell")
