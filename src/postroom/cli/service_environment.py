@@ -49,7 +49,7 @@ class Environment(NamedTuple):
 def select(settings: "Settings", extra: Collection[str]) -> Environment:
     """Keep settings, the secrets that they name, well-known variables and `extra`, which may hold glob patterns.
 
-    The rest is left out because the service file is stored on disk, and every run inherits its variables.
+    The rest is left out because the service file is stored on disk, and runs inherit most of its variables.
     """
     for pattern in extra:
         if not any(fnmatchcase(name, pattern) for name in os.environ):

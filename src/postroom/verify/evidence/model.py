@@ -49,8 +49,8 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
     "setup_reused": (
         "note",
-        "Setup was not repeated, because none of the files that it read has changed. Postroom does not track "
-        "anything else that setup may depend on",
+        "Setup was not repeated, because none of the files that it read has changed. Setup may also depend "
+        "on files in ways that Postroom cannot observe",
     ),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
