@@ -35,6 +35,8 @@ class Operation:
     """A client may send independent calls in it. It is then refused at a lock, so that they can be sent apart."""
     exclude: Any = None
     """The fields to leave out of the result, in pydantic's notation."""
+    streams: Any = None
+    """The type that clients see, if the handler returns a result of `core/streams.py`."""
 
     @cached_property
     def signature(self) -> inspect.Signature:
@@ -78,12 +80,12 @@ def is_model(parameter: inspect.Parameter) -> bool:
 
 def render(value: Any, exclude: Any = None) -> Any:
     """Return a result as a JSON value. A dictionary is taken to be one already, and `as_json` is a shortcut."""
+    if hasattr(value, "as_json"):
+        return value.as_json()
     if not value or isinstance(value, dict):
         return value
     if isinstance(value, list):
         return [each.as_json() for each in value] if hasattr(value[0], "as_json") else list(map(render, value))
-    if hasattr(value, "as_json"):
-        return value.as_json()
     return _adapter(value.__class__).dump_python(value, mode="json", exclude=exclude)
 
 

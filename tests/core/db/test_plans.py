@@ -17,6 +17,8 @@ async def rows_read_for_one_todo(tx):
     [todo] = await TodoStore(tx).claim(["q"], "anna", 1, Claim())
     await TodoStore(tx).complete([Outcome(id=todo.id, lease_id=todo.lease_id)])
     await tx.run("todos.get", keys=[todo.id])
+    await tx.run("todos.get_small", keys=[todo.id])
+    await tx.run("todos.sizes", ids=[todo.id], budget=0)
     [(after,)] = await tx.execute(ROWS_READ)
     return after - before
 

@@ -1,6 +1,7 @@
 """Large responses wait on disk for their readers."""
 
 import errno
+import io
 import tracemalloc
 
 from fastapi import Response
@@ -38,9 +39,29 @@ async def test_a_large_response_is_not_in_memory_while_it_is_read():
 
 
 async def test_with_a_full_disk_a_response_is_sent_from_memory(monkeypatch):
-    def refuse():
+    def refuse(**_):
         raise OSError(errno.ENOSPC, "No space left on device")
 
     monkeypatch.setattr(spool, "TemporaryFile", refuse)
     size, _ = await read(SpoolResponses(large))
     assert size == 8 * MIB
+
+
+def test_a_disk_that_fills_up_and_recovers_leaves_the_body_whole(monkeypatch):
+    class Disk(io.BytesIO):
+        room = 5
+
+        def write(self, data):
+            if data and self.tell() >= self.room:
+                raise OSError(errno.ENOSPC, "No space left on device")
+            return super().write(data[: self.room - self.tell()])
+
+    disk = Disk()
+    monkeypatch.setattr(spool, "TemporaryFile", lambda **_: disk)
+    monkeypatch.setattr(spool, "SPOOLED_BYTES", 3)
+    body = spool.Spool()
+    for data in (b"abc", b"def", b"ghi"):
+        body.write(data)
+    disk.room = 7
+    body.write(b"jkl")
+    assert list(body.read()) == [b"abcdefg", b"hijkl"]

@@ -6,7 +6,7 @@ import pytest
 from pydantic import TypeAdapter
 from pydantic_core import to_json
 
-from postroom.queue.todos.model import Attempt, Claimed, Created, Held, Predecessor, Question, Todo
+from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Todo
 
 OPTIONS = [
     {},
@@ -35,6 +35,6 @@ def test_as_json_agrees_with_pydantic():
     distinct.questions = (Question("td", "Which?", "anna", 1, None, None, None),)
     distinct.after = (Predecessor("td", "q", "t", "done", "hold", "merge", True, None, "[]", False),)
     empty = Todo(*[None] * 26, 0, 0, None, None)
-    for value in (distinct, empty, Created(distinct, True), Claimed([empty], [Held("td", "t", "ls", 7)])):
+    for value in (distinct, empty, Created(distinct, True)):
         expected = TypeAdapter(type(value)).dump_python(value, mode="json", warnings=False)
         assert to_json(value.as_json()) == to_json(expected)

@@ -21,6 +21,7 @@ from postroom.compat.http.route import Call, Route, Shared, bind, fields_of, fin
 from postroom.compat.services import services_in
 from postroom.core.http import http, limits
 from postroom.core.http.body import LimitedRequest, process
+from postroom.core.http.spool import SPOOL, SpooledJson
 from postroom.core.text import read_json
 from postroom.errors import Invalid, NotFound, PostroomError
 
@@ -77,7 +78,10 @@ class Release01:
 
             await self.app(dict(scope), read, sent.put)
             head = sent.get_nowait()
-            return Response(sent.get_nowait()["body"], head["status"], MutableHeaders(scope=head))
+            content = sent.get_nowait()
+            if SPOOL in content:
+                return SpooledJson(content[SPOOL], head["status"])
+            return Response(content["body"], head["status"], MutableHeaders(scope=head))
 
         request = LimitedRequest(scope, receive)
         try:

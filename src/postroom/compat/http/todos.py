@@ -1,10 +1,12 @@
 """Create, read and change todos."""
 
 import asyncio
+from collections import deque
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import Annotated, Any, Literal
 
+from fastapi import Response
 from pydantic import Field, SkipValidation
 from pydantic_core import to_json
 
@@ -14,7 +16,9 @@ from postroom.compat.http.names import Owner, Worker, agent_of, as_own, as_worke
 from postroom.compat.http.route import Call, Fields, Json, Limit, Shared, route, validate
 from postroom.core import fields
 from postroom.core.auth.model import Caller
+from postroom.core.http.spool import spool_json
 from postroom.core.ids import new_id
+from postroom.core.streams import Stream, collect
 from postroom.errors import Conflict, Invalid, NotFound
 from postroom.queue.queues.model import MaxAttempts
 from postroom.queue.todos import model, requests, scope
@@ -102,30 +106,35 @@ def _extend_page(new: Json) -> Json:
     return new | {"todos": [each | {"error": views.todo(each)["error"]} for each in new["todos"]]}
 
 
-async def _create(call: Call, given: Sequence[NewTodo], worker: str | None) -> list[Json]:
+async def _create(call: Call, given: Sequence[NewTodo], worker: str | None) -> Stream[Json]:
     caller = await as_worker(call, worker)
     assignees = {name: await agent_of(call, name) for name in {each.assignee for each in given}}
     async with once(call, "create", given, worker, ids=[new_id("td") for _ in given]) as record:
         if record.is_finished:
-            return [{"todo": show(await read(call, id)), "created": new, "replayed": True} for id, new in record.ids]
+            for id, is_new in record.ids:
+                yield [{"todo": show(await read(call, id)), "created": is_new, "replayed": True}]
+            return
         drafts = [
             requests.NewTodo.model_construct(**vars(each) | {"id": id, "assignee": assignees[each.assignee]})
             for id, each in zip(record.ids, given, strict=True)
         ]
-        created = await scope.create(call.state.todos, caller, drafts) if drafts else []
-        record.ids = [(each.todo.id, each.created) for each in created]
-        return [{"todo": show(each.todo), "created": each.created} for each in created]
+        record.ids = []
+        if drafts:
+            async for chunk in await scope.create_streamed(call.state.todos, caller, drafts):
+                record.ids += [(each.todo.id, each.created) for each in chunk]
+                for each in chunk:
+                    yield [{"todo": show(each.todo), "created": each.created}]
 
 
 @route("POST", "/v1/todos", Shared(fields="worker assignee", keyed=True, extend=_extend_created))
 async def create(call: Call, given: Create) -> Json:
-    [result] = await _create(call, [given], given.worker)
+    [result] = await collect(_create(call, [given], given.worker))
     call.status = 201 if result["created"] and "replayed" not in result else 200
     return result
 
 
 @route("POST", "/v1/todos/batch", Shared(fields="worker", keyed=True))
-async def create_many(call: Call, given: CreateMany) -> Json:
+async def create_many(call: Call, given: CreateMany) -> Response:
     def check(index: int, values: Any) -> NewTodo | Json:
         try:
             new = validate(NewTodo, values, f"todos.{index}.")
@@ -134,9 +143,16 @@ async def create_many(call: Call, given: CreateMany) -> Json:
         missing = NotFound(f"there is no queue {new.queue}", field=f"todos[{index}].queue")
         return new if call.caller.may_use(new.queue) else missing.as_json()
 
-    checked = await asyncio.to_thread(lambda: [check(*each) for each in enumerate(given.todos)])
-    created = iter(await _create(call, [each for each in checked if isinstance(each, NewTodo)], given.worker))
-    return {"results": [next(created) if isinstance(each, NewTodo) else each for each in checked]}
+    async def results(checked: deque[NewTodo | Json]) -> Stream[object]:
+        async for [result] in _create(call, [each for each in checked if isinstance(each, NewTodo)], given.worker):
+            while not isinstance(refusal := checked.popleft(), NewTodo):
+                yield [refusal]
+            yield [result]
+        for refusal in checked:
+            yield [refusal]
+
+    checked = await asyncio.to_thread(lambda: deque(check(*each) for each in enumerate(given.todos)))
+    return await spool_json({"results": results(checked)}, call.status)
 
 
 @route("GET", "/v1/todos", Shared(fields="state assignee limit", extend=_extend_page))

@@ -122,13 +122,21 @@ class Signals:
         try:
             return await asyncio.shield(looking)
         except asyncio.CancelledError:
-            undoing = asyncio.create_task(_undo(looking, undo))
-            self.undoing.add(undoing)
-            undoing.add_done_callback(self.undoing.discard)
+            self.undo_later(_undo(looking, undo))
             raise
+
+    def undo_later(self, undo: Coroutine[Any, Any, None]) -> None:
+        """Give back in the background what was found for a caller that has been cancelled."""
+
+        async def attempt() -> None:
+            with suppress(Unavailable):  # then the leases of what was found run out
+                await undo
+
+        undoing = asyncio.create_task(attempt())
+        self.undoing.add(undoing)
+        undoing.add_done_callback(self.undoing.discard)
 
 
 async def _undo(looking: asyncio.Task[Found], undo: Undo[Found]) -> None:
-    with suppress(Unavailable):  # then the leases of what was found run out
-        if found := await looking:
-            await undo(found)
+    if found := await looking:
+        await undo(found)

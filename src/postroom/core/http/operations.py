@@ -11,6 +11,7 @@ from pydantic_core import to_json
 from postroom.core.http.busy import BusyRoute
 from postroom.core.http.http import while_connected
 from postroom.core.http.services import services_of
+from postroom.core.http.spool import spool_json
 from postroom.core.locks import is_joined
 from postroom.core.operations import Operation, Operations, is_model, render
 from postroom.errors import Conflict, Contended
@@ -27,21 +28,26 @@ def derive_routes(operations: Operations, identify: Identify) -> list[BusyRoute]
             methods=[each.method],
             status_code=each.status,
             tags=[operations.tag],
-            response_model=each.signature.return_annotation,
+            response_model=each.streams or each.signature.return_annotation,
         )
         for each in operations.all
     ]
 
 
 def _endpoint(operation: Operation, identify: Identify) -> Callable[..., Awaitable[Response]]:
-    async def endpoint(request: Request, **arguments: Any) -> Response:
-        work: Any = operation.handler(service=services_of(request).find(operation.service), **arguments)
-        with _refusing_at_locks() if operation.joinable and "postroom-joined" in request.headers else nullcontext():
-            result = await (while_connected(request.receive, work) if operation.waits else work)
+    async def respond(request: Request, arguments: dict[str, Any]) -> Response:
+        result = await operation.handler(service=services_of(request).find(operation.service), **arguments)
+        if operation.streams:
+            return await spool_json(result, operation.status)
         if result is None:
             return Response(status_code=operation.status)
         status = operation.status if not operation.is_new or operation.is_new(result, arguments) else 200
         return Response(to_json(render(result, operation.exclude)), status, media_type="application/json")
+
+    async def endpoint(request: Request, **arguments: Any) -> Response:
+        work = respond(request, arguments)
+        with _refusing_at_locks() if operation.joinable and "postroom-joined" in request.headers else nullcontext():
+            return await (while_connected(request.receive, work) if operation.waits else work)
 
     keyword = inspect.Parameter.KEYWORD_ONLY
     parameters = [

@@ -6,7 +6,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from postroom.core.db import Batch, Row, Transaction, UniqueViolation
+from postroom.core.streams import Stream
 from postroom.queue.todos import metrics
+from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Claim, Lease, Outcome
@@ -26,7 +28,8 @@ class _Single:
 class Claims:
     """Gives out leases, renews them and records their outcomes."""
 
-    def __init__(self, store: TodoStore, transitions: Transitions) -> None:
+    def __init__(self, store: TodoStore, transitions: Transitions, chunks: Chunks) -> None:
+        self.chunks = chunks
         self.store = store
         self.transitions = transitions
         self.claim_single = Batch(self._claim_singles, most=100)
@@ -53,8 +56,8 @@ class Claims:
         if not claimed and not wanted.trusted_only:
             for id, queue in await self.store.next_unapproved(queues, owner):
                 if todo := await self.take_one(id, queue, owner, wanted):
-                    return await self.with_history([todo], wanted)
-        return await self.with_history(claimed, wanted)
+                    return [todo]
+        return claimed
 
     async def take_one(self, id: str, queue: str, owner: str, wanted: Claim) -> Todo | None:
         """Claim this todo, if its state, queue and subject allow it."""
@@ -74,7 +77,24 @@ class Claims:
 
     async def undo(self, claimed: list[Todo]) -> None:
         """Give back the todos of a claim whose caller has left."""
-        self.transitions.publish(await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(claimed)))
+        await self._undo([todo.id for todo in claimed], claimed[0].lease_id)
+
+    async def _undo(self, ids: Sequence[str], lease_id: str | None) -> None:
+        self.transitions.publish(await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(ids, lease_id)))
+
+    async def stream(self, claimed: list[Todo], wanted: Claim) -> Stream[Todo]:
+        """Yield the todos of a claim with their history. If the caller leaves meanwhile, give them all back."""
+        if not claimed:
+            return
+        ids = [todo.id for todo in claimed]
+        lease_id = claimed[0].lease_id
+        to_read = [todo.id if todo.linked or todo.note is not None else None for todo in claimed]
+        try:
+            async for chunk in self.chunks.stream(claimed, to_read, lambda todos: self._with_history(todos, wanted)):
+                yield chunk
+        except asyncio.CancelledError:
+            self.transitions.db.signals.undo_later(self._undo(ids, lease_id))
+            raise
 
     async def renew(self, leases: Sequence[Lease]) -> set[str]:
         """Renew leases, and return the ids of the todos that are still held."""
@@ -131,7 +151,7 @@ class Claims:
         await self.transitions.advance(row[-1] for row in completed)
         return {row[0] for row in changed}
 
-    async def with_history(self, todos: list[Todo], wanted: Claim) -> list[Todo]:
+    async def _with_history(self, todos: list[Todo], wanted: Claim) -> list[Todo]:
         """Add predecessors, earlier attempts and questions."""
         await Dependencies(self.store.db).add_predecessors(todos)
         if wanted.trusted_only:

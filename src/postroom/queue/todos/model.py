@@ -256,6 +256,8 @@ class Created:
     created: bool
     is_inserted: Annotated[bool, Field(exclude=True)] = False
     """Unlike `created`, false for a repeated request."""
+    is_abridged: Annotated[bool, Field(exclude=True)] = False
+    """The todo existed and is large, so its payload and result have not been loaded yet."""
 
     def as_json(self) -> dict[str, Any]:
         """Return it as the API shows it."""
@@ -279,10 +281,6 @@ class Claimed:
     todos: list[Todo]
     held: list[Held]
     """What the caller has still to finish or to release, at most 20."""
-
-    def as_json(self) -> dict[str, Any]:
-        """Return it for `to_json`, which takes one todo at a time: a parsed payload is many times its text."""
-        return {"todos": map(Todo.as_json, self.todos), "held": render(self.held)}
 
 
 @dataclass

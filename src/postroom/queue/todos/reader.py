@@ -1,10 +1,26 @@
 """The reads that accompany most requests. Concurrent requests share their statements."""
 
+from dataclasses import dataclass
+
 from postroom.core.db import Database, Row
 from postroom.core.db.lookup import Lookup
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Held, Todo
 from postroom.queue.todos.store import TodoStore
+
+
+@dataclass(slots=True)
+class Reading:
+    """A todo of which nothing large has been read yet."""
+
+    id: str
+    todo: Todo | None = None
+    has_attempts: bool = False
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether nothing is left to read."""
+        return self.todo is not None and not (self.has_attempts or self.todo.linked)
 
 
 class TodoReader:
@@ -14,6 +30,7 @@ class TodoReader:
         self.db = db
         self.store = TodoStore(db)
         self.by_id = Lookup(db, "todos.get", most=50)
+        self.small_by_id = Lookup(db, "todos.get_small", most=100)
         self.by_owner = Lookup(db, "todos.held")
         self.claim_keys = Lookup(db, "todos.claim_keys")
         self.finished = Lookup(db, "todos.finished")
@@ -27,7 +44,7 @@ class TodoReader:
         if not rows and len(id) >= 6:
             matches = await self.db.run("todos.get_short", id=id, owner=agent)
             rows = [row for (match,) in matches for row in await self.by_id(match)]
-        return [await self._with_history(row) for row in rows]
+        return [todo for row in rows for todo in await self.finish_read(_begin(row), agent)]
 
     async def held(self, owner: str) -> list[Held]:
         """Return the oldest 20 todos that an agent has to finish or to release."""
@@ -37,10 +54,21 @@ class TodoReader:
         """Return whether the owner still holds a todo that it claimed with this key."""
         return (owner, claim_key) in await self.claim_keys(owner)
 
-    async def _with_history(self, row: Row) -> Todo:
-        todo, has_attempts = Todo(*row[:-1]), row[-1]
-        if has_attempts:
+    async def begin_read(self, id: str) -> Reading:
+        """Read the row of the todo with this whole id, unless it is large."""
+        rows = await self.small_by_id(id)
+        return _begin(rows[0]) if rows else Reading(id)
+
+    async def finish_read(self, reading: Reading, agent: str) -> list[Todo]:
+        """Read the rest, and return what `get` would."""
+        if not (todo := reading.todo):
+            return await self.get(reading.id, agent)
+        if reading.has_attempts:
             todo.attempts = tuple(await self.store.attempts([todo.id]))
             todo.questions = tuple(await self.store.questions([todo.id]))
         await Dependencies(self.db).add_predecessors([todo])
-        return todo
+        return [todo]
+
+
+def _begin(row: Row) -> Reading:
+    return Reading(row[0], Todo(*row[:-1]), has_attempts=bool(row[-1]))

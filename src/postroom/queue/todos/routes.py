@@ -9,6 +9,7 @@ from typing_extensions import TypedDict
 from postroom.core.auth.model import Caller
 from postroom.core.fields import Id, Key, Note
 from postroom.core.operations import Operations, render
+from postroom.core.streams import Stream
 from postroom.errors import Contended, Invalid, PostroomError
 from postroom.queue.todos import requests, scope
 from postroom.queue.todos.blocking import Blocking
@@ -41,10 +42,10 @@ async def create(new: NewTodo, service: Todos, caller: Caller) -> Created:
     return created
 
 
-@operation("POST /v1/todos/batch", status=201, joinable=True)
-async def create_batch(todos: NewTodos, service: Todos, caller: Caller) -> list[Created]:
+@operation("POST /v1/todos/batch", status=201, joinable=True, streams=list[Created])
+async def create_batch(todos: NewTodos, service: Todos, caller: Caller) -> Stream[Created]:
     """Create todos in one transaction."""
-    return await scope.create(service, caller, todos)
+    return await scope.create_streamed(service, caller, todos)
 
 
 @operation("GET /v1/todos", exclude={"todos": {"__all__": NOT_LISTED}})
@@ -59,11 +60,11 @@ async def get(id: Id, service: Todos, caller: Caller, wait_s: Annotated[float, F
     return await scope.get(service, caller, id, wait_s)
 
 
-@operation("POST /v1/todos/claim", waits=True)
-async def claim_next(wanted: requests.Claim, service: Todos, caller: Caller) -> Claimed:
+@operation("POST /v1/todos/claim", waits=True, streams=Claimed)
+async def claim_next(wanted: requests.Claim, service: Todos, caller: Caller) -> dict[str, object]:
     """Claim the next todos, with a long poll for the first one."""
     held = await service.held(caller)
-    return Claimed(await service.claim_next(caller, wanted), held)
+    return {"todos": await service.claim_streamed(caller, wanted), "held": render(held)}
 
 
 @operation("POST /v1/todos/{id}/claim")
@@ -86,23 +87,29 @@ async def heartbeat(
     return await service.heartbeat_one(caller, Lease(id=id, lease_id=lease_id, lease_s=lease_s))
 
 
-@operation("POST /v1/todos/outcomes", joinable=True)
+@operation("POST /v1/todos/outcomes", joinable=True, streams=Finished)
 async def finish(
     outcomes: Annotated[list[Outcome], Many], service: Todos, caller: Caller, return_todos: bool = False
-) -> Finished:
+) -> dict[str, object]:
     """Report many outcomes. Each is accepted or refused independently. With `return_todos`, at most 100."""
     if not return_todos:
         return {"results": _results(await service.finish(caller, outcomes))["results"]}
     if len(outcomes) > MAX_RETURNED:
         raise Invalid(f"at most {MAX_RETURNED} with return_todos", field="outcomes")
     answers = await service.finish_each(caller, outcomes)
-    for each in answers:
-        if isinstance(each, Contended):
-            raise each
-    return {
-        "results": [None if isinstance(each, Todo) else each.as_json()["error"] for each in answers],
-        "todos": (render(each) if isinstance(each, Todo) else None for each in answers),  # one payload at a time
-    }
+    results: list[object] = []
+
+    def separate(answer: Todo | PostroomError) -> Todo | None:
+        if isinstance(answer, Contended):
+            raise answer
+        if isinstance(answer, Todo):
+            results.append(None)
+            return answer
+        results.append(answer.as_json()["error"])
+        return None
+
+    # The results come last, since reading a todo can fail too.
+    return {"todos": (list(map(separate, chunk)) async for chunk in answers), "results": results}
 
 
 @operation("POST /v1/todos/{id}/complete")

@@ -3,16 +3,23 @@
 from dataclasses import replace
 
 from postroom.core.auth.model import Caller
+from postroom.core.streams import Stream, collect
 from postroom.queue.todos.model import Created, Page, Todo
 from postroom.queue.todos.requests import NewTodo, TodoFilter
 from postroom.queue.todos.service import Todos
 
 
 async def create(todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    return await collect(await create_streamed(todos, caller, new))
+
+
+async def create_streamed(todos: Todos, caller: Caller, new: list[NewTodo]) -> Stream[Created]:
     if not caller.run:
-        return await todos.create(caller, new)
-    created = await todos.create(caller, limit_trust(caller, new))
-    return [replace(each, todo=_withhold(caller, each.todo, is_author=each.created)) for each in created]
+        return await todos.create_streamed(caller, new)
+    return (
+        [replace(each, todo=_withhold(caller, each.todo, is_author=each.created)) for each in chunk]
+        async for chunk in await todos.create_streamed(caller, limit_trust(caller, new))
+    )
 
 
 def limit_trust(caller: Caller, new: list[NewTodo]) -> list[NewTodo]:

@@ -12,14 +12,17 @@ from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.core.db.batch import split_at_locks
 from postroom.core.db.engine import LIMIT_S
 from postroom.core.ids import new_id
+from postroom.core.inline import Turns
+from postroom.core.streams import Stream, collect
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.queues.service import Queues
 from postroom.queue.todos import metrics
+from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.dependencies import Dependencies, check_graph
 from postroom.queue.todos.model import Created, Held, Page, Todo
-from postroom.queue.todos.reader import TodoReader
+from postroom.queue.todos.reader import Reading, TodoReader
 from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, NewTodo, Outcome, TodoFilter
 from postroom.queue.todos.retention import Retention
 from postroom.queue.todos.store import TodoStore
@@ -47,7 +50,10 @@ class Todos:
         self.store = TodoStore(db)
         self.queues = Queues(db)
         self.transitions = Transitions(db, self.queues)
-        self.claims = Claims(self.store, self.transitions)
+        self.chunks = Chunks(db)
+        self.checking = Turns(50)
+        """Held while a whole todo is read only to check an outcome or a heartbeat."""
+        self.claims = Claims(self.store, self.transitions, self.chunks)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self._create_singles)
         self.retention = Retention(db, self.queues)
@@ -64,7 +70,10 @@ class Todos:
         return await self.transitions.transaction(work, limit_s)
 
     async def create_in(self, tx: TodoTransaction, drafts: Sequence[Draft], *, replace: bool = False) -> list[Created]:
-        """Create todos in existing queues. With `replace`, a waiting todo with the same key gets the new content."""
+        """Create todos in existing queues. With `replace`, a waiting todo with the same key gets the new content.
+
+        The results may be abridged.
+        """
         store, rows = TodoStore(tx), [draft.row() for draft in drafts]
         results = await (store.upsert(rows) if replace else store.create(rows))
         created = [each.todo for each in results if each.is_inserted]
@@ -86,6 +95,12 @@ class Todos:
         self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
     ) -> list[Created]:
         """Create todos in one transaction, and return them in order."""
+        return await collect(await self.create_streamed(caller, new, source=source, event_id=event_id))
+
+    async def create_streamed(
+        self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
+    ) -> Stream[Created]:
+        """Do `create`, and leave the large data of its results to be loaded as they are read."""
         names = {todo.queue for todo in new}
         await self.check_new(caller, new)
         await self.add_queues(names)
@@ -95,8 +110,13 @@ class Todos:
             created = [await self.create_one(drafts[0])] if len(drafts) == 1 else await self.store.try_insert(drafts)
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
         created = created or await self.transaction(lambda tx: self.create_in(tx, drafts))
-        await Dependencies(self.db).add_predecessors((each.todo for each in created), with_results=False)
-        return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
+
+        async def load(chunk: list[Created]) -> list[Created]:
+            await self.store.fill_in(chunk)
+            return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in chunk]
+
+        to_read = [each.todo.id if each.is_abridged or each.todo.linked else None for each in created]
+        return self.chunks.stream(created, to_read, load)
 
     async def _create_singles(self, drafts: Sequence[Draft]) -> list[Created]:
         return await self.store.try_insert(drafts) or await self.store.create([draft.row() for draft in drafts])
@@ -124,11 +144,15 @@ class Todos:
 
         The same `claim_key` again returns what is still held of the first claim, so that a lost answer loses no work.
         """
+        return await collect(await self.claim_streamed(caller, wanted))
+
+    async def claim_streamed(self, caller: Caller, wanted: Claim) -> Stream[Todo]:
+        """Do `claim_next`, and leave the history of its todos to be loaded as they are read."""
         for name in wanted.queues:
             _check_queue(caller, name)
         key, owner = wanted.claim_key, caller.name
         if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
-            return await self.claims.with_history(held, wanted)
+            return self.claims.stream(held, wanted)
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
@@ -138,7 +162,7 @@ class Todos:
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, self.claims.undo)
         metrics.claimed(claimed)
         self.transitions.publish_todos(claimed)
-        return claimed
+        return self.claims.stream(claimed, wanted)
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
@@ -182,16 +206,30 @@ class Todos:
         _check(await self.finish(caller, [outcome]))
         return await self.get(caller, outcome.id)
 
-    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> list[Todo | PostroomError]:
-        """End attempts as concurrent calls of `finish_one` would, and return each todo or error."""
+    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> Stream[Todo | PostroomError]:
+        """End attempts as concurrent calls of `finish_one` would, and return a stream of each todo or error."""
 
-        async def finish(outcome: Outcome) -> Todo | PostroomError:
+        async def finish(outcome: Outcome) -> Todo | Reading | PostroomError:
             try:
-                return await self.finish_one(caller, outcome)
+                outcome = await self._with_whole_id(caller, outcome)
+                _check(await self.finish(caller, [outcome]))
+                reading = await self.reader.begin_read(outcome.id)
+            except PostroomError as error:
+                return error
+            return await read(reading) if reading.is_whole else reading
+
+        async def read(reading: Reading) -> Todo | PostroomError:
+            try:
+                return _choose(caller, reading.id, await self.reader.finish_read(reading, caller.name))
             except PostroomError as error:
                 return error
 
-        return await asyncio.gather(*map(finish, outcomes))
+        async def load(chunk: list[Todo | Reading | PostroomError]) -> list[Todo | PostroomError]:
+            loaded = iter(await asyncio.gather(*(read(each) for each in chunk if isinstance(each, Reading))))
+            return [next(loaded) if isinstance(each, Reading) else each for each in chunk]
+
+        answers = await asyncio.gather(*map(finish, outcomes))
+        return self.chunks.stream(answers, [each.id if isinstance(each, Reading) else None for each in answers], load)
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
@@ -260,17 +298,7 @@ class Todos:
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
-        found = [todo for todo in await self.reader.get(id, caller.name) if may_see(caller, todo.queue)]
-        if len(found) > 1:
-            found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
-        if not found:
-            raise NotFound(f"there is no todo {id}")
-        if len(found) > 1:
-            raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
-        [todo] = found
-        if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
-            todo.after = todo.without_untrusted_text().after
-        return _hide_lease(todo, caller)
+        return _choose(caller, id, await self.reader.get(id, caller.name))
 
     async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
         """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
@@ -344,16 +372,18 @@ class Todos:
         """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
         if len(held.id) == WHOLE_ID_LENGTH:
             return held
-        return held.model_copy(update={"id": (await self.get(caller, held.id)).id})
+        async with self.checking.take():
+            return held.model_copy(update={"id": (await self.get(caller, held.id)).id})
 
     async def _refusal(self, caller: Caller, held: Lease | Outcome) -> PostroomError | None:
         """Say why a lease is over, or return None if this very outcome is stored already."""
-        try:
-            todo = await self.get(caller, held.id)
-        except NotFound as error:
-            return error
-        if isinstance(held, Outcome) and await self.store.recorded(held):
-            return None
+        async with self.checking.take():
+            try:
+                todo = await self.get(caller, held.id)
+            except NotFound as error:
+                return error
+            if isinstance(held, Outcome) and await self.store.recorded(held):
+                return None
         if todo.state == "claimed" and todo.owner == caller.name:
             return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
         is_person = caller.name == caller.token
@@ -392,6 +422,21 @@ def refuse_effect(todo: Todo) -> None:
     """Raise Conflict if the todo is an effect in the outbox."""
     if todo.queue == OUTBOX:
         raise Conflict(f"{todo.id} is in the outbox, which only the daemon works on", hint="retry or cancel it")
+
+
+def _choose(caller: Caller, id: str, matches: Sequence[Todo]) -> Todo:
+    """Return the one todo that the caller means by an id, as the caller may see it."""
+    found = [todo for todo in matches if may_see(caller, todo.queue)]
+    if len(found) > 1:
+        found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
+    if not found:
+        raise NotFound(f"there is no todo {id}")
+    if len(found) > 1:
+        raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
+    [todo] = found
+    if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
+        todo.after = todo.without_untrusted_text().after
+    return _hide_lease(todo, caller)
 
 
 def _repeats(item: HeldT, applied: HeldT) -> bool:

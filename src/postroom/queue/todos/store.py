@@ -12,7 +12,8 @@ from pydantic_core import from_json, to_json
 from postroom.core.db import Database, Row, Transaction, UniqueViolation
 from postroom.core.ids import new_id
 from postroom.core.inline import Turns
-from postroom.errors import Conflict
+from postroom.errors import Conflict, Unavailable
+from postroom.queue.todos.chunks import CHUNK_BYTES
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Attempt, Created, Question, Todo
 from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, Outcome, TodoFilter
@@ -38,7 +39,9 @@ class TodoStore:
         """Create todos and return them in order, or the live one that has the same queue and key.
 
         To create the same again changes nothing. Raise Conflict if the id belongs to another todo.
+        Large todos that exist already are abridged, until `fill_in` is called.
         """
+        abridged: set[str] = set()
         found: dict[str, Todo] = {}
         inserted: dict[str, Todo] = {}
         in_order = sorted(rows, key=lambda row: (row["queue"], row["idempotency_key"] or ""))  # against deadlocks
@@ -46,17 +49,35 @@ class TodoStore:
             inserted |= {row[0]: Todo(*row) for row in await self.db.run("todos.create", rows=_sparse(left))}
             found |= inserted
             if left := [row for row in left if row["id"] not in found]:
-                found |= {id: Todo(*row) for id, *row in await self.db.run("todos.existing", rows=left)}
+                existing = await self.db.run("todos.existing", rows=left, largest=CHUNK_BYTES // len(left))
+                for id, is_abridged, *columns in existing:
+                    found[id] = Todo(*columns)
+                    if is_abridged:
+                        abridged.add(id)
         results = []
         for row in rows:
             todo = found[row["id"]]
             is_inserted = inserted.pop(row["id"], None) is not None
-            if todo.id == row["id"] and not is_inserted:
-                content = (todo.queue, todo.title, from_json(todo.payload or "null"))
-                if content != (row["queue"], row["title"], row["payload"]):
-                    raise Conflict(f"there is another todo {todo.id}", field="id")
-            results.append(Created(todo=todo, created=todo.id == row["id"], is_inserted=is_inserted))
+            results.append(Created(todo, todo.id == row["id"], is_inserted, row["id"] in abridged))
+            if todo.id == row["id"] and not is_inserted and todo.id not in abridged:
+                _check_repeated(todo, row)
+        async for todos in self.load_batches([id for id in abridged if found[id].id == id]):
+            whole = {todo.id: todo for todo in todos}
+            for row in rows:
+                if row["id"] in whole:
+                    _check_repeated(whole[row["id"]], row)
         return results
+
+    async def fill_in(self, results: Sequence[Created]) -> None:
+        """Add predecessors to the results of a create, and read the abridged todos again in full."""
+        if abridged := [result for result in results if result.is_abridged]:
+            whole = {todo.id: todo for todo in await self.load({result.todo.id for result in abridged})}
+            for result in abridged:
+                if result.todo.id not in whole:
+                    raise Unavailable(f"todo {result.todo.id} was deleted while it was read", hint="retry the request")
+                result.todo = whole[result.todo.id]
+                result.is_abridged = False
+        await Dependencies(self.db).add_predecessors((result.todo for result in results), with_results=False)
 
     async def try_insert(self, drafts: Sequence[Draft]) -> list[Created]:
         """Create todos with one cheap statement, outside a transaction. Store none if any needs `create`."""
@@ -160,9 +181,9 @@ class TodoStore:
         async with self.repeating.take():
             return [Todo(*row) for row in await self.db.run("todos.repeat_claim", claim_key=claim_key, owner=owner)]
 
-    async def undo_claim(self, claimed: Sequence[Todo]) -> list[Row]:
+    async def undo_claim(self, ids: Sequence[str], lease_id: str | None) -> list[Row]:
         """Give back the todos of one claim, unless it has been repeated meanwhile."""
-        rows = await self.db.run("todos.undo_claim", ids=[todo.id for todo in claimed], lease_id=claimed[0].lease_id)
+        rows = await self.db.run("todos.undo_claim", ids=ids, lease_id=lease_id)
         return await self._end("released", rows)
 
     async def queues_with_room(self, queues: Collection[str]) -> list[str]:
@@ -317,6 +338,12 @@ class TodoStore:
         if ended:
             await self.db.run("todos.record", rows=ended)
         return [row[:4] for row in rows]
+
+
+def _check_repeated(todo: Todo, row: dict[str, Any]) -> None:
+    """Raise Conflict unless a new todo has the content of the stored one with its id."""
+    if (todo.queue, todo.title, from_json(todo.payload or "null")) != (row["queue"], row["title"], row["payload"]):
+        raise Conflict(f"there is another todo {todo.id}", field="id")
 
 
 def _sparse(rows: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -7,6 +7,7 @@ from typing import Any
 from postroom.client.backend import Connection, Fields
 from postroom.core.auth.model import Caller
 from postroom.core.operations import Operation, render
+from postroom.core.streams import render_whole
 from postroom.queue.todos.model import Created
 from postroom.queue.todos.requests import Claim, NewTodo
 from postroom.server.core_services import OPERATIONS as DECLARED
@@ -31,7 +32,11 @@ class Call:
 
     async def perform(self, route: str, fields: Fields) -> Any:
         """Validate the fields, and return the JSON value that the route would."""
-        return render(await self._handle(route, fields), OPERATIONS[route].operation.exclude)
+        operation = OPERATIONS[route].operation
+        result = await self._handle(route, fields)
+        if operation.streams and route not in OWN:
+            return await render_whole(result)
+        return render(result, operation.exclude)
 
     async def _handle(self, route: str, fields: Fields) -> Any:
         """The arguments end with this call, so the garbage collector need not visit them during the rendering."""

@@ -17,10 +17,10 @@ from postroom.core.db import Change, Row
 from postroom.core.db.engine import bind
 from postroom.core.db.postgres import PostgreSQL
 from postroom.errors import Invalid
-from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Created
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
+from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
 
 OWN = ("begin", "commit", "rollback")
@@ -85,7 +85,7 @@ async def _create(tx: CallersTransaction, todos: Todos, caller: Caller, new: lis
     await tx.run("embedded.add_queues", rows=[{"name": name} for name in queues])
     created = await todos.create_in(TodoTransaction(tx), [Draft(todo=todo, created_by=caller.name) for todo in new])
     await tx.run("embedded.notify", payloads=[to_json(["", Change(f"queue:{name}")]).decode() for name in queues])
-    await Dependencies(tx).add_predecessors((each.todo for each in created), with_results=False)
+    await TodoStore(tx).fill_in(created)
     for each in created:
         if each.todo.owner != caller.name:
             each.todo.lease_id = None
