@@ -16,7 +16,8 @@ from testbed import Engine, Testbed, execute, memory_mb
 MEMORY_CAP = 1_000_000_000
 ABOUT = """\
 Each case has a new daemon with its data segment (`RLIMIT_DATA`) capped at 1 GB. Clients read no response before all
-have begun. The figures are peak RSS in MB.
+have begun. The figures are peak RSS in MB. On SQLite that includes the pages of the database file, once for each
+connection that has mapped them; those do not count towards the cap.
 """
 SETTINGS = """
 [[source]]
@@ -42,25 +43,37 @@ async def post(http: Daemon, path: str, **body: Any) -> Any:
 async def at_once(http: Daemon, path: str, bodies: Iterable[Any]) -> None:
     """Send a request for each body, or a GET for None, and read the responses only when all have begun."""
     requests = [http.build_request("GET" if body is None else "POST", path, json=body) for body in bodies]
-    for response in await asyncio.gather(*(http.send(request, stream=True) for request in requests)):
-        async for _ in response.raise_for_status().aiter_raw():
-            pass
+    responses = await asyncio.gather(*(http.send(request, stream=True) for request in requests))
+    await asyncio.gather(*map(discard, responses))  # together, since the daemon drops a client that lets it wait
+
+
+async def discard(response: httpx2.Response) -> None:
+    """Read a successful response to its end."""
+    async for _ in response.raise_for_status().aiter_raw():
+        pass
 
 
 async def create(http: Daemon, count: int) -> list[dict[str, str]]:
     """Create todos of 1 MB, and return their requests. The payloads are written by SQL, which takes far less time."""
     todos = [{"queue": "q", "title": "x", "idempotency_key": f"{number}"} for number in range(count)]
     await post(http, "/v1/todos/batch", todos=todos)
-    is_sqlite = http.database.startswith("sqlite:")
-    text = "printf('%.*c', 1000000, 'x')" if is_sqlite else "repeat('x', 1000000)"
-    sql = f"update todos set payload = '\"' || {text} || '\"'"
-    if is_sqlite:
+    write(http, f"update todos set payload = '\"' || {long_text(http, 1_000_000)} || '\"'")
+    return todos
+
+
+def long_text(http: Daemon, length: int) -> str:
+    """Return the SQL for a text of this length."""
+    return f"printf('%.*c', {length}, 'x')" if http.database.startswith("sqlite:") else f"repeat('x', {length})"
+
+
+def write(http: Daemon, sql: str) -> None:
+    """Run a statement on the daemon's database."""
+    if http.database.startswith("sqlite:"):
         with closing(apsw.Connection(http.database.removeprefix("sqlite:///"))) as connection:
             connection.set_busy_timeout(60_000)
             connection.execute(f"pragma synchronous = off; {sql}")
     else:
         execute(http.database, sql)
-    return todos
 
 
 async def claim_all(http: Daemon) -> list[dict[str, str]]:
@@ -100,6 +113,32 @@ async def history(http: Daemon) -> None:
     await at_once(http, "/v1/todos/claim", [{"limit": 500}] * 4)
 
 
+async def attempts(http: Daemon) -> None:
+    """1 claim of 500 todos, each with 750 kB of attempts and questions"""
+    await post(http, "/v1/todos/batch", todos=[{"queue": "q", "title": "x"}] * 500)
+    text = long_text(http, 10_000)
+    rounds = "from todos, (select id as lease_id from todos limit 25) as rounds"
+    write(
+        http,
+        f"""update todos set note = 'x';
+        insert into attempts (todo_id, lease_id, owner, claimed_at, ended_at, outcome, note)
+        select id, rounds.lease_id, 'worker', 1, 2, 'released', {text} {rounds};
+        insert into questions (todo_id, lease_id, question, asked_by, asked_at, answer, answered_by, answered_at)
+        select id, rounds.lease_id, {text}, 'worker', 2, {text}, 'admin', 3 {rounds}""",
+    )
+    await at_once(http, "/v1/todos/claim", [{"limit": 500}])
+
+
+async def existing(http: Daemon) -> None:
+    """4 batch creates that each return 100 existing todos of 1 MB"""
+    await at_once(http, "/v1/todos/batch", [{"todos": await create(http, 100)}] * 4)
+
+
+async def same_key(http: Daemon) -> None:
+    """1 batch create that returns one such todo 1,000 times"""
+    await at_once(http, "/v1/todos/batch", [{"todos": await create(http, 1) * 1000}])
+
+
 async def outcomes(http: Daemon) -> None:
     """8 times 100 outcomes that return todos of 1 MB"""
     await create(http, 100)
@@ -124,7 +163,19 @@ async def webhooks(http: Daemon) -> None:
 
 
 Case = Callable[[Daemon], Awaitable[None]]
-CASES: list[Case] = [one_claim, claims, repeats, singles, history, outcomes, bodies, webhooks]
+CASES: list[Case] = [
+    one_claim,
+    claims,
+    repeats,
+    singles,
+    history,
+    attempts,
+    existing,
+    same_key,
+    outcomes,
+    bodies,
+    webhooks,
+]
 
 
 async def peak(testbed: Testbed, engine: Engine, case: Case) -> str:
