@@ -86,9 +86,12 @@ class Claims:
         """Yield the todos of a claim with their history. If the caller leaves meanwhile, give them all back."""
         if not claimed:
             return
+        to_read = [todo.id if todo.linked or todo.note is not None else None for todo in claimed]
+        if not any(to_read):
+            yield claimed
+            return
         ids = [todo.id for todo in claimed]
         lease_id = claimed[0].lease_id
-        to_read = [todo.id if todo.linked or todo.note is not None else None for todo in claimed]
         try:
             async for chunk in self.chunks.stream(claimed, to_read, lambda todos: self._with_history(todos, wanted)):
                 yield chunk

@@ -10,6 +10,8 @@ from postroom.queue.todos.service import Todos
 
 
 async def create(todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    if not caller.run:
+        return await todos.create(caller, new)
     return await collect(await create_streamed(todos, caller, new))
 
 

@@ -95,12 +95,17 @@ class Todos:
         self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
     ) -> list[Created]:
         """Create todos in one transaction, and return them in order."""
-        return await collect(await self.create_streamed(caller, new, source=source, event_id=event_id))
+        return await self._fill_in(caller, await self._store_new(caller, new, source, event_id))
 
-    async def create_streamed(
-        self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
-    ) -> Stream[Created]:
+    async def create_streamed(self, caller: Caller, new: Sequence[NewTodo]) -> Stream[Created]:
         """Do `create`, and leave the large data of its results to be loaded as they are read."""
+        created = await self._store_new(caller, new, source=None, event_id=None)
+        to_read = [each.todo.id if each.is_abridged or each.todo.linked else None for each in created]
+        return self.chunks.stream(created, to_read, lambda chunk: self._fill_in(caller, chunk))
+
+    async def _store_new(
+        self, caller: Caller, new: Sequence[NewTodo], source: str | None, event_id: str | None
+    ) -> list[Created]:
         names = {todo.queue for todo in new}
         await self.check_new(caller, new)
         await self.add_queues(names)
@@ -109,14 +114,11 @@ class Todos:
         if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
             created = [await self.create_one(drafts[0])] if len(drafts) == 1 else await self.store.try_insert(drafts)
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
-        created = created or await self.transaction(lambda tx: self.create_in(tx, drafts))
+        return created or await self.transaction(lambda tx: self.create_in(tx, drafts))
 
-        async def load(chunk: list[Created]) -> list[Created]:
-            await self.store.fill_in(chunk)
-            return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in chunk]
-
-        to_read = [each.todo.id if each.is_abridged or each.todo.linked else None for each in created]
-        return self.chunks.stream(created, to_read, load)
+    async def _fill_in(self, caller: Caller, created: list[Created]) -> list[Created]:
+        await self.store.fill_in(created)
+        return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
 
     async def _create_singles(self, drafts: Sequence[Draft]) -> list[Created]:
         return await self.store.try_insert(drafts) or await self.store.create([draft.row() for draft in drafts])
@@ -208,28 +210,31 @@ class Todos:
 
     async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> Stream[Todo | PostroomError]:
         """End attempts as concurrent calls of `finish_one` would, and return a stream of each todo or error."""
+        answers = await asyncio.gather(*(self._finish_and_read(caller, outcome) for outcome in outcomes))
+        to_read = [each.id if isinstance(each, Reading) else None for each in answers]
+        return self.chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
 
-        async def finish(outcome: Outcome) -> Todo | Reading | PostroomError:
-            try:
-                outcome = await self._with_whole_id(caller, outcome)
-                _check(await self.finish(caller, [outcome]))
-                reading = await self.reader.begin_read(outcome.id)
-            except PostroomError as error:
-                return error
-            return await read(reading) if reading.is_whole else reading
+    async def _finish_and_read(self, caller: Caller, outcome: Outcome) -> Todo | Reading | PostroomError:
+        try:
+            outcome = await self._with_whole_id(caller, outcome)
+            _check(await self.finish(caller, [outcome]))
+            reading = await self.reader.begin_read(outcome.id)
+            return _choose(caller, reading.id, [reading.todo]) if reading.todo and reading.is_whole else reading
+        except PostroomError as error:
+            return error
 
-        async def read(reading: Reading) -> Todo | PostroomError:
-            try:
-                return _choose(caller, reading.id, await self.reader.finish_read(reading, caller.name))
-            except PostroomError as error:
-                return error
+    async def _read_all(
+        self, caller: Caller, chunk: list[Todo | Reading | PostroomError]
+    ) -> list[Todo | PostroomError]:
+        reads = [self._read(caller, each) for each in chunk if isinstance(each, Reading)]
+        loaded = iter(await asyncio.gather(*reads) if reads else ())
+        return [next(loaded) if isinstance(each, Reading) else each for each in chunk]
 
-        async def load(chunk: list[Todo | Reading | PostroomError]) -> list[Todo | PostroomError]:
-            loaded = iter(await asyncio.gather(*(read(each) for each in chunk if isinstance(each, Reading))))
-            return [next(loaded) if isinstance(each, Reading) else each for each in chunk]
-
-        answers = await asyncio.gather(*map(finish, outcomes))
-        return self.chunks.stream(answers, [each.id if isinstance(each, Reading) else None for each in answers], load)
+    async def _read(self, caller: Caller, reading: Reading) -> Todo | PostroomError:
+        try:
+            return _choose(caller, reading.id, await self.reader.finish_read(reading, caller.name))
+        except PostroomError as error:
+            return error
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
