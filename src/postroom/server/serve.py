@@ -56,6 +56,8 @@ class HeadLimitProtocol(HttpToolsProtocol):
 
     head_room: int | None = MAX_HEAD
     """How many more bytes the current head may have. None while a body is read."""
+    drains = 0
+    """How often the client has read enough to empty a full write buffer."""
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
@@ -80,6 +82,10 @@ class HeadLimitProtocol(HttpToolsProtocol):
             super().data_received(data[:size])
             data = data[size:]
 
+    def resume_writing(self) -> None:
+        self.drains += 1
+        super().resume_writing()
+
     def on_headers_complete(self) -> None:
         self.head_room = None
         super().on_headers_complete()
@@ -94,18 +100,18 @@ class Server(uvicorn.Server):
     """Answers claims that wait for work as soon as it is asked to end, and does not wait long for slow clients."""
 
     slow: Mapping[Any, Any] = {}
-    """The connections that waited for their client when somebody last looked, each with its last request."""
+    """The connections that waited for their client at the last check, each with its request and its `drains`."""
 
     async def on_tick(self, counter: int) -> bool:
         """End the connections that still wait for the head of their next request, or for somebody to read an answer."""
         if counter % PATIENCE == 0:
             connections: Collection[Any] = self.server_state.connections
             slow = {
-                each: each.cycle
+                each: (each.cycle, each.drains)
                 for each in connections
                 if each.cycle is None or each.cycle.response_complete or each.flow.write_paused
             }
-            for connection in [each for each, request in slow.items() if self.slow.get(each, self) is request]:
+            for connection in [each for each, progress in slow.items() if self.slow.get(each) == progress]:
                 connection.transport.abort()
             self.slow = slow
         return await super().on_tick(counter)

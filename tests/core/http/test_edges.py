@@ -14,6 +14,7 @@ import httpx2
 import pytest
 import uvicorn
 from mcp import MCPError
+from starlette.responses import StreamingResponse
 
 import postroom.server.serve
 from conftest import Post
@@ -207,12 +208,37 @@ async def test_prompts_and_resources_are_refused_without_a_line_in_the_log(
     assert caplog.records == []
 
 
+def build_server(app):
+    config = uvicorn.Config(app, http=postroom.server.serve.HeadLimitProtocol, lifespan="off", log_level="error")
+    return postroom.server.serve.Server(config)
+
+
+async def test_a_long_download_goes_on_while_its_client_reads(monkeypatch):
+    megabyte = bytes(2**20)
+    monkeypatch.setattr(postroom.server.serve, "PATIENCE", 10**6)
+    monkeypatch.setattr(postroom.server.serve.Server, "capture_signals", lambda _: nullcontext())
+    listener = socket.create_server(("127.0.0.1", 0))
+    server = build_server(StreamingResponse([megabyte] * 300))
+    serving = asyncio.create_task(server.serve([listener]))
+    reader, writer = await asyncio.open_connection(*listener.getsockname())
+    writer.write(b"GET / HTTP/1.1\r\nhost: localhost\r\n\r\n")
+    connections = server.server_state.connections
+    for _ in range(3):
+        await until(lambda: any(connection.flow.write_paused for connection in connections))
+        await server.on_tick(0)
+        await reader.readexactly(50 * len(megabyte))  # more than the kernel buffers
+    assert len(connections) == 1
+    writer.transport.abort()
+    server.should_exit = True
+    await serving
+
+
 @on_sqlite
 async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(postroom.server.serve, "PATIENCE", 3)
     monkeypatch.setattr(postroom.server.serve.Server, "capture_signals", lambda _: nullcontext())
     listener = socket.create_server(("127.0.0.1", 0))
-    server = postroom.server.serve.Server(uvicorn.Config(post.app, lifespan="off", log_level="error"))
+    server = build_server(post.app)
     serving = asyncio.create_task(server.serve([listener]))
     daemon = Daemon(f"http://127.0.0.1:{listener.getsockname()[1]}", post.settings.token_file.read_text(), "anna")
     async with Client(daemon) as anna:
