@@ -106,5 +106,5 @@ async def test_attach_lists_the_waiting_messages_and_detach_keeps_them(post):
 
     assert "nobody has used the name" in await say("send robin Welcome")
     assert "waiting: anna: Welcome" in await say("attach robin --inbox --channel news")
-    assert "Messages for robin wait" in await say("detach robin")
+    assert "Messages for robin will stay queued" in await say("detach robin")
     assert "Welcome" in await say("inbox robin")

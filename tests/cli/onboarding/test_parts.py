@@ -128,7 +128,7 @@ def test_a_report_is_adopted_and_old_failures_are_named(update):
     assert runner["check"] == found.check
     assert runner["only"] == found.only
     assert runner["clean_check"]
-    assert ("", "failing on the base, as pull requests will say: test_printer") in summary.describe_checks(
+    assert ("", "already failing on the base, as pull requests will say: test_printer") in summary.describe_checks(
         outcome, Recipe([])
     )
 
