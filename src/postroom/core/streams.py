@@ -16,6 +16,11 @@ Stream = AsyncIterator[list[T]]
 """A list that an asynchronous generator yields in chunks, none of which is empty."""
 
 
+def has_streams(result: object) -> bool:
+    """Return whether a result is a dictionary with a stream among its values."""
+    return isinstance(result, dict) and any(isinstance(value, AsyncGeneratorType) for value in result.values())
+
+
 async def collect(stream: Stream[T]) -> list[T]:
     """Return all items of a stream."""
     return [item async for chunk in stream for item in chunk]

@@ -21,7 +21,8 @@ from postroom.compat.http.route import Call, Route, Shared, bind, fields_of, fin
 from postroom.compat.services import services_in
 from postroom.core.http import http, limits
 from postroom.core.http.body import LimitedRequest, process
-from postroom.core.http.spool import SPOOL, SpooledJson
+from postroom.core.http.spool import SPOOL, SpooledJson, spool_json
+from postroom.core.streams import has_streams
 from postroom.core.text import read_json
 from postroom.errors import Invalid, NotFound, PostroomError
 
@@ -176,6 +177,8 @@ async def _respond(route: Route, path: dict[str, str], request: LimitedRequest, 
     answer = await (http.while_connected(request.receive, run()) if may_wait else run())
     if isinstance(answer, Response):
         return answer
+    if has_streams(answer):
+        return await spool_json(answer, call.status)
     return Response(to_json(answer), call.status, media_type="application/json")
 
 

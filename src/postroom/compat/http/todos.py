@@ -6,7 +6,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import Annotated, Any, Literal
 
-from fastapi import Response
 from pydantic import Field, SkipValidation
 from pydantic_core import to_json
 
@@ -16,7 +15,6 @@ from postroom.compat.http.names import Owner, Worker, agent_of, as_own, as_worke
 from postroom.compat.http.route import Call, Fields, Json, Limit, Shared, route, validate
 from postroom.core import fields
 from postroom.core.auth.model import Caller
-from postroom.core.http.spool import spool_json
 from postroom.core.ids import new_id
 from postroom.core.streams import Stream, collect
 from postroom.errors import Conflict, Invalid, NotFound
@@ -134,7 +132,7 @@ async def create(call: Call, given: Create) -> Json:
 
 
 @route("POST", "/v1/todos/batch", Shared(fields="worker", keyed=True))
-async def create_many(call: Call, given: CreateMany) -> Response:
+async def create_many(call: Call, given: CreateMany) -> Json:
     def check(index: int, values: Any) -> NewTodo | Json:
         try:
             new = validate(NewTodo, values, f"todos.{index}.")
@@ -152,7 +150,7 @@ async def create_many(call: Call, given: CreateMany) -> Response:
             yield [refusal]
 
     checked = await asyncio.to_thread(lambda: deque(check(*each) for each in enumerate(given.todos)))
-    return await spool_json({"results": results(checked)}, call.status)
+    return {"results": results(checked)}
 
 
 @route("GET", "/v1/todos", Shared(fields="state assignee limit", extend=_extend_page))

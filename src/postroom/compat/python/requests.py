@@ -43,6 +43,7 @@ async def request(
 
 async def _call_directly(client: Any, method: str, path: str, values: dict[str, Any], key: str | None) -> Any:
     from postroom.compat.http.route import Call, bind, find_route
+    from postroom.core.streams import has_streams, render_whole
 
     found = find_route(method, path)
     assert found
@@ -51,6 +52,7 @@ async def _call_directly(client: Any, method: str, path: str, values: dict[str, 
     state = SimpleNamespace(**vars(services) | {"queues": services.todos.queues})
     caller = await services.identify(client._agent or client._backend.name)
     try:
-        return await bind(route.handler, Call(state=state, caller=caller, path=parameters, key=key), values)()
+        answer = await bind(route.handler, Call(state=state, caller=caller, path=parameters, key=key), values)()
+        return await render_whole(answer) if has_streams(answer) else answer
     except PostroomError as error:
         raise from_dict(error.as_json()["error"]) from None
