@@ -17,11 +17,11 @@ CPU = {"x86_64": "x64", "aarch64": "arm64"}[platform.machine()]
 OPENCODE = f"opencode-linux-{CPU}{'-baseline' * (CPU == 'x64')}/bin/opencode"
 CODEX = f"@openai/codex-linux-{CPU}/vendor/{platform.machine()}-unknown-linux-musl/bin/codex"
 PROGRAMS = {
-    "claude": ("@anthropic-ai/claude-code@2.1.332", f"@anthropic-ai/claude-code-linux-{CPU}/claude"),
-    "codex": ("@openai/codex@0.171.0", CODEX),
-    "opencode": ("opencode-ai@1.18.33", OPENCODE),
+    "claude": ("@anthropic-ai/claude-code@2.1.358", f"@anthropic-ai/claude-code-linux-{CPU}/claude"),
+    "codex": ("@openai/codex@0.177.4", CODEX),
+    "opencode": ("opencode-ai@1.19.5", OPENCODE),
     "opencode-1.14": ("opencode-ai@1.14.34", OPENCODE),
-    "gemini": ("@google/gemini-cli@0.61.0", "@google/gemini-cli/bundle/gemini.js"),
+    "gemini": ("@google/gemini-cli@0.72.0", "@google/gemini-cli/bundle/gemini.js"),
     "copilot": ("@github/copilot@1.0.102", f"@github/copilot-linux-{CPU}/copilot"),
     "qwen": ("@qwen-code/qwen-code@0.24.4", "@qwen-code/qwen-code/cli-entry.js"),
 }
@@ -30,12 +30,15 @@ ISOLATED = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-p
 
 
 def install() -> None:
-    """Fetch the packages that are missing, and run none of their scripts."""
-    for name, (package, path) in PROGRAMS.items():
-        if not (CACHE / name / "node_modules" / path).exists():
-            (CACHE / name).mkdir(parents=True, exist_ok=True)
-            command = ["npm", "install", "--prefix=.", "--ignore-scripts", "--no-audit", "--no-fund", package]
-            subprocess.run(command, cwd=CACHE / name, check=True, timeout=600)
+    """Fetch the packages that are missing or outdated, and run none of their scripts."""
+    for name, (package, _) in PROGRAMS.items():
+        installed = CACHE / name / "installed.txt"
+        if installed.exists() and installed.read_text() == package:
+            continue
+        (CACHE / name).mkdir(parents=True, exist_ok=True)
+        command = ["npm", "install", "--prefix=.", "--ignore-scripts", "--no-audit", "--no-fund", package]
+        subprocess.run(command, cwd=CACHE / name, check=True, timeout=600)
+        installed.write_text(package)
 
 
 def raise_loopback() -> None:
