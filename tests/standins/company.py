@@ -192,7 +192,7 @@ class Company:
             if outcome == "gone":
                 await self.todos.store.give_back([agent])
             elif outcome != "running":
-                await self.todos.finish_one(caller(agent), ended)
+                await self.todos.leases.finish_one(caller(agent), ended)
 
     async def write(self, minutes_ago: float, sender: str, to: str, body: str, state: str) -> None:
         """Let a message come as far as this state."""

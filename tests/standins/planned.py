@@ -23,7 +23,9 @@ async def add_planned_work(todos, caller):
     endings = [{"result": "Migration 41"}, {"result": "POST /cards"}, {"outcome": "failed", "note": "No PDF library"}]
     for step, ending in zip(plan.steps, endings, strict=False):
         todo = await todos.claim(caller("builder"), step.id)
-        await todos.finish_one(caller("builder"), Outcome(id=todo.id, lease_id=todo.lease_id, retry=False, **ending))
+        await todos.leases.finish_one(
+            caller("builder"), Outcome(id=todo.id, lease_id=todo.lease_id, retry=False, **ending)
+        )
     await todos.claim(caller("builder"), plan.steps[3].id, 86_400)
     schedules = Schedules(todos)
     weekly = Definition(queue="features", title="Update the dependencies", cron="0 9 * * mon", timezone="Europe/Berlin")

@@ -8,8 +8,8 @@ from postroom.core.auth.model import Caller, RunScope
 from postroom.detect.model import FailedTrial
 from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.programs import program_for
+from postroom.queue.todos.leases import Refusals
 from postroom.queue.todos.requests import Lease, Outcome
-from postroom.queue.todos.service import Refusals
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.run_secrets import RunSecrets
@@ -99,7 +99,7 @@ class Reports:
             await self._takes.set_aside(todo, lease_id=run.lease_id, reason=report.note)
             return "stopped", report.note
         outcome = await self._outcome(run, report)
-        [refusal] = await self.todos.finish(_agent(run), [outcome])
+        [refusal] = await self.todos.leases.finish(_agent(run), [outcome])
         if refusal is not None:
             return "stopped", "its todo was taken back"
         if not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
@@ -135,7 +135,7 @@ class Reports:
         return Conflict(f"todo {outcome.id} is not yours under this lease_id", hint=hint)
 
     async def _holds_lease(self, run: Run) -> bool:
-        [refusal] = await self.todos.heartbeat(_agent(run), [Lease(id=run.todo_id, lease_id=run.lease_id)])
+        [refusal] = await self.todos.leases.heartbeat(_agent(run), [Lease(id=run.todo_id, lease_id=run.lease_id)])
         return refusal is None
 
 

@@ -272,7 +272,7 @@ class Scheduler:
 
     async def _release(self, agent: Caller, todo: Todo, *, note: str, delay_s: float) -> None:
         outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="released", note=note, delay_s=delay_s)
-        await self.todos.finish(agent, [outcome])
+        await self.todos.leases.finish(agent, [outcome])
 
 
 async def _log_errors(work: Awaitable[None]) -> None:

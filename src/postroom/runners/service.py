@@ -92,7 +92,7 @@ class Runners:
         self.obstacles = Obstacles(self._scheduler, machines)
         self.reports = Reports(self._scheduler, self._secrets, self.takes)
         auth.identify_run = self.reports.identify
-        blocking.todos.intercept = self.reports.propose
+        blocking.todos.leases.intercept = self.reports.propose
 
     async def run(self) -> None:
         """Start runs until cancelled."""

@@ -64,7 +64,7 @@ class Takes:
         else:
             note = f"{reason}\n\n{UNFINISHED.format(id=todo.id)}"
             outcome = Outcome(id=todo.id, lease_id=lease_id, outcome="asked", note=note)
-            await self._todos.finish(Caller(todo.owner or "", "agent"), [outcome])
+            await self._todos.leases.finish(Caller(todo.owner or "", "agent"), [outcome])
 
     async def _is_needless(self, todo: Todo) -> bool:
         """Return whether a todo was made for a take, and has neither a change nor an agent's run."""

@@ -53,7 +53,7 @@ async def test_events_are_joined_with_links(post, anna, topic):
     await anna.create("q", "Unclear")
     asked = await claim(anna)
     question = Outcome(id=asked["id"], lease_id=asked["lease_id"], outcome="asked", note="Which\ncart?")
-    await post.app.state.todos.finish(PERSON, [question])
+    await post.app.state.todos.leases.finish(PERSON, [question])
     stranger = await anna.create("q", "Hi @everyone", trusted=False)
     await post.app.state.blocking.require_approval({"q"})
     [message] = await deliver(post, topic)

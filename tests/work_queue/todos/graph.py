@@ -27,7 +27,7 @@ class Graph:
 
     async def end(self, name, **how):
         todo = await self.todos.claim(ANNA, f"td_{name}")
-        await self.todos.finish_one(ANNA, Outcome(id=todo.id, lease_id=todo.lease_id, **how))
+        await self.todos.leases.finish_one(ANNA, Outcome(id=todo.id, lease_id=todo.lease_id, **how))
 
     async def kill(self, name):
         await self.end(name, outcome="failed", retry=False)

@@ -40,7 +40,7 @@ class World:
             outcome = self.dice.choices(["done", "failed", "released"], [8, 1, 1])[0]
             if outcome == "done":
                 self.done.add(todo.title)
-            await todos.finish(ANNA, [Outcome(id=todo.id, lease_id=todo.lease_id, outcome=outcome, retry=False)])
+            await todos.leases.finish(ANNA, [Outcome(id=todo.id, lease_id=todo.lease_id, outcome=outcome, retry=False)])
 
     async def operate(self, verb, name):
         with suppress(Conflict):
@@ -132,7 +132,7 @@ async def test_a_completion_meets_an_uncommitted_change(graph, database_url, rac
     held = await graph.todos.claim(ANNA, "td_a")
 
     def complete(graph):
-        return graph.todos.finish(ANNA, [Outcome(id=held.id, lease_id=held.lease_id)])
+        return graph.todos.leases.finish(ANNA, [Outcome(id=held.id, lease_id=held.lease_id)])
 
     first, second = (complete, change) if completion_first else (change, complete)
     others = []

@@ -56,7 +56,7 @@ async def test_a_bad_completion_among_joined_ones_fails_alone(todos):
         Outcome(id=second.id, lease_id=second.lease_id, result=2),
         Outcome(id=second.id, lease_id="ls_stale", result=3),
     ]
-    answers = await asyncio.gather(*map(todos.finish_one, AGENTS, outcomes), return_exceptions=True)
+    answers = await asyncio.gather(*map(todos.leases.finish_one, AGENTS, outcomes), return_exceptions=True)
     assert [getattr(answer, "result", type(answer)) for answer in answers] == [Conflict, "1", "2", Conflict]
 
 
@@ -64,7 +64,7 @@ async def test_waiting_ends_with_the_todo_but_not_with_a_failed_attempt(post, to
     await create(todos, {})
     [[todo]] = await claim_at_once(todos, {})
     waiting = asyncio.create_task(todos.wait(AGENTS[1], todo.id, 50))
-    await todos.finish_one(AGENTS[0], Outcome(id=todo.id, lease_id=todo.lease_id, outcome="failed"))
+    await todos.leases.finish_one(AGENTS[0], Outcome(id=todo.id, lease_id=todo.lease_id, outcome="failed"))
     assert (await todos.wait(AGENTS[1], todo.id, 0.01)).shown == "failed"
     await todos.cancel(AGENTS[0], todo.id)
     assert (await waiting).shown == "cancelled"

@@ -72,7 +72,7 @@ class TodoLife(RuleBasedStateMachine):
     def end(self, data: st.DataObject, outcome: Any) -> None:
         lease = data.draw(st.sampled_from(self.leases))
         [refusal] = self.run(
-            self.todos.finish(ADMIN, [Outcome(id=self.id, lease_id=lease, outcome=outcome, delay_s=50)])
+            self.todos.leases.finish(ADMIN, [Outcome(id=self.id, lease_id=lease, outcome=outcome, delay_s=50)])
         )
         model = self.model
         if lease != model.lease or (model.state in ("done", "failed") and outcome != "done"):
@@ -89,7 +89,7 @@ class TodoLife(RuleBasedStateMachine):
     @rule(data=st.data())
     def heartbeat(self, data: st.DataObject) -> None:
         lease = data.draw(st.sampled_from(self.leases))
-        [refusal] = self.run(self.todos.heartbeat(ADMIN, [Lease(id=self.id, lease_id=lease, lease_s=LEASE_S)]))
+        [refusal] = self.run(self.todos.leases.heartbeat(ADMIN, [Lease(id=self.id, lease_id=lease, lease_s=LEASE_S)]))
         alive = lease == self.model.lease and self.model.state in ("pending", "claimed")
         assert (refusal is None) == alive
         if alive:

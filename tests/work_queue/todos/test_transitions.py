@@ -30,7 +30,7 @@ async def test_each_transition_is_seen_once(post, anna):
     await post_to(anna, todo, "approve")
     assert seen == ["created", "blocked", "requeued"]
     asked = Outcome(id=todo["id"], lease_id=(await claim(anna))["lease_id"], outcome="asked", note="Why?")
-    await post.app.state.todos.finish(ANNA, [asked])
+    await post.app.state.todos.leases.finish(ANNA, [asked])
     await post.app.state.blocking.answer(ANNA, todo["id"], "Because.")
     await act(anna, await post_to(anna, todo, "claim"), "fail")
     assert seen[3:] == ["claimed", "asked", "requeued", "claimed", "failed"]
@@ -52,7 +52,7 @@ async def test_only_observed_queues_pay_for_a_transaction(post, monkeypatch):
     for queue, expected in (("plain", []), ("observed", ["created", "claimed", "done"])):
         await todos.create(ANNA, [NewTodo(queue=queue, title="work")])
         [todo] = await todos.claim_next(ANNA, Claim(queues=(queue,)))
-        assert await todos.finish(ANNA, [Outcome(id=todo.id, lease_id=todo.lease_id)]) == [None]
+        assert await todos.leases.finish(ANNA, [Outcome(id=todo.id, lease_id=todo.lease_id)]) == [None]
         assert seen == expected
         assert sum(not work.__qualname__.startswith("Upkeep") for work in opened) == len(expected)
 
@@ -66,7 +66,7 @@ async def test_a_failing_observer_undoes_the_transition(post, anna):
     await anna.create("q", "work")
     todo = await claim(anna)
     with pytest.raises(RuntimeError):
-        await todos.finish(ANNA, [Outcome(id=todo["id"], lease_id=todo["lease_id"])])
+        await todos.leases.finish(ANNA, [Outcome(id=todo["id"], lease_id=todo["lease_id"])])
     assert (await todos.get(ANNA, todo["id"])).state == "claimed"
 
 

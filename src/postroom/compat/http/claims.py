@@ -103,7 +103,7 @@ async def claim_next(call: Call, given: ClaimNext) -> Json:
         if (lease_s := _lease_s(call, given, todo.queue)) != longest_s and todo.lease_id:
             lease = requests.Lease(id=todo.id, lease_id=todo.lease_id, lease_s=lease_s)
             with suppress(Conflict):  # cancelled meanwhile
-                todo = await todos.heartbeat_one(await as_own(call, todo.owner), lease)
+                todo = await todos.leases.heartbeat_one(await as_own(call, todo.owner), lease)
         return todo
 
     topics = [f"queue:{name}" for name in given.queues] or ["queue"]
@@ -130,7 +130,7 @@ async def heartbeat(call: Call, given: Heartbeat) -> Json:
     lease_s = math.ceil(max(given.ttl_s, left_s)) if given.ttl_s else None  # 0.1 never shortened a lease
     lease = requests.Lease(id=todo.id, lease_id=given.lease_id, lease_s=lease_s)
     async with explain_conflict(call):
-        return {"todo": show(await call.state.todos.heartbeat_one(await as_own(call, todo.owner), lease))}
+        return {"todo": show(await call.state.todos.leases.heartbeat_one(await as_own(call, todo.owner), lease))}
 
 
 async def _finish(call: Call, items: Sequence[Item]) -> list[PostroomError | bool]:
@@ -152,7 +152,7 @@ async def _finish(call: Call, items: Sequence[Item]) -> list[PostroomError | boo
         for item in items
     ]
     answers = []
-    for item, refusal in zip(items, await call.state.todos.finish(call.caller, outcomes), strict=True):
+    for item, refusal in zip(items, await call.state.todos.leases.finish(call.caller, outcomes), strict=True):
         conflict = isinstance(refusal, Conflict) and TodoConflict(refusal, await read(call, item.id))
         answers.append(conflict or refusal or (item.id, item.lease_id) in ended)
     return answers

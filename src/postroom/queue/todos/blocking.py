@@ -6,9 +6,10 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import Row, Transaction
 from postroom.core.text import printable
 from postroom.errors import Conflict
+from postroom.queue.todos.access import refuse_effect
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import NewTodo
-from postroom.queue.todos.service import Todos, refuse_effect
+from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 
 INHERITED = ("repository", "number", "url", "sample")

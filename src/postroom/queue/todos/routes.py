@@ -76,7 +76,7 @@ async def claim(id: Id, service: Todos, caller: Caller, lease_s: LeaseSeconds | 
 @operation("POST /v1/todos/heartbeats")
 async def heartbeats(leases: Annotated[list[Lease], Many], service: Todos, caller: Caller) -> Results:
     """Renew many leases."""
-    return _results(await service.heartbeat(caller, leases))
+    return _results(await service.leases.heartbeat(caller, leases))
 
 
 @operation("POST /v1/todos/{id}/heartbeat")
@@ -84,7 +84,7 @@ async def heartbeat(
     id: Id, lease_id: LeaseId, service: Todos, caller: Caller, lease_s: LeaseSeconds | None = None
 ) -> Todo:
     """Renew your lease."""
-    return await service.heartbeat_one(caller, Lease(id=id, lease_id=lease_id, lease_s=lease_s))
+    return await service.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id, lease_s=lease_s))
 
 
 @operation("POST /v1/todos/outcomes", joinable=True, streams=Finished)
@@ -93,10 +93,10 @@ async def finish(
 ) -> dict[str, object]:
     """Report many outcomes. Each is accepted or refused independently. With `return_todos`, at most 100."""
     if not return_todos:
-        return {"results": _results(await service.finish(caller, outcomes))["results"]}
+        return {"results": _results(await service.leases.finish(caller, outcomes))["results"]}
     if len(outcomes) > MAX_RETURNED:
         raise Invalid(f"at most {MAX_RETURNED} with return_todos", field="outcomes")
-    answers = await service.finish_each(caller, outcomes)
+    answers = await service.leases.finish_each(caller, outcomes)
     results: list[object] = []
 
     def separate(answer: Todo | PostroomError) -> Todo | None:
@@ -115,19 +115,19 @@ async def finish(
 @operation("POST /v1/todos/{id}/complete")
 async def complete(id: Id, ending: Ending, service: Todos, caller: Caller) -> Todo:
     """Complete a todo that you hold. Idempotent: the first result stays."""
-    return await service.finish_one(caller, Outcome(id=id, outcome="done", **vars(ending)))
+    return await service.leases.finish_one(caller, Outcome(id=id, outcome="done", **vars(ending)))
 
 
 @operation("POST /v1/todos/{id}/fail")
 async def fail(id: Id, ending: Ending, service: Todos, caller: Caller) -> Todo:
     """Fail an attempt. The todo is retried with backoff, or becomes a dead letter."""
-    return await service.finish_one(caller, Outcome(id=id, outcome="failed", **vars(ending)))
+    return await service.leases.finish_one(caller, Outcome(id=id, outcome="failed", **vars(ending)))
 
 
 @operation("POST /v1/todos/{id}/release")
 async def release(id: Id, ending: Ending, service: Todos, caller: Caller) -> Todo:
     """Return a todo to its queue. This does not count as an attempt."""
-    return await service.finish_one(caller, Outcome(id=id, outcome="released", **vars(ending)))
+    return await service.leases.finish_one(caller, Outcome(id=id, outcome="released", **vars(ending)))
 
 
 @operation("PATCH /v1/todos/{id}")
@@ -163,7 +163,7 @@ async def dismiss(id: Id, service: Todos, caller: Caller) -> Todo:
 @operation("POST /v1/todos/{id}/ask")
 async def ask(id: Id, lease_id: LeaseId, question: Text, service: Todos, caller: Caller) -> Todo:
     """Release a todo that you hold, and block it until a person answers. This does not count as an attempt."""
-    return await service.finish_one(caller, Outcome(id=id, lease_id=lease_id, outcome="asked", note=question))
+    return await service.leases.finish_one(caller, Outcome(id=id, lease_id=lease_id, outcome="asked", note=question))
 
 
 @operation("POST /v1/todos/{id}/answer")

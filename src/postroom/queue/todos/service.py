@@ -1,6 +1,5 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
-import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -9,32 +8,27 @@ from typing import TypeVar
 from postroom.agents.identity.service import Agents
 from postroom.core.auth.model import Caller
 from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
-from postroom.core.db.batch import split_at_locks
 from postroom.core.db.engine import LIMIT_S
-from postroom.core.ids import new_id
-from postroom.core.inline import Turns
 from postroom.core.streams import Stream, collect
-from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.queues.service import Queues
 from postroom.queue.todos import metrics
+from postroom.queue.todos.access import check_queue, choose, describe_state, hide_lease, refuse_effect
 from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.dependencies import Dependencies, check_graph
+from postroom.queue.todos.leases import WHOLE_ID_LENGTH, Leases
 from postroom.queue.todos.model import Created, Held, Page, Todo
-from postroom.queue.todos.reader import Reading, TodoReader
-from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, NewTodo, Outcome, TodoFilter
+from postroom.queue.todos.reader import TodoReader
+from postroom.queue.todos.requests import Changes, Claim, Draft, NewTodo, Outcome, TodoFilter
 from postroom.queue.todos.retention import Retention
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition, Transitions
 from postroom.queue.todos.upkeep import Upkeep
 
 T = TypeVar("T")
-HeldT = TypeVar("HeldT", Lease, Outcome)
-Refusals = list[PostroomError | None]
-"""For each item of a request None, or why it was refused."""
 
-WHOLE_ID_LENGTH = len(new_id("td"))
 RETRY_BATCH = 50
 """How many todos one transaction retries. A transaction for thousands would hold up all others."""
 LONGEST_GAP_MS = 15_000.0
@@ -51,15 +45,12 @@ class Todos:
         self.queues = Queues(db)
         self.transitions = Transitions(db, self.queues)
         self.chunks = Chunks(db)
-        self.checking = Turns(50)
-        """Held while a whole todo is read only to check an outcome or a heartbeat."""
         self.claims = Claims(self.store, self.transitions, self.chunks)
         self.upkeep = Upkeep(self.store, self.transitions, agents)
         self.create_one = Batch(self._create_singles)
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
-        self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
-        """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
+        self.leases = Leases(self.store, self.reader, self.claims, self.chunks)
 
     def observe(self, observer: Observer) -> None:
         """Call an observer inside each transaction that makes one of its transitions."""
@@ -118,7 +109,7 @@ class Todos:
 
     async def _fill_in(self, caller: Caller, created: list[Created]) -> list[Created]:
         await self.store.fill_in(created)
-        return [each if each.created else Created(_hide_lease(each.todo, caller), False) for each in created]
+        return [each if each.created else Created(hide_lease(each.todo, caller), False) for each in created]
 
     async def _create_singles(self, drafts: Sequence[Draft]) -> list[Created]:
         return await self.store.try_insert(drafts) or await self.store.create([draft.row() for draft in drafts])
@@ -126,7 +117,7 @@ class Todos:
     async def check_new(self, caller: Caller, new: Sequence[NewTodo], tx: Transaction | None = None) -> None:
         """Raise if the caller may not create these todos, or if their dependencies are wrong. Nothing is stored."""
         for name in {todo.queue for todo in new}:
-            _check_queue(caller, name)
+            check_queue(caller, name)
         if any(todo.subject and todo.subject.startswith(f"{OUTBOX}:") for todo in new):
             raise Invalid(f"subjects that begin with {OUTBOX}: are reserved", field="subject")
         if not (dependents := [todo for todo in new if todo.after]):
@@ -151,7 +142,7 @@ class Todos:
     async def claim_streamed(self, caller: Caller, wanted: Claim) -> Stream[Todo]:
         """Do `claim_next`, and leave the history of its todos to be loaded as they are read."""
         for name in wanted.queues:
-            _check_queue(caller, name)
+            check_queue(caller, name)
         key, owner = wanted.claim_key, caller.name
         if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
             return self.claims.stream(held, wanted)
@@ -181,60 +172,10 @@ class Todos:
         if claimed is None and not await self.has_room(todo.queue):
             raise Conflict(f"todo {id} cannot be claimed: its queue gives out no work now")
         if claimed is None:
-            raise Conflict(f"todo {id} cannot be claimed: {_standing(todo)}")
+            raise Conflict(f"todo {id} cannot be claimed: {describe_state(todo)}")
         metrics.claimed([claimed])
         self.transitions.publish_todos([claimed])
         return replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
-
-    async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
-        """Prolong leases, and answer for each one: None, or why it is over."""
-        return await self._apply(caller, leases, self.claims.renew)
-
-    async def heartbeat_one(self, caller: Caller, lease: Lease) -> Todo:
-        """Prolong one lease; raise Conflict if it is over."""
-        lease = await self._with_whole_id(caller, lease)
-        _check(await self.heartbeat(caller, [lease]))
-        return await self.get(caller, lease.id)
-
-    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
-        """End attempts, and answer for each one: None, or why it was refused."""
-        if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
-            return refusals
-        return await self._apply(caller, outcomes, self.claims.end)
-
-    async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
-        """End one attempt; raise Conflict if the todo is no longer the caller's."""
-        outcome = await self._with_whole_id(caller, outcome)
-        _check(await self.finish(caller, [outcome]))
-        return await self.get(caller, outcome.id)
-
-    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> Stream[Todo | PostroomError]:
-        """End attempts as concurrent calls of `finish_one` would, and return a stream of each todo or error."""
-        answers = await asyncio.gather(*(self._finish_and_read(caller, outcome) for outcome in outcomes))
-        to_read = [each.id if isinstance(each, Reading) else None for each in answers]
-        return self.chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
-
-    async def _finish_and_read(self, caller: Caller, outcome: Outcome) -> Todo | Reading | PostroomError:
-        try:
-            outcome = await self._with_whole_id(caller, outcome)
-            _check(await self.finish(caller, [outcome]))
-            reading = await self.reader.begin_read(outcome.id)
-            return _choose(caller, reading.id, [reading.todo]) if reading.todo and reading.is_whole else reading
-        except PostroomError as error:
-            return error
-
-    async def _read_all(
-        self, caller: Caller, chunk: list[Todo | Reading | PostroomError]
-    ) -> list[Todo | PostroomError]:
-        reads = [self._read(caller, each) for each in chunk if isinstance(each, Reading)]
-        loaded = iter(await asyncio.gather(*reads) if reads else ())
-        return [next(loaded) if isinstance(each, Reading) else each for each in chunk]
-
-    async def _read(self, caller: Caller, reading: Reading) -> Todo | PostroomError:
-        try:
-            return _choose(caller, reading.id, await self.reader.finish_read(reading, caller.name))
-        except PostroomError as error:
-            return error
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
@@ -289,7 +230,8 @@ class Todos:
         [todo] = await self.reader.get(id, caller.name)
         lease_id = (todo.state == "claimed" and todo.lease_id) or ""
         outcome = Outcome(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
-        return await self.after_change(caller, id, await self.finish(caller, [outcome]) == [None], "be released")
+        [refusal] = await self.leases.finish(caller, [outcome])
+        return await self.after_change(caller, id, refusal is None, "be released")
 
     async def assign(self, caller: Caller, id: str, agent: str) -> Todo:
         """Let only this agent claim an unfinished todo from now on, or anybody if it is empty."""
@@ -303,7 +245,7 @@ class Todos:
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""
-        return _choose(caller, id, await self.reader.get(id, caller.name))
+        return choose(caller, id, await self.reader.get(id, caller.name))
 
     async def wait(self, caller: Caller, id: str, wait_s: float) -> Todo:
         """Return a todo as soon as it is done or has failed for good, or as it is after `wait_s`."""
@@ -354,47 +296,6 @@ class Todos:
                 self.transitions.publish(changed)
                 return bool(changed)
 
-    async def _apply(
-        self, caller: Caller, items: Sequence[HeldT], change: Callable[[list[HeldT]], Awaitable[Collection[str]]]
-    ) -> Refusals:
-        """Apply one item to each todo: the first with its current lease. A worker may also send an expired one."""
-        chosen: dict[str, HeldT] = {}
-        contested = {item.id for item in items if chosen.setdefault(item.id, item).lease_id != item.lease_id}
-        if contested:
-            current = await self.store.leases(contested)
-            chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
-
-        async def send(some: Sequence[HeldT]) -> list[str]:
-            return list(await change(list(some)))
-
-        changed = set(await split_at_locks(send, list(chosen.values())))
-        return [
-            None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
-            for item in items
-        ]
-
-    async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
-        """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
-        if len(held.id) == WHOLE_ID_LENGTH:
-            return held
-        async with self.checking.take():
-            return held.model_copy(update={"id": (await self.get(caller, held.id)).id})
-
-    async def _refusal(self, caller: Caller, held: Lease | Outcome) -> PostroomError | None:
-        """Say why a lease is over, or return None if this very outcome is stored already."""
-        async with self.checking.take():
-            try:
-                todo = await self.get(caller, held.id)
-            except NotFound as error:
-                return error
-            if isinstance(held, Outcome) and await self.store.recorded(held):
-                return None
-        if todo.state == "claimed" and todo.owner == caller.name:
-            return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
-        is_person = caller.name == caller.token
-        hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
-        return Conflict(f"todo {held.id} is not yours: {_standing(todo)}", hint=hint)
-
     async def check_creator(self, caller: Caller, id: str, *, allow_effect: bool = False) -> str:
         """Return the whole id; raise Forbidden if the todo was created by somebody else."""
         todo = await self.get(caller, id)
@@ -414,69 +315,5 @@ class Todos:
             if id in await self.transitions.advance([todo.subject]):
                 todo.blocked = None
         elif not is_repeated(todo):
-            raise Conflict(f"todo {id} cannot {verb}: {_standing(todo)}")
+            raise Conflict(f"todo {id} cannot {verb}: {describe_state(todo)}")
         return todo
-
-
-def may_see(caller: Caller, queue: str) -> bool:
-    """Only people see the outbox. Local agents have the admin token too, but use it under their own names."""
-    return caller.may_use(queue) and (queue != OUTBOX or (caller.role == "admin" and caller.name == caller.token))
-
-
-def refuse_effect(todo: Todo) -> None:
-    """Raise Conflict if the todo is an effect in the outbox."""
-    if todo.queue == OUTBOX:
-        raise Conflict(f"{todo.id} is in the outbox, which only the daemon works on", hint="retry or cancel it")
-
-
-def _choose(caller: Caller, id: str, matches: Sequence[Todo]) -> Todo:
-    """Return the one todo that the caller means by an id, as the caller may see it."""
-    found = [todo for todo in matches if may_see(caller, todo.queue)]
-    if len(found) > 1:
-        found = [todo for todo in found if todo.state == "claimed" and todo.owner == caller.name] or found
-    if not found:
-        raise NotFound(f"there is no todo {id}")
-    if len(found) > 1:
-        raise Conflict(f"{id} may be {' or '.join(todo.id for todo in found)}", hint="use the whole id")
-    [todo] = found
-    if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
-        todo.after = todo.without_untrusted_text().after
-    return _hide_lease(todo, caller)
-
-
-def _repeats(item: HeldT, applied: HeldT) -> bool:
-    return item is applied or (isinstance(item, Lease) and item.lease_id == applied.lease_id)
-
-
-def _hide_lease(todo: Todo, caller: Caller) -> Todo:
-    """Leave out what proves that a todo is its owner's, unless the caller is that."""
-    return todo if todo.lease_id is None or todo.owner == caller.name else replace(todo, lease_id=None)
-
-
-def _check_queue(caller: Caller, name: str) -> None:
-    if not caller.may_use(name):
-        raise NotFound(f"there is no queue {name}", field="queue")
-
-
-def _check(refusals: Sequence[PostroomError | None]) -> None:
-    for refusal in refusals:
-        if refusal:
-            raise refusal
-
-
-def _standing(todo: Todo) -> str:
-    """Say in a few words which state a todo is in."""
-    match todo.state:
-        case "claimed":
-            return f"{todo.owner} works on it"
-        case "failed" if todo.reason:
-            return f"it failed for good ({todo.note})"
-        case "failed":
-            return "it waits for its next attempt"
-        case "pending" if todo.blocked:
-            return f"it waits for {todo.waits_for}"
-        case "pending" if todo.available_at:
-            return "its delay has not ended yet"
-        case "pending" if todo.assignee:
-            return f"it is for {todo.assignee}"
-    return f"it is {todo.state}"

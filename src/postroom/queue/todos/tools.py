@@ -36,7 +36,7 @@ class Proposed:
 
 
 async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolResult:
-    todo = await todos.finish_one(caller, outcome)
+    todo = await todos.leases.finish_one(caller, outcome)
     if not caller.run:
         return answer(todo)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"
@@ -68,7 +68,7 @@ async def claim(todos: Service, caller: Caller, id: Id) -> CallToolResult:
 
 async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -> CallToolResult:
     """Renew your lease. Call this before lease_expires_at."""
-    return answer(await todos.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
+    return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
 
 
 async def complete(

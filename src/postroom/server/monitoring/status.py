@@ -14,7 +14,8 @@ from postroom.issues.service import Issues
 from postroom.queue.outbox.model import Stuck
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
-from postroom.queue.todos.service import Todos, may_see
+from postroom.queue.todos.access import may_see
+from postroom.queue.todos.service import Todos
 from postroom.runners.machines.model import Machine
 from postroom.runners.model import ProgramView
 from postroom.runners.service import Runners

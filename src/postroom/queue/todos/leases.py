@@ -1,0 +1,143 @@
+"""What the owner of a claimed todo does: renew its lease, and end the attempt with an outcome."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from typing import TypeVar
+
+from postroom.core.auth.model import Caller
+from postroom.core.db.batch import split_at_locks
+from postroom.core.ids import new_id
+from postroom.core.inline import Turns
+from postroom.core.streams import Stream
+from postroom.errors import Conflict, NotFound, PostroomError
+from postroom.queue.todos.access import choose, describe_state
+from postroom.queue.todos.chunks import Chunks
+from postroom.queue.todos.claims import Claims
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.reader import Reading, TodoReader
+from postroom.queue.todos.requests import Lease, Outcome
+from postroom.queue.todos.store import TodoStore
+
+HeldT = TypeVar("HeldT", Lease, Outcome)
+Refusals = list[PostroomError | None]
+"""For each item of a request None, or why it was refused."""
+
+WHOLE_ID_LENGTH = len(new_id("td"))
+
+
+class Leases:
+    """Applies heartbeats and outcomes, and explains each one that is refused."""
+
+    def __init__(self, store: TodoStore, reader: TodoReader, claims: Claims, chunks: Chunks) -> None:
+        self._store = store
+        self._reader = reader
+        self._claims = claims
+        self._chunks = chunks
+        self._checking = Turns(50)
+        """Held while a whole todo is read only to check an outcome or a heartbeat."""
+        self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
+        """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
+
+    async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
+        """Prolong leases, and answer for each one: None, or why it is over."""
+        return await self._apply(caller, leases, self._claims.renew)
+
+    async def heartbeat_one(self, caller: Caller, lease: Lease) -> Todo:
+        """Prolong one lease; raise Conflict if it is over."""
+        lease = await self._with_whole_id(caller, lease)
+        _check(await self.heartbeat(caller, [lease]))
+        return await self._get(caller, lease.id)
+
+    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
+        """End attempts, and answer for each one: None, or why it was refused."""
+        if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
+            return refusals
+        return await self._apply(caller, outcomes, self._claims.end)
+
+    async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
+        """End one attempt; raise Conflict if the todo is no longer the caller's."""
+        outcome = await self._with_whole_id(caller, outcome)
+        _check(await self.finish(caller, [outcome]))
+        return await self._get(caller, outcome.id)
+
+    async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> Stream[Todo | PostroomError]:
+        """End attempts as concurrent calls of `finish_one` would, and return a stream of each todo or error."""
+        answers = await asyncio.gather(*(self._finish_and_read(caller, outcome) for outcome in outcomes))
+        to_read = [each.id if isinstance(each, Reading) else None for each in answers]
+        return self._chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
+
+    async def _finish_and_read(self, caller: Caller, outcome: Outcome) -> Todo | Reading | PostroomError:
+        try:
+            outcome = await self._with_whole_id(caller, outcome)
+            _check(await self.finish(caller, [outcome]))
+            reading = await self._reader.begin_read(outcome.id)
+            return choose(caller, reading.id, [reading.todo]) if reading.todo and reading.is_whole else reading
+        except PostroomError as error:
+            return error
+
+    async def _read_all(
+        self, caller: Caller, chunk: list[Todo | Reading | PostroomError]
+    ) -> list[Todo | PostroomError]:
+        reads = [self._read(caller, each) for each in chunk if isinstance(each, Reading)]
+        loaded = iter(await asyncio.gather(*reads) if reads else ())
+        return [next(loaded) if isinstance(each, Reading) else each for each in chunk]
+
+    async def _read(self, caller: Caller, reading: Reading) -> Todo | PostroomError:
+        try:
+            return choose(caller, reading.id, await self._reader.finish_read(reading, caller.name))
+        except PostroomError as error:
+            return error
+
+    async def _apply(
+        self, caller: Caller, items: Sequence[HeldT], change: Callable[[list[HeldT]], Awaitable[Collection[str]]]
+    ) -> Refusals:
+        """Apply one item to each todo: the first with its current lease. A worker may also send an expired one."""
+        chosen: dict[str, HeldT] = {}
+        contested = {item.id for item in items if chosen.setdefault(item.id, item).lease_id != item.lease_id}
+        if contested:
+            current = await self._store.leases(contested)
+            chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
+
+        async def send(some: Sequence[HeldT]) -> list[str]:
+            return list(await change(list(some)))
+
+        changed = set(await split_at_locks(send, list(chosen.values())))
+        return [
+            None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
+            for item in items
+        ]
+
+    async def _with_whole_id(self, caller: Caller, held: HeldT) -> HeldT:
+        """Replace a part of a todo's id by the whole id. An id that Postroom has made and that is whole is not read."""
+        if len(held.id) == WHOLE_ID_LENGTH:
+            return held
+        async with self._checking.take():
+            return held.model_copy(update={"id": (await self._get(caller, held.id)).id})
+
+    async def _refusal(self, caller: Caller, held: Lease | Outcome) -> PostroomError | None:
+        """Say why a lease is over, or return None if this very outcome is stored already."""
+        async with self._checking.take():
+            try:
+                todo = await self._get(caller, held.id)
+            except NotFound as error:
+                return error
+            if isinstance(held, Outcome) and await self._store.recorded(held):
+                return None
+        if todo.state == "claimed" and todo.owner == caller.name:
+            return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
+        is_person = caller.name == caller.token
+        hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
+        return Conflict(f"todo {held.id} is not yours: {describe_state(todo)}", hint=hint)
+
+    async def _get(self, caller: Caller, id: str) -> Todo:
+        return choose(caller, id, await self._reader.get(id, caller.name))
+
+
+def _repeats(item: HeldT, applied: HeldT) -> bool:
+    return item is applied or (isinstance(item, Lease) and item.lease_id == applied.lease_id)
+
+
+def _check(refusals: Sequence[PostroomError | None]) -> None:
+    for refusal in refusals:
+        if refusal:
+            raise refusal
