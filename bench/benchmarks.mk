@@ -43,7 +43,7 @@ bench-limits: .venv/ready postgresql ## Measure the overshoot and the CPU cost o
 bench-programs: .venv/ready ## Count the programs that one sandboxed run executes (needs strace)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/run_programs.py $(ARGS)
 
-bench-verdict: .venv/ready postgresql ## Measure the time from the agent's last word to the pull request, in checks (16 minutes)
+bench-verdict: .venv/ready postgresql ## Measure the time from the end of the agent's turn to the pull request (16 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verdict_speed.py $(ARGS)
 
 bench-init: .venv/ready ## Measure `postroom init` with a right first guess (4 minutes)

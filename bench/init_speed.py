@@ -11,8 +11,9 @@ from verify_speed import time_command
 
 FILES = 20
 ABOUT = f"""\
-Each project has {FILES} source files, with a test of one second for each. There is no sandbox, and the package
-caches are warm. The allowance is one setup and three passing runs, typed by hand. Times are in seconds.
+Each project has {FILES} source files, and each file has a test that takes one second. There is no sandbox, and the
+package caches are warm. The ratio compares `postroom init` with running the setup once and the tests three times by
+hand. Times are in seconds.
 """
 
 
@@ -50,7 +51,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
-    rows = [["runner", "setup", "one run", "init", "share of the allowance"]]
+    rows = [["runner", "setup", "one run", "init", "ratio"]]
     with TemporaryDirectory(prefix="postroom-") as folder:
         for name, project in {"pytest": python_project(), "Jest": node_project()}.items():
             figures = measure(Path(folder, name), *project)
@@ -58,7 +59,7 @@ def main() -> None:
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
     print(text)
     if options.write:
-        report.write("Finding and proving a recipe", "make bench NAME=init ARGS=--write", text)
+        report.write("Finding and trying the checks", "make bench NAME=init ARGS=--write", text)
 
 
 if __name__ == "__main__":

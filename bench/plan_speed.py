@@ -21,9 +21,10 @@ from testbed import Engine, RunningDaemon, Testbed, cpu_s
 
 IDLE_S = 30
 METHOD = f"""\
-All calls go through a daemon. Unblocking is the median of 9 completions. A chain is created and then worked off by \
-one client. The schedules are not due, and their cost is the daemon's CPU time over {IDLE_S} s, less that of a \
-daemon without any. The drain alternates between the two daemons for 9 rounds of 10,000 todos."""
+All calls go through a daemon. The time to unblock is the median of 9 completions. One client creates a chain and then
+completes its steps. The schedules are not due, and their cost is the CPU time that they add to an idle daemon in
+{IDLE_S} s. For the drain rate, the two versions take turns for 9 rounds of 10,000 todos.
+"""
 
 
 @asynccontextmanager

@@ -22,10 +22,10 @@ from verify.preview.studio import complete
 PATHS = ["/index.html", "/cart.html", "/orders.html", "/help.html"]
 MODULES = 30
 ABOUT = """\
-The clock runs from the agent's last word until the pull request on a loopback Gitea has its pictures. The application
-is Python's file server with four pages, each about 2,000 pixels long and with {modules} scripts. The peer is
-Chromium's own `--screenshot`, started once for each of the eight pictures, outside any sandbox.
-Medians of {rounds} rounds.
+The clock runs from the end of the agent's turn until the pull request on a local Gitea has its screenshots. The
+application is Python's file server with four pages, each about 2,000 pixels long and with {modules} scripts. For
+comparison, Chromium's own `--screenshot` is started once for each of the eight pictures, outside any sandbox. Figures
+are medians of {rounds} rounds.
 """
 
 

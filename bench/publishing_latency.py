@@ -44,8 +44,8 @@ def main() -> None:
         total, own = zip(*(measure(daemon) for _ in range(ISSUES)), strict=True)
     rows = {"Total": total, "Without Gitea's handling of the push and the pull request": own}
     text = (
-        f"From the stored event to the open pull request, for {ISSUES} issues on a loopback Gitea, with an agent and "
-        "a check that end at once.\n\n"
+        f"The clock runs from the stored event to the open pull request, for {ISSUES} issues on a local Gitea. "
+        "The agent and the check end immediately.\n\n"
         "| Time | Median | Maximum |\n| --- | --- | --- |\n"
     )
     text += "".join(f"| {name} | {statistics.median(s):.2f} s | {max(s):.2f} s |\n" for name, s in rows.items())

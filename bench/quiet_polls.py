@@ -101,9 +101,9 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, writ
         quiet = await measure_quiet(folder, server, repositories=repositories)
     text = (
         f"| With the settings of `init` | Measured |\n| --- | ---: |\n{quiet}"
-        f"| A comment's poll and look beside {CLOSED:,} closed issues, and beside none | "
+        f"| Handling a new comment with {CLOSED:,} closed issues, and with none | "
         f"{many:.0f} and {few:.0f} requests; {1000 * many_s:.0f} and {1000 * few_s:.0f} ms of CPU |\n\n"
-        "The database is SQLite, and the forge a stand-in for GitHub on loopback, without TLS."
+        "The database is SQLite, and the forge is a stand-in for GitHub on loopback, without TLS."
     )
     print(text)
     if write:

@@ -37,6 +37,7 @@ def write(section: str, command: str, text: str) -> None:
     page, machine = PAGE.read_text(), describe_machine()
     before, _, after = page.partition(f"\n## {section}\n")
     _, next_heading, rest = after.partition("\n## ")
-    place = "the second machine" if f"Second machine: {machine}." in page else machine
-    made = f"`{command}`, {date.today()}" + ("" if f"Machine: {machine}." in page else f", on {place}")
+    made = f"`{command}`, {date.today()}"
+    if f"Machine: {machine}." not in page:
+        made += f", on {machine}"
     PAGE.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")

@@ -79,8 +79,8 @@ def main() -> None:
     texts = {
         "The search for secrets": f"Searching a commit with 10 MB in 1,000 new files takes {search_s:.2f} s, which is "
         f"{search_s / git_s:.1f} times `git show` of that commit. These are medians of 5 rounds.",
-        "The Issues page": f"Beside {ISSUES:,} merged issues on SQLite, the Issues page takes {many:.0f} ms, and "
-        f"beside 25 it takes {few:.0f} ms. These are the p95 of {ROUNDS} requests.",
+        "The Issues page": f"With {ISSUES:,} merged issues on SQLite, the Issues page takes {many:.0f} ms, and "
+        f"with 25 it takes {few:.0f} ms. These are the p95 of {ROUNDS} requests.",
     }
     for section, text in texts.items():
         print(text)

@@ -29,10 +29,9 @@ BY_HAND = {
 }
 TITLES = {"postgresql": "PostgreSQL", "redis": "Redis", "mysql": "MariaDB"}
 ABOUT = """\
-The clock runs from the end of the agent to the answer to the check's first query, through a real daemon, less the same
-time for a check without a service. *By hand* is the server's own initialization without syncing, as with
-`initdb --no-sync`, and its start, also in memory. Figures are medians of {rounds} alternating rounds, after one that
-makes the templates.
+This is the time that a service adds to a check, until it has answered the first query. The runs go through a real
+daemon. *By hand* means initializing the server in memory without syncing, as `initdb --no-sync` does, and starting it.
+Figures are medians of {rounds} alternating rounds, after a first round that creates Postroom's template databases.
 """
 
 

@@ -29,10 +29,10 @@ from postroom.core.address import SOCKET, TERMINAL_SOCKET
 from processes import client, free_port, serve
 
 ABOUT = """\
-An agent creates, claims and finishes todos. Meanwhile {:,} MCP connections are opened and dropped at any moment, {:,}
-clients send or read a byte now and then, and others write noise and damaged requests to all ports and sockets.
-They come twice; "during" is the first visit, and "after" follows each one.
-Tasks are the daemon's asyncio tasks, without those that run from its start.
+An agent creates, claims and finishes todos. Meanwhile {:,} MCP connections are opened and dropped at random moments,
+{:,} clients send or read a byte now and then, and others write noise and malformed requests to all ports and sockets.
+This load is applied twice, and the table shows the daemon during the first time and after each. Tasks are the daemon's
+asyncio tasks, apart from those that run from its start.
 """
 MOST_LEFT = {"memory (MiB)": 10, "descriptors": 5, "tasks": 5, "lines in the log": 10}
 """What may be more after the second visit than before the first. For memory: than after the first."""
@@ -269,7 +269,9 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: boo
     table = "\n".join(["| | before | during |" + " after |" * VISITS, "| --- |" + " --: |" * len(figures), *rows])
     print(table, log[-5000:], sep="\n")
     if write:
-        report.write("Strangers", "make bench NAME=strangers", f"{ABOUT.format(drops, slow)}\n{table}")
+        report.write(
+            "Malformed requests and slow clients", "make bench NAME=strangers", f"{ABOUT.format(drops, slow)}\n{table}"
+        )
     if left := find_leaks(figures):
         sys.exit(f"too much is left: {', '.join(left)}")
 

@@ -13,8 +13,8 @@ from sandbox.support import open_shell
 TOOLS = {"python": "3.14.0", "node": "22", "pnpm": "10", "postgresql": "16", "pgvector": "*", "libmagic": "*"}
 GOAL_S = 0.1
 ABOUT = """\
-An empty command in the sandbox, without tools and with six from conda-forge: Python, Node, pnpm, PostgreSQL, pgvector
-and libmagic. The goal is to add at most {goal_s} s. Figures are medians of {rounds} alternating rounds.
+An empty command runs in the sandbox, without tools and with six from conda-forge: Python, Node, pnpm, PostgreSQL,
+pgvector and libmagic. The goal is to add at most {goal_s} s. Figures are medians of {rounds} alternating rounds.
 """
 
 

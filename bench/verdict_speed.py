@@ -29,11 +29,13 @@ sed -i 's/== 1/== 1, "price {number}"/' tests/test_1.py
 date +%s.%N
 """
 ABOUT = """\
-The clock runs from the agent's last word to the open pull request on a loopback Gitea. The check is pytest on {files}
-test files of equal duration, and took {check_s:.1f} s alone. Each change has a fix, a new test file and an edited one,
-and `only` and `coverage` are set. A runner's first issue is cold. Later, setup is warm and the base's result is stored.
-The third has a line that no test runs, so the whole suite runs twice more: with coverage, and with a crash there.
-In the sandbox, the agent works on the first issue for longer than a check, and the base is checked meanwhile.
+The clock runs from the end of the agent's turn to the open pull request on a local Gitea. The check is pytest on
+{files} test files of equal duration, and takes {check_s:.1f} s alone; the column "checks" gives multiples of that time.
+Each change has a fix, a new test file and an edited one. The settings `only` and `coverage` are in use.
+
+*Cold* is a runner's first issue. For a *warm* issue, the setup is done and the result of the base branch is stored. If
+the changed tests miss a changed line, the whole suite runs twice more: with coverage, and with a crash inserted at that
+line. In the sandbox, the agent works on the first issue long enough for the base branch to be checked meanwhile.
 """
 
 
@@ -115,7 +117,7 @@ def main() -> None:
         rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
     print(text := f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}")
     if options.write:
-        report.write("From the agent's last word to the pull request", "make bench NAME=verdict ARGS=--write", text)
+        report.write("From the agent's turn to the pull request", "make bench NAME=verdict ARGS=--write", text)
 
 
 if __name__ == "__main__":

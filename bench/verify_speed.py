@@ -26,9 +26,9 @@ def test_all():
             assert not name.startswith("price") or function() >= 0
 """
 ABOUT = f"""\
-The change adds Python functions, in files of up to {FILE_LINES} lines, and one old test calls them all.
-There is no sandbox. The first call also checks the base. The peer is pytest under coverage.py, followed by diff-cover.
-Times are in seconds; those for the unchanged tree are medians of {ROUNDS} calls.
+The change adds Python functions, in files of up to {FILE_LINES} lines, and one existing test calls them all. There is
+no sandbox. The first call of `postroom verify` also checks the base branch. The peer is pytest under coverage.py,
+followed by diff-cover. "Unchanged" is the median of {ROUNDS} further calls for the same files. Times are in seconds.
 """
 
 

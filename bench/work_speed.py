@@ -23,8 +23,8 @@ echo $POSTROOM_RUN >> cart
 {python} -m postroom todo complete $(grep -o 'td_[^ ]*' | head -1) --result '{{"remaining": "{left}"}}'
 """
 ABOUT = """\
-On a loopback Gitea that is polled every {poll_s} s, without setup. The clock stops when the agent program has started.
-The peer is git alone: a fetch and a new worktree. Medians of {rounds} rounds.
+The clock stops when the agent program has started. A local Gitea is polled every {poll_s} s, and the repository needs
+no setup. *Git alone* is a fetch and a new worktree. Figures are medians of {rounds} rounds.
 """
 
 
