@@ -19,16 +19,20 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
+import httpx2
+
 import postgres
 from interface import list_interface, list_modules
 from postroom.client import Client
 from postroom.core.settings import Settings
 from postroom.server.app import create_app
 from processes import client, serve
+from release.browser import sign_in
 from release_work import record_issues, wait_for
 
 ROOT = Path(__file__).resolve().parents[1]
 TEXT = 'Grüße, 日本語 🎉 it\'s "100%" \\ <b>'
+STEERING = "Please fix the footer too"
 SETTINGS = """\
 [[source]]
 name = "github"
@@ -130,6 +134,17 @@ async def store_take(admin: Client, data: Path, run: str) -> str:
     return taken["todo_id"]
 
 
+async def store_steering(admin: Client, data: Path, run: str) -> str:
+    """Write on the page of a run that has ended, and return the id of the follow-up."""
+    async with sign_in(admin, Settings(data=data, config=data / "postroom.toml").socket) as browser:
+        response = await browser.post(f"/runs/{run}/messages", data={"text": STEERING})
+    if not response.is_redirect:
+        sys.exit(f"the run's page has refused the message: {response.text}")
+    follow_up = (await admin.list_todos()).todos[0]
+    await wait_for_run(admin, follow_up.id)
+    return follow_up.id
+
+
 async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
     """Fill a running daemon, and return what the tests expect of its data."""
     async with client(data, "admin") as admin, client(data, "anna") as anna, client(data, "bob") as bob:
@@ -140,7 +155,11 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         await admin.http.post("/hooks/github", json={"unsigned": True})
         run = await wait_for_run(admin, todos["run"])
         todos["taken"] = await store_take(admin, data, run)
+        todos["steered"] = await store_steering(admin, data, run)
+        await admin.request("POST", "/v1/tokens", {"name": "viewer", "role": "reader"})
+        invitation = await admin.request("POST", "/v1/invitations", {"name": "guest", "role": "reader"})
         paths = [
+            "/v1/invitations",
             *await store_planned_work(admin, todos),
             *(f"/v1/{name}" for name in ("agents", "events", "issues", "queues", "refusals", "runs", "tokens")),
             *(f"/v1/todos/{id}" for id in todos.values()),
@@ -152,6 +171,8 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
             "token": token["token"],
             "lease_id": (await anna.get(todos["claimed"]))["lease_id"],
             "run": run,
+            "steering": STEERING,
+            "invitation": httpx2.URL(invitation["url"]).raw_path.decode(),
             "screenshots": [
                 f"{file.parent.stem}/screenshots/{file.name}" for file in data.glob("runs/*.screenshots/*.png")
             ],

@@ -39,7 +39,7 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
     source = {"poll_interval_s": 2, "respond_to": "comments", "accounts": ["bot"], "trusted_authors": ["*"]}
     source |= dict.fromkeys(("poll", "require_label", "publish", "replies", "wait_for_blockers"), True)
     forge = {"name": "forge", "provider": hosted.kind, "url": hosted.url, "token": "env:FORGE", "queue": "issues"}
-    forge |= {"repositories": [hosted.name], "push_to_pull_requests": True}
+    forge |= {"repositories": [hosted.name], "push_to_pull_requests": True, "review_pull_requests": True}
     tracker = {"name": "tracker", "provider": project.kind, "url": project.url, "token": "env:TRACKER"}
     tracker |= {"queue": "designs", "projects": [project.name], "disclose": True}
 
@@ -49,7 +49,7 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
     node = subprocess.check_output(["node", "-p", "parseInt(process.versions.node)"], text=True, timeout=60).strip()
     runner = {"program": "sh", "repository": str(clone), "base": "origin/main", "publish_to": "forge"}
     designer = {"name": "designer", "queues": ["designs"], "arguments": ["-c", design], "unchecked": ["*.css"]}
-    designer |= dict.fromkeys(("sandbox", "clean_check", "evidence", "reuse_workspace"), True)
+    designer |= dict.fromkeys(("sandbox", "clean_check", "check_merge", "evidence", "reuse_workspace"), True)
     designer["checks"] = [
         {"name": "tests", "setup": "true", "command": "sh check.sh {report}", "tools": {"node": node}}
     ]
@@ -67,9 +67,10 @@ async def wait_for(find: Callable[[], Awaitable[Any]]) -> Any:
 
 
 async def store_issues(admin: Client, hosted: Hosted, project: Tracked, text: str) -> dict[str, str]:
-    """Store a tracker's issue in parts, a blocked issue, a push to a person's pull request, and work without an issue.
+    """Store each kind of work, and return the ids of its todos by label.
 
-    Return the ids of their todos by label.
+    The kinds are a tracker's issue in parts, an urgent but blocked issue, a push to a person's pull request, a review,
+    and a task without an issue.
     """
 
     async def has_polled() -> bool:
@@ -80,16 +81,19 @@ async def store_issues(admin: Client, hosted: Hosted, project: Tracked, text: st
         issues = (await admin.request("GET", "/v1/issues"))["issues"]
         if failed := [each["note"] for each in runs if each["outcome"] not in (None, "done")]:
             sys.exit(f"a run has failed: {failed[0]}")
-        have_ended = [each["outcome"] for each in runs] == ["done"] * 3
+        have_ended = [each["outcome"] for each in runs] == ["done"] * 4
         has_pictures = any(finding["pictures"] for run in runs for finding in run["evidence"])
-        return have_ended and has_pictures and [each["is_publishing"] for each in issues] == [False] * 4
+        return have_ended and has_pictures and [each["is_publishing"] for each in issues] == [False] * 5
 
     await wait_for(has_polled)
     project.label(project.open_issue(text))
     hosted.block(blocked := hosted.open_issue(text), hosted.open_issue("Blocker"))
+    hosted.label(blocked, "urgent")
     hosted.label(blocked)
     hosted.commit("feature", {"feature": "theirs\n"})
     hosted.comment(hosted.open_pull("feature", text), f"@bot {text}")
+    hosted.commit("proposal", {"proposal": "theirs\n"})
+    hosted.comment(hosted.open_pull("proposal", text), "@bot review")
     await admin.create("issues", text)
     await wait_for(is_at_rest)
     return {f"issue {number}": each.id for number, each in enumerate((await admin.list_todos()).todos, 1)}

@@ -8,16 +8,15 @@ import tarfile
 import time
 from pathlib import Path
 
-import httpx2
 import psycopg
 import pytest
 
 import postroom.server.app
 from cli import in_process
-from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.settings_loader import load
 from postroom.errors import PostroomError
+from release.browser import sign_in
 
 pytestmark = pytest.mark.no_tables
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/backup.db"))
@@ -94,17 +93,24 @@ async def test_released_data_opens_whole(post, anna, bob, expected, origin):
         if origin == "folder":
             assert "fixed" in (await admin.http.get(f"/v1/runs/{expected['run']}/log")).text
             await check_screenshots_show(post, admin, expected)
+        if "invitation" in expected:
+            await check_colleagues_continue(post, admin, expected)
         await check_todos_continue(post, admin, anna, expected)
     await check_mail_continues(anna, bob, expected)
 
 
 async def check_screenshots_show(post, admin, expected):
-    link = httpx2.URL((await admin.request("POST", "/v1/links"))["url"])
-    transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket))
-    async with httpx2.AsyncClient(transport=transport, base_url=link.join("/"), timeout=PATIENCE_S) as browser:
-        await browser.get(link)  # signs in
+    async with sign_in(admin, post.settings.socket) as browser:
         for path in expected.get("screenshots", ()):
             assert (await browser.get(f"/runs/{path}")).content.startswith(b"\x89PNG"), path
+
+
+async def check_colleagues_continue(post, admin, expected):
+    async with sign_in(admin, post.settings.socket) as browser:
+        assert expected["steering"] in (await browser.get(f"/runs/{expected['run']}")).text
+        await browser.post(expected["invitation"])
+    roles = {token["name"]: token["role"] for token in await admin.request("GET", "/v1/tokens")}
+    assert roles["guest"] == "reader"
 
 
 async def check_todos_continue(post, admin, anna, expected):
