@@ -97,7 +97,9 @@ async def test_setup_connects_a_program_and_takes_that_back(
     for _ in range(2):
         run(f"postroom setup {program}")
         assert "postroom" in run(servers)
-    assert "Take work from Postroom" in run(skills) + str(house.model.asked)
+    # Codex lists skills without their descriptions.
+    skill = "skills/postroom/SKILL.md" if program == "codex" else "Take work from Postroom"
+    assert skill in run(skills) + str(house.model.asked)
     run(f"postroom setup {program} --remove")
     assert "postroom" not in run(servers)
 
