@@ -3,6 +3,8 @@
 import pytest
 
 from postroom.programs.acp.rules import Rules, suggested_rules
+from postroom.programs.acp.turn import TurnTracker
+from postroom.programs.events import Event
 
 
 @pytest.fixture
@@ -57,3 +59,18 @@ def test_files_are_read_and_edited_only_in_the_workspace(refused):
 def test_other_tools_go_by_their_title(refused):
     assert refused(["fetch(https://docs.*)"], "fetch", "https://docs.python.org") == []
     assert refused(["fetch"], "switch_mode", "Leave the plan") == ["other(Leave the plan)"]
+
+
+@pytest.mark.parametrize(
+    ("server", "refusals"), [("postroom", []), ("wiki", []), ("billing", ["other(complete (billing MCP Server))"])]
+)
+@pytest.mark.parametrize("is_in_title", [True, False])
+def test_geminis_mcp_tools_are_recognized_by_their_title_or_their_metadata(server, refusals, is_in_title):
+    call = {"toolCallId": "1", "kind": "other", "title": f"complete ({server} MCP Server)"}
+    if not is_in_title:
+        call["title"] = "complete(id: 7)"
+        call["_meta"] = {"gemini-cli": {"mcp": {"server_name": server, "tool_name": "complete"}}}
+    rules = Rules(allowed=["other(complete (wiki MCP Server))"], workspace="/shop")
+    turn = TurnTracker(lambda *_, **__: None, rules)
+    turn.decide(Event({"toolCall": call}))
+    assert turn.refused == refusals

@@ -115,7 +115,7 @@ class TurnTracker:
         id = update["toolCallId"].text
         call = self._calls.setdefault(id, _Call())
         call.fields |= {key: member.value for key, member in update.members.items() if member}
-        names = [update["_meta"]["toolName"].text, *call.names]
+        names = [_tool_name(update["_meta"]), *call.names]
         call.names = [name for name in names if name]
         call.names.append(update["title"].text)
         return id, call
@@ -154,6 +154,14 @@ class TurnTracker:
         if input or output:
             cached = usage["cachedReadTokens"].count
             self._emit("usage", input=input, cached=cached, output=max(output, total - input))
+
+
+def _tool_name(meta: Event) -> str:
+    """Return the name that a program gives beside a call's title, if any."""
+    mcp = meta["gemini-cli"]["mcp"]
+    if mcp:  # older versions of Gemini have this as the title, so the same rules match both
+        return f"{mcp['tool_name'].text} ({mcp['server_name'].text} MCP Server)"
+    return meta["toolName"].text
 
 
 def _select_option(request: Event, *kinds: str) -> dict[str, Any]:
