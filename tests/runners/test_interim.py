@@ -64,6 +64,7 @@ async def test_a_long_check_outlasts_a_call_but_not_the_turn(rig, monkeypatch, a
     async with await rig.held() as agent:
         assert (await ask(agent))["state"] == "running"
         await until((rig.folder / "first").exists)
+        assert "Current step: check." in (await ask(agent))["text"]
         if asks_again:
             monkeypatch.setattr(verifying, "WAIT_S", 50)
             (rig.folder / "go").touch()

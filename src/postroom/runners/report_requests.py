@@ -7,7 +7,7 @@ waiting, or that a restart of the daemon has cut off, is simply repeated.
 import json
 import shutil
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Literal
@@ -55,6 +55,15 @@ class ReportRequests:
 
     def last_request(self) -> int:
         return max((int(file.stem) for file in self._folder.glob("*.request")), default=0)
+
+    def note_step(self, step: str) -> None:
+        with suppress(OSError):  # a full disk is for the check to report
+            write_atomically(self._folder / "step", step)
+
+    def current_step(self) -> str:
+        """Return what the supervisor is doing for the oldest open request, or "" if it has not begun."""
+        file = self._folder / "step"
+        return file.read_text() if file.exists() else ""
 
     def answer(self, number: int, report: WorkReport) -> None:
         write_atomically(self._folder / f"{number}.answer", json.dumps(asdict(report)))

@@ -28,6 +28,16 @@ _FAILED_BEFORE = "The check also fails without your work. Fix only what you have
 _TARGET_FOLLOWS = "After `complete`, Postroom merges that branch into yours, and gives you another turn."
 
 
+class _StepLog(Log):
+    """Lets a waiting agent see which step is running."""
+
+    def __init__(self, requests: ReportRequests) -> None:
+        self._requests = requests
+
+    def begin(self, step: str, script: str) -> None:
+        self._requests.note_step(step)
+
+
 class InterimReports:
     """Answers the agent's requests from a thread, always in the clean checkout."""
 
@@ -88,7 +98,9 @@ class InterimReports:
             return WorkReport(state="unchecked", text=f"This project has no {'preview' if pages else 'checks'}.")
         try:
             if self._run.lookahead:
+                self._requests.note_step("checking the base")
                 self._run.lookahead.wait(self._side_journal)
+            self._requests.note_step("copying your files")
             commit = self._workspace.commit_current_files()
             tree = self._workspace.source.tree_of(commit)
             if pages:
@@ -144,7 +156,7 @@ class InterimReports:
         clean_shell = self._run.placement.clean.shell
         return replace(
             clean_shell,
-            log=Log(),
+            log=_StepLog(self._requests),
             marker=side_marker_of(self._job.id),
             interruption=lambda: "the turn has ended" if self._turn_ended.is_set() else clean_shell.interruption(),
         )
