@@ -40,7 +40,9 @@ def runner(data, *words, succeeds=True):
 
 
 async def test_a_finished_run_is_shown_with_its_log_and_cost(data, admin):
-    id = (await start_run(admin, "Round the total"))["id"]
+    run = await start_run(admin, "Round the total")
+    id = run["id"]
+    assert json.loads(runner(data, "show", run["todo_id"], "--json"))["id"] == id
     shown = runner(data, "show", id[-6:])
     for text in ("passed: sh test.sh", "$0.84", "rounded to cents", ".env does not exist"):
         assert text in shown

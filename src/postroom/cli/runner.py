@@ -203,8 +203,8 @@ def runs(todo: str | None, name: str | None, limit: int | None, cursor: str | No
 @runner.command()
 @run_argument
 def show(run: str) -> None:
-    """Show a run with its branch, check result, cost and warnings."""
-    found = call("GET", f"/v1/runs/{run}")
+    """Show a run with its branch, check result, cost and warnings. RUN may also be a todo or an issue."""
+    found = call("GET", f"/v1/runs/{find_run(run)}")
     remember(found["id"])
     output.answer(found, _describe_run(found))
 
@@ -237,8 +237,8 @@ def log(run: str, follow: bool, full: bool, raw: bool) -> None:
 @runner.command()
 @run_argument
 def stop(run: str) -> None:
-    """Stop a run, save its work and cancel its todo."""
-    found = call("POST", f"/v1/runs/{run}/stop")
+    """Stop a run, save its work and cancel its todo. RUN may also be a todo or an issue."""
+    found = call("POST", f"/v1/runs/{find_run(run)}/stop")
     remember(found["id"])
     output.answer(found, f"{short(found['id'])} {_describe_state(found)}: {output.clean(found['title'])}")
 
