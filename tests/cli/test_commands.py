@@ -45,7 +45,7 @@ def test_long_messages_under_any_id_are_listed_and_shown(data: Path) -> None:
         (["todo", "create", "builds", ""], 1, "title: cannot be empty"),
         (["event", "show", "%"], 1, "id: '%' does not match"),
         (["attach", "--inbox", "--channel", "a b"], 1, "channels.0: 'a b' does not match"),
-        (["event", "show", "@last"], 1, "this terminal has shown no event yet"),
+        (["event", "show", "@last"], 1, "@last means the last event shown in this terminal, and there is none yet"),
         (["todo", "complete", "x", "y" * 100_000], 2, "Got unexpected extra argument"),
     ],
 )

@@ -59,7 +59,7 @@ def test_work_that_no_check_tests_is_named(tmp_path):
         screens = run(tmp_path, "status"), run(tmp_path, "doctor")
     expected = (
         "bare has no check",
-        "half has a subproject whose check is not proved: web: no Node",
+        "the checks of half leave something out: web: no Node",
         "typo cannot read .postroom",
     )
     for said in screens:

@@ -118,7 +118,7 @@ def test_each_step_of_ci_is_used_or_named(read_ci):
     result = account_for_steps(jobs, Recipe(checks, left_out={"./lint.sh": "needs Docker"}), root, directory="")
     assert result.gaps == {UNEXPLAINED: ["`python quicktest.py`"]}
     assert result.excused == {
-        "it demands a percentage of coverage": ["`coverage report --fail-under=95`"],
+        "a coverage threshold": ["`coverage report --fail-under=95`"],
         "needs Docker": ["`./lint.sh`"],
         "it has no counterpart here": ["acme/scan"],
     }

@@ -43,8 +43,8 @@ async def test_a_comment_that_arrives_in_the_run_needs_no_other(talk, hosted):
     assert "backdoor" not in heard
     assert not any(each.is_pending for each in await talk.requests())
     story = {step.text: step.what for step in (await talk.state.tracer.trace(DAEMON, todo.id)).story}
-    assert story["the comment of owner"] == "joined"
-    assert story["the comment of stranger (stranger has no write access, and is not in trusted_authors)"] == "declined"
+    assert story["the comment by owner"] == "joined"
+    assert story["the comment by stranger (stranger has no write access, and is not in trusted_authors)"] == "declined"
 
 
 @on_sqlite

@@ -20,4 +20,4 @@ def test_only_a_gap_is_a_warning(not_run, gaps, level, text):
     gaps = [LineRange(*lines) for lines in gaps]
     [finding] = about_lines([FileLines(path="cart.py", run=[LineRange(1, 2)], not_run=not_run, gaps=gaps)])
     assert finding.level == level
-    assert finding.describe() == f"Tests ran {text}"
+    assert finding.describe() == f"Tests cover {text}"

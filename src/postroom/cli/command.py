@@ -246,7 +246,7 @@ class Id(click.ParamType[str]):
             return str(id)
         kind = "todo" if self.kind == "any" else self.kind
         hint = "postroom runner runs" if kind == "run" else f"postroom {kind} list"
-        raise NotFound(f"this terminal has shown no {kind} yet", hint=hint)
+        raise NotFound(f"@last means the last {kind} shown in this terminal, and there is none yet", hint=hint)
 
 
 def remember(id: str) -> None:

@@ -30,7 +30,9 @@ def summarize(polls: list[dict[str, Any]]) -> dict[str, str]:
         own = [poll for poll in polls if poll["source"] == source]
         what = own[0]["repository"] if len(own) == 1 else f"{len(own)} repositories"
         oldest = min(poll["polled_at"] or "" for poll in own)
-        lines[source] = f"{source} polls {what}: " + (f"caught up {ago(oldest)}" if oldest else "not caught up yet")
+        lines[source] = f"{source} polls {what}: " + (
+            f"last poll finished {ago(oldest)}" if oldest else "the first poll has not finished"
+        )
         if limited := [poll for poll in own if poll["quota_limit"]]:
             lines[source] += f", {_quota(min(limited, key=lambda poll: poll['quota_remaining']))} requests left"
     return lines

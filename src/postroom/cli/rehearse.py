@@ -42,9 +42,7 @@ def rehearse(yes: bool, report: Path | None, ignore_webhooks: bool, **flags: Any
 
 def offer(terminal: Terminal) -> None:
     """For `init`, on a terminal. Its exit code does not depend on the outcome."""
-    question = (
-        "Rehearse the loop now, with a script as the agent? It opens and closes an issue and a pull request there."
-    )
+    question = "Do a test run without a model now? It opens and closes an issue and a pull request in your repository."
     if terminal.may_ask and terminal.confirm(question, default=False):
         try:
             _perform(Rehearsal(dialog=terminal, is_agreed=True), Options())

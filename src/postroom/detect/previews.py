@@ -71,7 +71,7 @@ def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
     if obstacle or not steps.request.tries_preview:
         return ""
     if not preview:
-        return "the project has web pages, but no preview for screenshots" if _find_pages(steps) else ""
+        return "the project has web pages, but screenshots need a `preview` setting" if _find_pages(steps) else ""
     if preview.login:
         return ""
     matches = steps.git.records("grep", "-lIiE", _PASSWORD_FIELD, steps.commit)

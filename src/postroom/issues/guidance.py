@@ -80,7 +80,7 @@ def _for_new_pull(record: Record, base: str) -> list[str]:
         "reviewer, and say what you changed and why. Fill in the repository's template, if the task shows one. Also "
         f"give a `title` {_TITLE}. These texts must cover all the unmerged work on the branch, including that of "
         "earlier turns and runs. Do not add a link to the issue, the results of the checks, or any attribution such "
-        "as a `Co-Authored-By` trailer. Postroom adds its own to the pull request and the commits.",
+        "as a `Co-Authored-By` trailer. Postroom adds all three itself.",
         "- One part, if several pull requests are asked for, or the whole is too large for one review: finish a part "
         "that can be merged alone, and also give `complete` what is left, as `remaining`. After the merge you go on "
         "with that, from the new base. Create no todos for it. Only the last part, "
@@ -122,8 +122,8 @@ def _for_follow_up(record: Record, work: Work, base: str) -> list[str]:
         f"Postroom pushes your work to your open pull request into {base}. Finish in one of these ways:",
         f"- A change: call `complete`. The result {use}: write it in Markdown, and say what you changed this time and "
         f"why. Also give a `title` for your commit {_TITLE}.",
-        "  If the pull request's description is no longer true, give the whole new one as `description`. With that, "
-        "`title` becomes the pull request's title, so name your commit in `commit_message`.",
+        "  If the pull request's description is no longer true, give the whole new one as `description`. In that case, "
+        "`title` replaces the pull request's title, and your commit's subject goes into `commit_message`.",
         parts,
         reply,
         _QUESTION,

@@ -159,7 +159,7 @@ def _point_to(record: Record, work: Work, entry: ShownRemark) -> str:
     if any(question.answer == wording.body(entry.activity) for question in todo.questions):
         return "[This comment answers your question. Its text is in the section 'Earlier attempts and answers'.]"
     is_above = todo.kind == FEEDBACK and wording.body(entry.activity) in prose(work.facts, "text")
-    return "[This comment is the request that is quoted at the top of the task.]" if is_above else ""
+    return "[The text of this comment is at the top of the task.]" if is_above else ""
 
 
 def _heading(record: Record, entry: ShownRemark) -> str:

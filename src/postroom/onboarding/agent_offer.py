@@ -18,7 +18,7 @@ def offer(
     if outcome.preview_gap:
         rows = [*rows, ("preview", outcome.preview_gap)]
     dialog.say()
-    dialog.show("The checks are proved" if outcome.is_complete else "The detected checks are not sufficient", rows)
+    dialog.show("The checks are proved" if outcome.is_complete else summary.name_problems(outcome), rows)
     dialog.say()
     if runner.sandbox and boundary.needs_login(variants(runner)[0], data):
         dialog.say(
@@ -30,9 +30,9 @@ def offer(
     if runner.wrapper:
         place = "in your wrapper"
     dialog.say(
-        f"{program} can continue the search with its model, for at most {budget.minutes:g} minutes and, if it reports "
-        f"its cost, ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are downloaded "
-        "from conda-forge."
+        f"{program} can try to find better commands. It stops after {budget.minutes:g} minutes, or when it has "
+        f"reported a cost of ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are "
+        "downloaded from conda-forge."
     )
     return is_agreed or dialog.confirm(f"Let {program} find the commands?", default=True)
 

@@ -24,7 +24,7 @@ def offer_notifications(plan: Plan, account: str, *, url: str | None, dialog: Di
     if not (url or has_bot_name(account)) and "source" in plan.tables:
         other = "a GitHub App (--app-id)" if plan.location.kind == "github" else "a machine account"
         note = (
-            f"Postroom writes as {account}. If that is you, the forge does not notify you, and you cannot approve "
+            f"Postroom posts as {account}. If that is your own account, you get no notifications and cannot approve "
             f"the pull requests. Use {other} to avoid that"
         )
         if plan.notifies or not dialog.may_ask:

@@ -26,7 +26,8 @@ def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, dialog: D
     is_known, works = program_of(first).is_known, not needs_login(first, data)
     if dialog.may_ask:
         dialog.say(
-            "In a sandbox the agent may run anything, but sees none of your files, and reaches only listed hosts."
+            "In the sandbox, the agent may run any command. It works on a copy of this repository, cannot read your "
+            "personal files, and can connect only to allowed hosts."
         )
         if not works:
             dialog.say(f"{program} needs a login of its own there, or an API key.")

@@ -178,6 +178,7 @@ def _find_credential(plan: Plan, token_file: str | None, app: str, dialog: Dialo
     if not dialog.may_ask:
         raise NotFound(f"there is no token. {advice}", hint=f"{credentials.variables(location)[0]}=… postroom init")
     dialog.say(f"No token was found. {advice}")
+    dialog.say("A separate account is best: with your own token, you cannot approve the pull requests.")
     return Credential(token=dialog.ask("Token", hide=True), origin="your input")
 
 

@@ -135,21 +135,25 @@ class RunnerCourse:
         if not plan.tables:
             dialog.say(f"Already set up, so its runner stays as it is. To change it, add --update or edit {plan.file}.")
             return
-        first = "The project's setup and tests are run in a temporary checkout."
-        hosts = (
-            " During this trial they may reach any outside host. Later runs may reach the hosts that they contacted."
-        )
-        rows = [*before, *[("first", first + hosts * runner.sandbox)] * self.is_tried, what, *after]
+        rows = list(before)
+        if self.is_tried:
+            trial = "Postroom first runs the project's setup and tests in a temporary checkout."
+            if runner.sandbox:
+                trial += " During this trial they may reach any outside host."
+                trial += " Later runs may reach the hosts that they contacted."
+            rows.append(("trial", trial))
+        rows += [what, *after]
         if "runner" in plan.tables:
             if plan.has_team_recipe:
                 rows.append(("checks", f"The team's checks are used: {recipe_of(runner).summary}"))
             rows += _describe_rights(runner, is_tried=self.is_tried)
             if runner.install_tools:
                 rows.append(tools.describe_consent(self.settings.data))
-            rows += [("who pays", " ".join(accounts.describe(runner, self.settings.data)))] * (not dialog.yes)
-            rows += summary.describe_notes([] if dialog.yes else [proof.find_unused_file(runner)])
+            if not dialog.yes:
+                rows.append(("who pays", " ".join(accounts.describe(runner, self.settings.data))))
+                rows += summary.describe_notes([proof.find_unused_file(runner)])
         if not (dialog.yes or self.is_known):
-            rows.append(("settings", f"{plan.file}; with --show-settings you see them before they are written"))
+            rows.append(("settings", f"{plan.file} (to preview them, run init with --show-settings)"))
         dialog.show(title, rows)
         dialog.say()
         if not self.is_tried:
@@ -203,11 +207,11 @@ def _describe_rights(runner: Runner, *, is_tried: bool) -> list[tuple[str, str]]
         ("agent", f"{name_of(each.program)} is allowed: {describe_permissions(each, before_trial=is_tried)}.")
         for each in programs
     ]
-    rows += [("", "It may also run the tools that the detected setup and tests use.")] * (
-        is_tried and not runner.sandbox
-    )
-    is_confined = runner.sandbox or runner.wrapper
-    return rows + [("", "Without a sandbox, its code runs with all your rights.")] * (not is_confined)
+    if is_tried and not runner.sandbox:
+        rows.append(("", "It may also run the tools that the detected setup and tests use."))
+    if not (runner.sandbox or runner.wrapper):
+        rows.append(("", "Without a sandbox, its code runs with all your rights."))
+    return rows
 
 
 def _confirm_outcome(

@@ -31,9 +31,9 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
         rows = [("check", _shorten(each.command)) for each in recipe.checks]
     rows = rows or [("check", "✗ not known" if outcome else "✗ none")]
     if outcome and outcome.is_complete:
-        rows.append(("recipe", "✓ proved: the checks run every test file and CI step, except any listed in the notes"))
+        rows.append(("trial", "✓ proved: the checks run every test file and CI step, except any listed in the notes"))
     elif outcome and outcome.gaps:
-        rows.append(("recipe", "! only partly proved; its gaps are listed below"))
+        rows.append(("trial", "! partly proved: the checks leave out what is listed below"))
     if recipe.unchecked:
         rows.append(("unchecked", f"{', '.join(recipe.unchecked)} (a pull request will say if it changes these files)"))
     if preview := recipe.preview:
@@ -83,7 +83,7 @@ def name_problems(outcome: TrialOutcome) -> str:
     titles = {
         "proved": "The checks work, but note this",
         "unproved": "Not everything is proved",
-        "partial": "The recipe is only partly proved",
+        "partial": "The checks leave something out",
         "no_check": "There is no check",
         "impossible": "The trial could not be run",
     }
@@ -94,7 +94,7 @@ def advise(outcome: TrialOutcome) -> str:
     """Return the command that follows the remedy."""
     may_ask_agent = not (outcome.is_from_agent or outcome.caveats or "check" in outcome.from_project)
     if may_ask_agent and outcome.verdict != "impossible":
-        return "postroom init --update --ask-agent  # uses your model; or name --setup and --check"
+        return "postroom init --update --ask-agent  # lets your agent find the commands; or use --setup and --check"
     if outcome.verdict == "no_check":
         return "postroom init --update --check COMMAND"
     return "postroom init --update  # once that is fixed" + ", or with --setup and --check" * (not outcome.has_passed)

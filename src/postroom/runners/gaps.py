@@ -120,7 +120,7 @@ def _find_unchecked(runner: Runner, project: Project, data: Path) -> Iterator[Ga
     failure = FailedTrial(data, name)
     commands = tried_commands(runner)
     if failure.is_partial(commands):
-        yield Gap(f"{name} has a subproject whose check is not proved: {failure.reason(commands)}", update)
+        yield Gap(f"the checks of {name} leave something out: {failure.reason(commands)}", update)
     elif not recipe.checks and project.check != "":
         yield Gap(f"{name} has no check, so its work is not tested", update)
     elif recipe.checks and recipe.unchecked:

@@ -9,7 +9,7 @@ def describe_permissions(runner: Runner, *, before_trial: bool = False) -> str:
     if runner.sandbox:
         hosts = ", ".join(["the model's API", *runner.allow_hosts])
         if before_trial:
-            hosts += " and the hosts that setup and tests contact in the trial, such as package registries"
-        return f"everything inside the sandbox, which contains the workspace and can connect only to {hosts}"
+            hosts += " and the hosts that the trial uses"
+        return f"any command in the sandbox. It can connect only to {hosts}"
     permissions = program_of(variants(runner)[0]).permissions()
     return f"{permissions}, inside {runner.wrapper[0]}" if runner.wrapper else permissions

@@ -29,7 +29,7 @@ If you need a person's decision, call `ask` with the same id and lease_id, and y
 """
 _SAVED = "Stay on the branch {branch}. Postroom commits what you leave uncommitted."
 _DISCARDED = "You may edit files to try something out. Postroom discards such edits, and pushes nothing."
-_ONLY_NEWS = "Below is only what is new. What you were told earlier in this conversation still holds otherwise."
+_ONLY_NEWS = "Below is only what is new. Earlier instructions still apply unless they are changed below."
 _HISTORY = "`git log` shows the commits of that work, and the tool `get_todo` shows its todos."
 _MISSING_WORK = (
     "The most recent work was done on a machine that did not get to publish it. Your branch has only what was "

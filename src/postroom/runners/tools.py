@@ -15,7 +15,7 @@ from postroom.runners.verifying import request_report
 
 
 async def verify(caller: Caller, context: Context) -> CallToolResult:
-    """Check your present files in a clean checkout, and get the report that a reviewer will see. Changes nothing."""
+    """Check your files, committed or not, in a clean checkout, and get the reviewer's report. Can take minutes."""
     report = await request_report(services_of(request_of(context)).find(Runners).data, caller)
     return CallToolResult(content=[TextContent(type="text", text=report.text)])
 

@@ -127,7 +127,7 @@ class RecipeChooser:
             if result.step and (advice := describe_missing(result, packages=[])):
                 self.dialog.say(advice)
         if outcome.reached:
-            self.dialog.say(f"The change may reach {', '.join(outcome.reached)}.")
+            self.dialog.say(f"Setup and tests may connect to {', '.join(outcome.reached)}.")
         return outcome
 
     def _require_check(self, outcome: TrialOutcome) -> None:

@@ -52,7 +52,7 @@ def check_with_evidence(
         verification = check(after_setup)
         timer.cancel()
         if started.is_set() and not (verification.failures or verification.edits):
-            shell.log.announce("waiting for the comparison runs and coverage in a second workspace")
+            shell.log.announce("still measuring coverage, and trying the tests without the fix")
             timer.join()  # each command has a deadline
         return verification
     finally:

@@ -19,7 +19,7 @@ _COMMENTS = {
     "unchecked": "No check tests these files.",
     "left_out": "What the checks do not run, and why.",
     "preview": "Starts the application for screenshots.",
-    "from_ci": "The CI that this was proved against. `postroom init --update` follows its changes.",
+    "from_ci": "Hashes of the CI files that these checks came from. If they change, run `postroom init --update`.",
 }
 _SECTIONS = ("left_out", "preview")
 """These tables get a header, since they would make long lines."""

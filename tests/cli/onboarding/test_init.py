@@ -113,7 +113,7 @@ def test_source_test_polls_instead_of_inventing_an_issue(github, init, daemon, t
     with daemon():
         code, said = init(tmp_path, "test", token.name, name="source")
         assert code == 0, said
-        assert f"polls {github.name}: caught up" in said
+        assert f"polls {github.name}: last poll finished" in said
         token.write_text("expired")
         code, said = init(tmp_path, "test", token.name, name="source")
         assert code == 1, said
@@ -170,7 +170,9 @@ def test_init_starts_the_service_and_doctor_shows_the_poll(github, init, daemon,
             code, said = asking.result()
             assert code == 0, said
             assert "next: postroom open" in said
-            wait_until(lambda: re.search(r"✓ polling [^✓]*caught up .* ago[^✓]*5,?000", init(shop, name="doctor")[1]))
+            wait_until(
+                lambda: re.search(r"✓ polling [^✓]*last poll finished .* ago[^✓]*5,?000", init(shop, name="doctor")[1])
+            )
     assert github.tokens["bot"] not in (tmp_path / ".config/systemd/user/postroom.service").read_text()
 
 

@@ -118,7 +118,7 @@ def test_the_summary_has_each_part_and_its_remedy(update, file):
     assert all(each in said for each in ("412 tests; with redis", "mypy", "✗ setup fails", "unchecked")), said
     assert summary.describe_problems(outcome, runner) == [("frontend", "it needs Node 22."), ("", "Install Node 22.")]
     assert not summary.is_proved(outcome)
-    assert summary.name_problems(outcome) == "The recipe is only partly proved"
+    assert summary.name_problems(outcome) == "The checks leave something out"
 
 
 def test_a_report_is_adopted_and_old_failures_are_named(update):

@@ -246,6 +246,6 @@ async def test_the_commands_show_and_request_polls(polled, post, github):
         return await asyncio.to_thread(run_command, post.settings.data, *arguments)
 
     await polled.configure()
-    assert f"forge polls {github.name}: caught up" in await run("status")
+    assert f"forge polls {github.name}: last poll finished" in await run("status")
     assert github.name in await run("source", "polls")
     assert "Requested a poll" in await run("source", "poll", "forge")

@@ -127,9 +127,9 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
     if role == "deploy" or job.definition.deploys:
         return "its job deploys or publishes"
     if _THRESHOLD.search(command.text):
-        return "it demands a percentage of coverage"
+        return "a coverage threshold"
     if _is_side_check(command):
         return "it only warns, or checks packages or documentation"
     if role == "build" or not _may_check(command):
-        return "it is no known test or linter"
+        return "not a known test or linter"
     return ""

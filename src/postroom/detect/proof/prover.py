@@ -155,7 +155,7 @@ class Prover:
         for problem, names in steps.gaps.items():
             proof.gaps.append(f"{problem}: {', '.join(dict.fromkeys(names))}.")
         for reason, names in steps.excused.items():
-            proof.notes.append(f"Not used from CI ({reason}): {list_names(names)}.")
+            proof.notes.append(f"CI steps that Postroom does not run ({reason}): {list_names(names)}.")
 
     def describe(self, check: Check, base: BaseRun, judgement: Judgement) -> PartResult:
         tally = self._tally(base.results[check.name])

@@ -88,7 +88,9 @@ class SuiteAccountant:
             elif needs_reports and reaching and not any(check.name in self._tallies for check in reaching):
                 account.gaps["Their check writes no test report, so it is not known whether these ran"].append(path)
             elif difference := self._find_difference(path, reaching):
-                account.gaps[f"Unit tests were not seen to run, and {difference}"].append(path)
+                account.gaps[f"CI may run more tests of these files than the checks do, because {difference}"].append(
+                    path
+                )
             elif not is_reported:
                 self._explain(account, path, reaching)
         self._account_for_skipped(account)
@@ -136,7 +138,8 @@ class SuiteAccountant:
             for path, reason in reasons.items():
                 if is_gap:
                     account.gaps[
-                        f"`{name}` skips {count} of {total} tests, maybe for lack of a service or variable"
+                        f"`{name}` skips {count} of {total} tests. If that is not intended, a service or variable "
+                        "may be missing"
                     ].append(path)
                 elif reason:
                     account.excused[f"skipped: {reason}"].append(path)

@@ -44,7 +44,7 @@ def _check_page(page: str) -> str:
 
 
 Pages = Annotated[list[Annotated[str, Field(max_length=1000), AfterValidator(_check_page)]], Field(max_length=4)]
-Screenshots = Annotated[Pages | None, Field(description="Paths to photograph, if a run's task offers that.")]
+Screenshots = Annotated[Pages | None, Field(description="URL paths, if the task offers screenshots.")]
 
 
 class Content(Input):

@@ -77,10 +77,10 @@ async def complete(
     id: Id,
     lease_id: LeaseId,
     result: Any = None,
-    title: Annotated[str, Field(description="Names the commit, and a new pull request.")] = "",
+    title: Annotated[str, Field(description="The title of the commit or pull request.")] = "",
     commit_message: Annotated[str, Field(description="The whole message; by default the title.")] = "",
     screenshots: Screenshots = None,
-    description: Annotated[str, Field(description="Only to replace that of your open pull request.")] = "",
+    description: Annotated[str, Field(description="A new description for your open pull request.")] = "",
     remaining: Annotated[str | None, Field(description="What is left for a further pull request.")] = None,
 ) -> CallToolResult:
     """Complete a todo. The result is Markdown or any JSON."""

@@ -83,7 +83,7 @@ def _disposition(request: WorkRequest, todo: Todo) -> Step:
         what="approved" if request.asks_nothing else request.disposition,
         id=request.todo_id or todo.id,
         who=request.actor,
-        text=f"the {noun} of {request.actor or 'a deleted account'}" + (f" ({why})" if why else ""),
+        text=f"the {noun} by {request.actor or 'a deleted account'}" + (f" ({why})" if why else ""),
         url=_link(request.url),
     )
 

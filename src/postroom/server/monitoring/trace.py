@@ -98,7 +98,9 @@ class Tracer:
                 at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
                 steps.append(Step(at, "dead", todo.id, None, why))
             case Todo(state="claimed", lease_expires_at=int(at)):
-                steps.append(Step(at, "due", todo.id, todo.owner, "the lease ends unless it is renewed"))
+                steps.append(
+                    Step(at, "due", todo.id, todo.owner, "the lease will expire at this time unless it is renewed")
+                )
             case Todo(follows=None, available_at=int(at)):
                 steps.append(Step(at, "due", todo.id, None, "it can be claimed"))
             case _:

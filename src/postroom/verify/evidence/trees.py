@@ -15,7 +15,7 @@ from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.verifier import FULL_DISK, Selection, Verifier
 
-WITHOUT_FIX = "the base with the new tests"
+WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
 ALONE = "the change, with only the new tests"
 
