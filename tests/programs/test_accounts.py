@@ -74,6 +74,8 @@ def test_a_cloud_and_broken_settings_are_named(account, tmp_path):
         ("The 'gpt-5.2' model is not supported when using Codex with a ChatGPT account.", "configuration"),
         ("To use Codex with your ChatGPT plan, upgrade to Plus", "configuration"),
         ("You hit your spend cap set in your workspace.", "usage_limit"),
+        ("Proxy refused to open a tunnel: 403 Forbidden", "configuration"),
+        ("Proxy refused to open a tunnel: 502", "outage"),
         ("request timed out", "outage"),
         ("Error while reading the server response: reset", "outage"),
         ("Error: 400 The image is too large", None),

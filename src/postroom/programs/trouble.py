@@ -4,7 +4,7 @@ import re
 
 from postroom.programs.model import Trouble, TroubleKind
 
-STATUS = r"(?:^|(?:status|HTTP|Error):? )"
+STATUS = r"(?:^|(?:status|HTTP|Error|tunnel):? )"
 PATTERNS = {
     TroubleKind.DISK_FULL: r"ENOSPC|no space left on device|disk is full|disk quota",
     TroubleKind.USAGE_LIMIT: (
@@ -24,7 +24,7 @@ PATTERNS = {
         r"^error: (unknown option|option '|unexpected argument|invalid value '|the argument '|a value is required)"
         r"|error loading config|failed to load \w+ configuration|configuration is invalid|model.?not.?found"
         r"|model is not (supported|available)|model .{0,80} (does not exist|is not found|is not available)"
-        r"|with your ChatGPT plan, upgrade|is not in the sandbox's allow_hosts"
+        r"|with your ChatGPT plan, upgrade|is not in the sandbox's allow_hosts|refused to open a tunnel: 403"
     ),
 }
 
