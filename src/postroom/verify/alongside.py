@@ -52,7 +52,7 @@ def check_with_evidence(
         verification = check(after_setup)
         timer.cancel()
         if started.is_set() and not (verification.failures or verification.edits):
-            shell.log.announce("still measuring coverage, and trying the tests without the fix")
+            shell.log.announce("measuring coverage, and trying the tests without the fix")
             timer.join()  # each command has a deadline
         return verification
     finally:

@@ -34,6 +34,9 @@ class _StepLog(Log):
     def __init__(self, requests: ReportRequests) -> None:
         self._requests = requests
 
+    def announce(self, step: str) -> None:
+        self._requests.note_step(step)
+
     def begin(self, step: str, script: str) -> None:
         self._requests.note_step(step)
 
