@@ -13,8 +13,8 @@ from postroom.runners.report_requests import POLL_S, ReportRequests, WorkReport
 WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""
 _RUNNING = (
-    "This is still running. Current step: {step}. Repeat the same call to keep waiting. If you edit files first, the "
-    "next result is for the edited files."
+    "This is still running. Current step: {step}. Repeat the same call to keep waiting. If you edit files, the next "
+    "call checks them anew."
 )
 _NOT_OFFERED = (
     "This run offers no report. Either it has no checks or preview, or it is a review, in which case the report is "

@@ -40,7 +40,7 @@ async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolRes
     if not caller.run:
         return answer(todo)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"
-    notice += " and any check has passed; you will be told if it fails." if outcome.outcome == "done" else "."
+    notice += " and all checks have passed. You will be told if one fails." if outcome.outcome == "done" else "."
     if outcome.screenshots:
         notice += f" Screenshots of {', '.join(outcome.screenshots)} are taken then, if the project has a preview."
     return answer(Proposed(id=todo.id, state=todo.state, proposed=outcome.outcome, notice=notice))

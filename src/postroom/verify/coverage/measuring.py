@@ -87,7 +87,7 @@ def _run(
             measuring = replace(check, command=FILES.sub("", script), only=script)
             recipe = verifier.recipe.with_check(measuring)
             verifier = replace(verifier, recipe=recipe, instrument=Instrument(scratch, lambda command: command))
-        step = "some test files, with coverage" if test_files else "all tests, with coverage"
+        step = "some test files, with coverage" if test_files else "the change, with coverage"
         result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
         paths = Paths(root, check.directory, verifier.workspace.tracked)
         reader = CoverageReader(paths, wanted, _find_go_modules(verifier, commit))
