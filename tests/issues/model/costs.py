@@ -45,12 +45,15 @@ def _find_unasked_runs(history, issue):
 
 
 def _find_stale_repairs(history, issue):
-    """A failure is no longer new once Postroom has pushed over its commit, unless a person goes back to that."""
+    """A failure is no longer new once Postroom has pushed over its commit, unless a person goes back to that.
+
+    A run for a person's request is no repair. It quotes the failures of whichever head the forge still shows.
+    """
     for failure in history.find("fail", issue=issue):
         later = [each for each in history.find("push", "rewrite", "run", issue=issue) if each.number > failure.number]
         if run := next((each for each in later if each.kind == "run" and failure.token in each.lines), None):
             moves = [
                 each for each in later if each.number < run.number and (each.by == "bot" or each.kind == "rewrite")
             ]
-            if moves and moves[-1].by == "bot":
+            if run.todo_kind == "repair" and moves and moves[-1].by == "bot":
                 yield "repair of a replaced commit", f"entry {run.number} reads {failure.token}"

@@ -30,6 +30,8 @@ class Entry:
     lines: frozenset = frozenset()
     """What a rewrite removed, what a pushed branch holds, or the tokens in a run's task."""
     branch: str = ""
+    todo_kind: str = ""
+    """What a run was started for."""
     note: str = ""
 
     def may_follow(self, other):

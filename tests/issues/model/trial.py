@@ -171,10 +171,11 @@ class _Trial:
     def _start_run(self, request):
         run = request.path.rpartition("/")[2]
         [(subject, todo)] = self.daemon.sql(f"select subject, todo_id from runs where id = '{run}'")
+        [(todo_kind,)] = self.daemon.sql(f"select kind from todos where id = '{todo}'")
         issue = self.people.issue_of(subject)
         tokens = frozenset(TOKEN.findall((self.daemon.data / f"task-{run}").read_text()))
         note = f"{run[-8:]} for {todo[-8:]} reads {brief(tokens)}"
-        self.history.add("run", "agent", issue=issue, token=run, lines=tokens, note=note)
+        self.history.add("run", "agent", issue=issue, token=run, lines=tokens, todo_kind=todo_kind, note=note)
         self.people.see_run(issue, tokens)
         return Reply(200, f"{log_of(issue)}\n".encode())
 

@@ -129,7 +129,9 @@ class Facts:
         if self.change.code and self.new_files and head.listed:
             new = head.passed - base.listed - self._broken(base)
             due["fails_without_fix"] = new & self.unfixed.failed
-            due["passes_without_fix"] = new & self.unfixed.passed if is_unproven else set()
+            is_only_prose = all(path.endswith(".md") for path in self.change.code)
+            kind = "passes_either_way" if is_only_prose else "passes_without_fix"
+            due[kind] = new & self.unfixed.passed if is_unproven else set()
         yield from ((kind, tests) for kind, tests in due.items() if tests)
 
     def _broken(self, result):
