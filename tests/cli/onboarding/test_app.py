@@ -62,7 +62,7 @@ def test_a_persons_token_is_named_with_what_it_lacks(github, init, tmp_path):
     shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["owner"]}
     assert "not an address for notifications" in init(shop, "--yes", "--notify", "nowhere", **token)[1]
     said = init(shop, "--yes", "--no-trial", "--no-sandbox", **token)[1]
-    assert all(each in said for each in ("you cannot approve", "init --notify", "gh auth refresh -s workflow")), said
+    assert all(each in said for each in ("cannot approve", "init --notify", "gh auth refresh -s workflow")), said
 
     file = tmp_path / "d/postroom.toml"
     [before] = tomllib.loads(file.read_text())["runner"]

@@ -149,7 +149,7 @@ def test_init_promises_neither_a_service_nor_a_sandbox_that_it_will_not_have(git
     require("bwrap")
     shop, token = github.clone(tmp_path / "shop"), {"GH_ENTERPRISE_TOKEN": github.tokens["bot"]}
     said = init(shop, "--sandbox", typed="n\n", **token)[1]
-    assert "can connect only to the model's API and the hosts that setup and tests contact in the trial" in said
+    assert "can connect only to the model's API and the hosts that the trial uses" in said
     code, said = init(shop, "--no-sandbox", "--no-trial", "--check", "true", typed="y\n", **token)
     assert code == 0, said
     assert "no systemd user session" in said
