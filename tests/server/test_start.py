@@ -12,13 +12,14 @@ from postroom.core.settings import Settings
 
 async def start(app):
     async with app.router.lifespan_context(app):
-        print("mcp" in sys.modules, *(each.path for each in app.routes if "dependant" in vars(each)))
+        print(*sys.modules.keys() & {"mcp", "postroom.verify.verifier"})
+        print(*(each.path for each in app.routes if "dependant" in vars(each)))
 
 settings = Settings(data=pathlib.Path.cwd(), config=pathlib.Path("postroom.toml"))
 asyncio.run(start(postroom.server.serve.create_app(settings)))
 """
 
 
-def test_neither_the_tools_nor_the_routes_are_loaded(tmp_path):
+def test_the_tools_the_verifier_and_the_routes_are_not_loaded(tmp_path):
     said = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=tmp_path, text=True, timeout=PATIENCE_S)
-    assert said.split() == ["False", "/openapi.json", "/health"]
+    assert said.split() == ["/openapi.json", "/health"]

@@ -23,7 +23,7 @@ from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.runners.recheck_process import RecheckRequest, RecheckResult
+from postroom.runners.recheck_model import RecheckRequest, RecheckResult
 from postroom.runners.service import Runners
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources

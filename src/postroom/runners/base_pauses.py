@@ -11,7 +11,7 @@ from postroom.errors import Conflict, Unavailable
 from postroom.git import remotes
 from postroom.git.repository import Repository
 from postroom.runners.job import base_holder_of
-from postroom.runners.recheck_process import RecheckRequest
+from postroom.runners.recheck_model import RecheckRequest
 from postroom.runners.rechecking import Rechecker
 from postroom.runners.reproving import Credentials
 from postroom.runners.scheduler import Scheduler

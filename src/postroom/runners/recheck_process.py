@@ -8,7 +8,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, replace
 from functools import partial
 from pathlib import Path
 from threading import Thread
@@ -17,6 +17,7 @@ from postroom.git import remotes
 from postroom.git.files import delete
 from postroom.git.repository import GitError, Repository
 from postroom.runners.job import RunFiles, RunnerConfig, marker_of
+from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.workspaces.disk import CheckFolder
 from postroom.sandbox import secret_files
@@ -42,56 +43,8 @@ NICENESS = 10
 MAX_PROBLEM = 300
 
 
-@dataclass(frozen=True, kw_only=True)
-class RecheckRequest:
-    """Asks for the check of `commit` as merged into `tip` or, with `pages`, for screenshots."""
-
-    run_id: str
-    """The run that gets the screenshots and their log."""
-    commit: str
-    tip: str
-    base_name: str
-    pages: list[str]
-    urls: dict[str, str]
-    """Where each of the two commits can be fetched."""
-    has_foreign_code: bool
-    is_for_base: bool = False
-    """Whether only `tip` is checked. If it is broken, that is the result's `problem`."""
-
-    @classmethod
-    def for_base(cls, base: Base) -> "RecheckRequest":
-        return cls(
-            run_id="",
-            commit=base.commit,
-            tip=base.commit,
-            base_name=base.name,
-            pages=[],
-            urls={},
-            has_foreign_code=False,
-            is_for_base=True,
-        )
-
-
-@dataclass(frozen=True, kw_only=True)
-class RecheckResult:
-    """The new findings, or the `problem` for which there are none."""
-
-    findings: list[Finding] = field(default_factory=list)
-    exit_code: int | None = None
-    """None if no check has run."""
-    problem: str = ""
-
-
-@dataclass(frozen=True, kw_only=True)
-class Recheck:
-    """A request, with what the runner's present settings add to it."""
-
-    request: RecheckRequest
-    config: RunnerConfig
-    environment: Environment
-    model_keys: list[str]
-    compare: bool
-    waits_for_broken_base: bool
+class Recheck(RecheckJob):
+    """Performs the job. The daemon does not import this, so that it starts without the code that runs checks."""
 
     def perform(self, interruption: Callable[[], str | None]) -> RecheckResult:
         git = Repository(self.config.repository, **self.environment.fetch_variables)

@@ -20,12 +20,13 @@ from postroom.core.settings import Runner
 from postroom.runners.job import RunnerConfig
 from postroom.runners.launch import supervisor_variables
 from postroom.runners.model import Run
-from postroom.runners.recheck_process import Recheck, RecheckRequest, RecheckResult
+from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.variants import config_of, program_of, variants
 from postroom.sandbox.config import Environment
 from postroom.verify.evidence.model import Finding
 
+PROCESS = "postroom.runners.recheck_process"
 POLL_S = 0.1
 
 
@@ -60,9 +61,9 @@ class Rechecker:
         self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]
     ) -> RecheckResult | None:
         """Return the result, or None if the recheck has given way to a run. Each of its commands has a deadline."""
-        recheck = await asyncio.to_thread(self._plan, runner, request, credentials)
+        job = await asyncio.to_thread(self._plan, runner, request, credentials)
         async with self._locks[runner.name]:
-            process = await run_process(Recheck.__module__, asdict(recheck), lambda: runner.name in self.available())
+            process = await run_process(PROCESS, asdict(job), lambda: runner.name in self.available())
         if not process:
             return None
         if process.returncode != 0:
@@ -86,9 +87,9 @@ class Rechecker:
         keys = program_of(variant).model_keys(environment.variables, config.sandbox_config.folders.login)
         return config, environment, list(keys)
 
-    def _plan(self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]) -> Recheck:
+    def _plan(self, runner: Runner, request: RecheckRequest, credentials: dict[str, str]) -> RecheckJob:
         config, environment, model_keys = self.conditions(runner, credentials)
-        return Recheck(
+        return RecheckJob(
             request=request,
             config=config,
             environment=environment,
