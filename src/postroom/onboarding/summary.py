@@ -94,7 +94,7 @@ def advise(outcome: TrialOutcome) -> str:
     """Return the command that follows the remedy."""
     may_ask_agent = not (outcome.is_from_agent or outcome.caveats or "check" in outcome.from_project)
     if may_ask_agent and outcome.verdict != "impossible":
-        return "postroom init --update --ask-agent  # lets your agent find the commands; or use --setup and --check"
+        return "postroom init --update --ask-agent  # asks your agent, which uses its model; or use --setup and --check"
     if outcome.verdict == "no_check":
         return "postroom init --update --check COMMAND"
     return "postroom init --update  # once that is fixed" + ", or with --setup and --check" * (not outcome.has_passed)
