@@ -24,7 +24,8 @@ FILL = """
 with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < {count})
 insert into ledger_issues (subject, source, repository, name, title, updated_at)
 select 'github:acme/shop#' || n, 'github', 'acme/shop', 'acme/shop#' || n, 'Issue ' || n, n from numbers;
-insert into ledger_rounds
+insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command,
+                           check_exit_code, evidence, created_at)
 select 'td_' || updated_at, subject, title, 'done', 'claude', 1, 9000, 0.4, 'make test', 0,
        '[{{"kind": "base_passes"}}]', 1
 from ledger_issues;
