@@ -253,13 +253,13 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: boo
     if only_stored:
         table = asyncio.run(stored_data.measure())
         if write:
-            report.write(
-                "Large stored data", "make bench NAME=strangers ARGS=--only-stored", f"{stored_data.ABOUT}\n{table}"
-            )
+            command = "make bench NAME=strangers ARGS='--only-stored --write'"
+            report.write("Large stored data", command, f"{stored_data.ABOUT}\n{table}")
         sys.exit("a case has failed" if "failed" in table else 0)
+    command = "make bench NAME=strangers ARGS=--write"
     table = asyncio.run(large_requests.measure())
     if write:
-        report.write("Large requests", "make bench NAME=strangers", f"{large_requests.ABOUT}\n{table}")
+        report.write("Large requests", command, f"{large_requests.ABOUT}\n{table}")
     if only_large:
         return
     with TemporaryDirectory(prefix="postroom-") as folder:
@@ -269,9 +269,7 @@ def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: boo
     table = "\n".join(["| | before | during |" + " after |" * VISITS, "| --- |" + " --: |" * len(figures), *rows])
     print(table, log[-5000:], sep="\n")
     if write:
-        report.write(
-            "Malformed requests and slow clients", "make bench NAME=strangers", f"{ABOUT.format(drops, slow)}\n{table}"
-        )
+        report.write("Malformed requests and slow clients", command, f"{ABOUT.format(drops, slow)}\n{table}")
     if left := find_leaks(figures):
         sys.exit(f"too much is left: {', '.join(left)}")
 
