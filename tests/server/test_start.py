@@ -1,4 +1,4 @@
-"""The daemon's start leaves out what its first requests may never need."""
+"""The daemon and its supervisors start without what they may never need."""
 
 import subprocess
 import sys
@@ -23,3 +23,9 @@ asyncio.run(start(postroom.server.serve.create_app(settings)))
 def test_the_tools_the_verifier_and_the_routes_are_not_loaded(tmp_path):
     said = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=tmp_path, text=True, timeout=PATIENCE_S)
     assert said.split() == ["/openapi.json", "/health"]
+
+
+def test_a_supervisor_loads_no_slow_library():
+    script = "import sys, postroom.runners.supervisor; print(*sys.modules)"
+    modules = subprocess.check_output([sys.executable, "-c", script], text=True, timeout=PATIENCE_S).split()
+    assert not {"markdown_it", "pydantic", "httpx2"} & set(modules)

@@ -3,8 +3,6 @@
 import re
 import unicodedata
 
-from markdown_it import MarkdownIt
-
 from postroom.core.text import clean, printable
 
 MAX_BODY = 60_000
@@ -45,7 +43,6 @@ _PARTS = re.compile(
     r"|(?P<comment><!--.*?-->)|[^`<\n]+|.",
     re.MULTILINE | re.DOTALL,
 )
-_parser = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 
 
 def plain(text: str) -> str:
@@ -140,7 +137,10 @@ def _without_imitation(text: str) -> str:
 
 
 def _is_harmless(markdown: str, issue: str) -> bool:
-    tokens = _parser.parse(f"{markdown}\n\n---")
+    from markdown_it import MarkdownIt  # at the top, it would delay the start of every run
+
+    parser = MarkdownIt("commonmark").enable(["table", "strikethrough"])
+    tokens = parser.parse(f"{markdown}\n\n---")
     inline = [child for each in tokens for child in each.children or ()]
     shown = "".join(each.content if each.type == "text" else " " * (not each.nesting) for each in inline)
     is_active = any(each.type in ("html_block", "html_inline", "image") for each in (*tokens, *inline))
