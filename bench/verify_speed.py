@@ -59,7 +59,7 @@ def measure(repository: Path, lines: int) -> list[float]:
     make_change(repository, lines)
 
     def verify() -> float:
-        return time_command("postroom verify --no-sandbox", repository, expected=f"ran {lines:,} of {lines:,}")
+        return time_command("postroom verify --no-sandbox", repository, expected=f"cover {lines:,} of {lines:,}")
 
     first = verify()
     unchanged = statistics.median(verify() for _ in range(ROUNDS))
