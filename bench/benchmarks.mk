@@ -1,8 +1,9 @@
 # `make bench NAME=verify` runs the target bench-verify. The Makefile includes this file.
 
-BASELINES := .cache/bench/release-0.2/ready .cache/bench/release-0.3/ready
+BASELINES := .cache/bench/release-0.2/ready .cache/bench/release-0.3/ready .cache/bench/release-0.5/ready
 COMMIT_0.2 := 7bc80e3
 COMMIT_0.3 := 6d02e3a
+COMMIT_0.5 := f0823e0f
 
 bench-list:
 	@awk -F ':.*## ' '/^bench-[a-z]+:.*## / { printf "  %-11s %s\n", substr($$1, 7), $$2 }' bench/benchmarks.mk

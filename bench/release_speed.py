@@ -18,12 +18,13 @@ from testbed import Testbed
 
 RELEASE = "0.5.0"
 SYSTEMS = {"embedded", "daemon", "embedded-sqlite", "daemon-sqlite", "sync-sqlite"}
-WORKS = TITLES.keys() - {"full-table"}
+WORKS = TITLES.keys() - {"full-table", "start"}
 ROUND_TIMEOUT_S = 1200
 ABOUT = """\
 The workloads and systems are those of [Throughput](#throughput). Each version uses its own client and daemon, with
-today's dependencies. They take turns for {rounds} rounds. Rates are medians per second, or per minute for the start.
+today's dependencies. They take turns for {rounds} rounds. Rates are medians per second.
 A ratio above 1 means that this version is faster. The range of the rounds' ratios shows the noise.
+The daemon's start is compared under [Throughput](#throughput).
 """
 
 Rates = dict[tuple[str, str], list[float]]

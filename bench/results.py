@@ -33,6 +33,7 @@ COMPARISONS = [
     Comparison("create-batch", "embedded", "pgqueuer", "floor"),
     Comparison("create-1", "sync-sqlite", "huey", "floor-sqlite"),
     Comparison("start", "daemon", "release-0.3"),
+    Comparison("start", "daemon", "release-0.5"),
     Comparison("full-table", "full, first round", "empty"),
     Comparison("http", "daemon", "release-0.2"),
     Comparison("mcp", "daemon", "release-0.2"),

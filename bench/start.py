@@ -1,4 +1,4 @@
-"""The time from a daemon's start to its first answer, for this checkout and for release 0.3."""
+"""The time from a daemon's start to its first answer, for this checkout and for earlier releases."""
 
 import sys
 import time
@@ -11,13 +11,17 @@ from results import Results
 from testbed import CACHE, Testbed
 
 WORKS = {"start": "start of the daemon, to its first answer"}
-PYTHONS = {"daemon": sys.executable, "release-0.3": str(CACHE / "release-0.3/bin/python")}
+PYTHONS = {
+    "daemon": sys.executable,
+    "release-0.3": str(CACHE / "release-0.3/bin/python"),
+    "release-0.5": str(CACHE / "release-0.5/bin/python"),
+}
 STARTS = 3
 """In each round."""
 
 
 def measure(bed: Testbed, results: Results, systems: Collection[str]) -> None:
-    """Let the two versions take turns, each on a SQLite database that an earlier start has made."""
+    """Let the versions take turns, each on a SQLite database that an earlier start has made."""
     with TemporaryDirectory(prefix="bench-") as folder:
         for number in range(1 + STARTS * bed.rounds):
             for name in [name for name in PYTHONS if name in systems]:
