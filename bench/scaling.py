@@ -7,6 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 
 import click
 import psycopg
@@ -21,10 +22,12 @@ from postroom.queue.queues.service import Queues
 from postroom.queue.todos.retention import Retention
 from processes import serve
 from report import to_markdown
+from testbed import execute
 
 CALLERS = 18
 """How many requests are under way at a time, with all daemons together."""
 SECONDS = 4
+ROUNDS = 5
 ABOUT = (
     f"{CALLERS} HTTP clients send one todo per request, for {SECONDS} seconds per figure. Clients, daemons and "
     "PostgreSQL share the machine."
@@ -42,8 +45,16 @@ FILL = """
 """What was done in the last 14 days, which is how long finished todos are kept."""
 
 
-async def measure_work(daemons: Sequence[Path]) -> list[str]:
-    """Return how many todos are created, and claimed and completed, and how long most claims take at most."""
+class Work(NamedTuple):
+    creates_per_s: float
+    claims_per_s: float
+    claim_p95_ms: float
+
+    def cells(self) -> list[str]:
+        return [f"{self.creates_per_s:,.0f}", f"{self.claims_per_s:,.0f}", f"{self.claim_p95_ms:.0f} ms"]
+
+
+async def measure_work(daemons: Sequence[Path]) -> Work:
     connections = [await Connection.open(daemons[number % len(daemons)]) for number in range(CALLERS)]
     claims_ms: list[float] = []
 
@@ -59,7 +70,20 @@ async def measure_work(daemons: Sequence[Path]) -> list[str]:
     rates = [await measure_rate(work, CALLERS, SECONDS) for work in (create, claim_and_complete)]
     for connection in connections:
         connection.writer.close()
-    return [*(f"{rate:,.0f}" for rate in rates), f"{sorted(claims_ms)[len(claims_ms) * 95 // 100]:.0f} ms"]
+    return Work(*rates, claim_p95_ms=sorted(claims_ms)[len(claims_ms) * 95 // 100])
+
+
+def compare_with_new_database(url: str, folder: Path) -> list[float]:
+    """Return each round's claim rate on this database, divided by that on a new one."""
+    execute(url, "create database fresh")
+    full, fresh = folder / "full", folder / "fresh"
+    ratios = []
+    with serve(full, POSTROOM_DATABASE=url), serve(fresh, POSTROOM_DATABASE=url.replace("/postgres?", "/fresh?")):
+        for _ in range(ROUNDS):
+            on_full = uvloop.run(measure_work([full]))
+            on_fresh = uvloop.run(measure_work([fresh]))
+            ratios.append(on_full.claims_per_s / on_fresh.claims_per_s)
+    return ratios
 
 
 async def measure_clean_up(url: str) -> str:
@@ -89,7 +113,7 @@ def fill(url: str, first: int, last: int) -> str:
 def main(most: int) -> None:
     """Write the scaling page: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
 
-    It takes 5 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
+    It takes 10 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
     """
     work = [["finished todos", "daemons", "creates/s", "claims and completions/s", "claim latency, p95"]]
     table = [["finished todos", "on disk", "daemon startup, with its MCP tools", "deleting 1,000 expired todos"]]
@@ -108,10 +132,17 @@ def main(most: int) -> None:
                         started = time.perf_counter()
                         daemons.enter_context(serve(each, POSTROOM_DATABASE=url))
                         started_s.append(time.perf_counter() - started)
-                    work.append([f"{count:,}", str(number), *uvloop.run(measure_work(data[:number]))])
+                    work.append([f"{count:,}", str(number), *uvloop.run(measure_work(data[:number])).cells()])
             table.append([f"{count:,}", size, f"{median(started_s):.1f} s", asyncio.run(measure_clean_up(url))])
             print("\t".join(table[-1]), *("\t".join(row) for row in work[-3:]), sep="\n", flush=True)
-    tables = f"{ABOUT}\n\n{to_markdown(work)}\n\n{to_markdown(table)}"
+        ratios = compare_with_new_database(url, Path(folder))
+    comparison = (
+        "The rows are measured minutes apart, so they also reflect the machine's varying speed. "
+        f"In {ROUNDS} alternating rounds, the claim rate with {count:,} finished todos is {median(ratios):.2f} times "
+        f"that on a new database ({min(ratios):.2f} to {max(ratios):.2f})."
+    )
+    print(comparison)
+    tables = f"{ABOUT}\n\n{to_markdown(work)}\n\n{comparison}\n\n{to_markdown(table)}"
     report.write("Retention and several daemons", "make bench NAME=scaling", tables)
 
 
