@@ -14,19 +14,19 @@ bench-%:
 bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINES) tests/payloads/node_modules ## Measure latency, and throughput against other work queues (12 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
-bench-release: .venv/ready postgresql tests/payloads/node_modules ## Compare the queue's throughput with that of release 0.5
+bench-release: .venv/ready postgresql tests/payloads/node_modules ## Compare the queue's throughput with that of release 0.5 (15 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/release_speed.py $(ARGS)
 
 bench-tests: test-setup ## Measure how long `make test` takes
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/suite_speed.py $(ARGS)
 
-bench-runners: .venv/ready postgresql ## Measure runner starts, and claims beside blocked todos (3 minutes)
+bench-runners: .venv/ready postgresql ## Measure runner starts, and claims beside blocked todos (5 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/unattended.py $(ARGS)
 
 bench-logs: .venv/ready ## Measure the daemon's memory while it serves a 64 MiB run log
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/run_log.py
 
-bench-workspaces: .venv/ready postgresql ## Measure a run's overhead in a repository of 40,000 files (1 minute)
+bench-workspaces: .venv/ready postgresql ## Measure a run's overhead in a repository of 40,000 files (2 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/workspace_speed.py $(ARGS)
 
 bench-services: .venv/ready postgresql ## Measure how soon an empty database answers in the sandbox (1 minute)
@@ -50,10 +50,10 @@ bench-verdict: .venv/ready postgresql ## Measure the time from the end of the ag
 bench-init: .venv/ready ## Measure `postroom init` with a right first guess (4 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/init_speed.py $(ARGS)
 
-bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an unchanged tree (1 minute)
+bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an unchanged tree (2 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verify_speed.py $(ARGS)
 
-bench-preview: .venv/ready postgresql chromium ## Measure what four pairs of screenshots add to a run (1 minute)
+bench-preview: .venv/ready postgresql chromium ## Measure what four pairs of screenshots add to a run (3 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/preview_speed.py $(ARGS)
 
 bench-work: .venv/ready postgresql ## Measure how soon an agent starts after `postroom do`, and after a part's merge (2 minutes)
@@ -62,7 +62,7 @@ bench-work: .venv/ready postgresql ## Measure how soon an agent starts after `po
 bench-review: .venv/ready postgresql ## Measure the search for secrets, and the Issues page beside 100,000 issues (1 minute)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/review_speed.py
 
-bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (8 minutes)
+bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (15 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/plan_speed.py $(ARGS)
 
 bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the delay and the cost of polling (7 minutes)
@@ -77,10 +77,10 @@ bench-quotas: .venv/ready tests/payloads/node_modules ## Count the requests to G
 bench-team: .venv/ready postgresql ## Count the runs that two daemons need to get twenty issues merged (5 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/team_week.py $(ARGS)
 
-bench-scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (5 minutes)
+bench-scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL with up to 10,000,000 todos (10 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/scaling.py $(ARGS)
 
-bench-publishing: .venv/ready postgresql ## Measure the time from an event to its pull request
+bench-publishing: .venv/ready postgresql ## Measure the time from an event to its pull request (3 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/publishing_latency.py $(ARGS)
 
 bench-soak: .venv/ready tmux postgresql ## Check for resource leaks under sustained load (20 minutes)
