@@ -11,7 +11,7 @@ bench-list:
 bench-%:
 	@echo "There is no benchmark named '$*'. To see the names: make bench NAME=list" >&2; exit 2
 
-bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINES) tests/payloads/node_modules ## Measure latency, and throughput against other work queues (12 minutes)
+bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINES) tests/payloads/node_modules ## Measure latency, and throughput against other work queues (20 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
 bench-release: .venv/ready postgresql tests/payloads/node_modules ## Compare the queue's throughput with that of release 0.5 (15 minutes)
