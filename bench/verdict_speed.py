@@ -34,7 +34,7 @@ The clock runs from the end of the agent's turn to the open pull request on a lo
 Each change has a fix, a new test file and an edited one. The settings `only` and `coverage` are in use.
 The setup runs a script of the project, not only a package manager, so it is repeated for each change.
 
-*Cold* is a runner's first issue. For a *warm* issue, the workspaces exist and the result of the base branch is stored. If
+*Cold* is a runner's first issue. For a *warm* issue, the workspaces exist and the base branch's result is stored. If
 the changed tests miss a changed line, the whole suite runs twice more: with coverage, and with a crash inserted at that
 line. In the sandbox, the agent works on the first issue long enough for the base branch to be checked meanwhile.
 """
