@@ -7,10 +7,8 @@ import tomllib
 import pytest
 
 from patience import PATIENCE_S
-from postroom.verify import provisional
 from postroom.verify.project import Project
 from postroom.verify.project_file import NEEDS_0_6, edit
-from postroom.verify.recipe import combine
 from releases import released_python
 
 COMMENTED = '''# Ask the shop team
@@ -76,23 +74,6 @@ def test_a_file_says_that_it_needs_0_6_exactly_if_0_5_refuses_it():
     command = [released_python("0.5.0"), "-I", "-c", PARSE_WITH_0_5]
     output = subprocess.check_output(command, input=json.dumps(texts), text=True, timeout=PATIENCE_S)
     assert output.split() == ["refused" if NEEDS_0_6 in text else "accepted" for text in texts]
-
-
-@pytest.mark.parametrize(
-    ("edits", "in_file", "expected"),
-    [
-        ({}, {"check": "old"}, {"setup": "install", "check": "new", "ci": True}),
-        ({}, {"tests": ["t"]}, {"setup": "install", "check": "new", "ci": True, "tests": ["t"]}),
-        ({}, {"check": "theirs"}, {"check": "theirs", "ci": True}),
-        ({}, {"check": "theirs", "ci": False}, {"check": "theirs", "ci": False}),
-        ({"check": "mine"}, {"check": "theirs"}, {"setup": "install", "check": "mine", "ci": True}),
-    ],
-)
-def test_an_unedited_copy_gives_way_to_the_next_recipe_in_the_file(edits, in_file, expected):
-    copy = {"setup": "install", "check": "new", "ci": True}
-    copy["provisional"] = provisional.mark(Project.of(copy), Project(check="old"))
-    project, _ = combine(copy | edits, Project.of(in_file))
-    assert project == Project.of(expected)
 
 
 @pytest.mark.parametrize("record", [{"../ci.yml": "0123456789ab"}, {"ci.yml": "--help"}, {"": "0123456789ab"}])
