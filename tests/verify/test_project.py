@@ -4,7 +4,7 @@ import pytest
 
 from postroom.core.checks import Check
 from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.recipe import Recipe
 
 
 @pytest.mark.parametrize(
@@ -48,16 +48,9 @@ def test_a_mistake_in_a_list_of_checks_is_named(content, mistake):
         Project.parse(content.encode())
 
 
-def test_a_runner_with_a_check_of_its_own_takes_none_of_the_repositorys():
-    project = Project.parse(b'setup = "s"\nonly = "o {files}"\n[[checks]]\ncommand = "theirs"')
-    combined, warnings = combine({"check": "mine"}, project)
-    assert (combined, len(warnings)) == (Project(setup="s", check="mine"), 2)
-    assert Recipe.of(combine({"setup": "mine"}, project)[0]).summary == "theirs"
-
-
 def test_a_mistyped_placeholder_gets_a_warning_and_shell_text_none():
     def warn(command):
-        return [each.split()[0] for each in combine({"check": command}, Project())[1]]
+        return [warning.split()[0] for warning in Recipe.of(Project(check=command)).warnings]
 
     assert warn("t --xml={reprot} {Report} {file}") == ["{reprot}", "{Report}", "{file}"]
     assert warn("t {report} ${REPORT} ${file} {a,b} {port}; find -exec x {} ; awk '{print}' HEAD^{tree}") == []

@@ -4,7 +4,8 @@ import pytest
 
 from postroom.verify import provisional
 from postroom.verify.project import Project
-from postroom.verify.recipe import combine
+from postroom.verify.recipe import Origin
+from postroom.verify.recipe_sources import overrides_of, resolve_recipe
 
 LINT = [{"command": "lint"}]
 CI_IDS = {"ci.yml": "0123456789ab"}
@@ -38,8 +39,7 @@ IN_FILE = OF_THE_CHECK | OF_THE_PROJECT
     ],
 )
 def test_a_runner_overrides_the_file_and_its_check_brings_none_of_the_files(runner, expected):
-    project, _ = combine(runner, Project.of(IN_FILE))
-    assert project == Project.of(expected)
+    assert resolve_recipe(Project.of(IN_FILE), runner).written == Project.of(expected)
 
 
 @pytest.mark.parametrize(
@@ -55,8 +55,7 @@ def test_a_runner_overrides_the_file_and_its_check_brings_none_of_the_files(runn
 def test_an_unedited_copy_gives_way_to_the_next_recipe_in_the_file(edits, in_file, expected):
     copy = {"setup": "install", "check": "new", "ci": True}
     copy["provisional"] = provisional.mark(Project.of(copy), Project(check="old"))
-    project, _ = combine(copy | edits, Project.of(in_file))
-    assert project == Project.of(expected)
+    assert resolve_recipe(Project.of(in_file), copy | edits).written == Project.of(expected)
 
 
 @pytest.mark.parametrize(
@@ -81,8 +80,36 @@ def test_the_marks_that_release_0_6_wrote_still_match(own, in_file, mark):
 
 def test_each_setting_of_the_file_that_is_not_used_gets_a_warning():
     in_file = Project(setup="install", check="theirs", only="theirs {files}", from_ci=CI_IDS)
-    _, warnings = combine({"setup": "install", "check": "mine"}, in_file)
-    assert warnings == [
+    recipe = resolve_recipe(in_file, {"setup": "install", "check": "mine"})
+    assert recipe.warnings == [
         "The runner's `check` is used instead of the one in .postroom.toml.",
         "`only` in .postroom.toml is not used, since the runner names its own check.",
     ]
+
+
+@pytest.mark.parametrize(
+    ("flags", "origins"),
+    [
+        ({}, {"setup": Origin.RUNNER, "check": Origin.RUNNER, "tests": Origin.FILE}),
+        ({"setup": "flag"}, {"setup": Origin.FLAG, "check": Origin.RUNNER, "tests": Origin.FILE}),
+        ({"check": "flag"}, {"setup": Origin.FILE, "check": Origin.FLAG, "tests": Origin.FILE}),
+    ],
+)
+def test_flags_come_first_and_a_check_among_them_takes_nothing_from_the_runner(flags, origins):
+    in_file = Project(setup="file", check="file", only="file {files}", tests=["t/*"])
+    recipe = resolve_recipe(in_file, {"setup": "runner", "check": "runner"}, flags=flags)
+    assert recipe.origins == origins
+    assert overrides_of(recipe) == {name: origin.value for name, origin in origins.items() if origin != Origin.FILE}
+
+
+@pytest.mark.parametrize(
+    ("in_file", "runner", "measures_lines"),
+    [
+        ({}, {}, True),
+        ({"coverage": ""}, {}, False),
+        ({"coverage": "measure {coverage}"}, {"coverage": ""}, False),
+        ({"coverage": ""}, {"check": "mine"}, True),
+    ],
+)
+def test_an_empty_coverage_command_turns_measuring_off(in_file, runner, measures_lines):
+    assert resolve_recipe(Project.of(in_file), runner).measures_lines == measures_lines

@@ -46,6 +46,6 @@ def compare_with_ci(steps: TrialSteps, outcome: TrialOutcome) -> TrialOutcome:
     if steps.request.search == "none":
         config = steps.request.config
         proof = CiProof(ids=ids, problems=problems, is_final=is_final)
-        CiProofs(config.data, config.repository, config.name).store(Recipe.of(steps.project), proof)
+        CiProofs(config.data, config.repository, config.name).store(steps.recipe, proof)
     amended = project.with_checks(checks).recipe_settings if checks != project.all_checks else {}
     return replace(outcome, gaps=[*gaps, *outcome.gaps], ci_ids=ids, is_behind_ci=bool(problems), amended=amended)

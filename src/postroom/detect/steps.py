@@ -28,7 +28,8 @@ from postroom.sandbox.shell import Shell
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.model import CheckResult
 from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import resolve_recipe
 from postroom.verify.results import Results
 from postroom.verify.verifier import Verifier
 
@@ -111,10 +112,12 @@ class TrialSteps:
         in_file = Project.read(self.git, self.commit)
         if not request.reads_file:
             in_file = Project(directory=in_file.directory, tests=in_file.tests, ci=in_file.ci, preview=in_file.preview)
-        self.project, conflicts = combine(request.commands, in_file)
-        for warning in (*warnings, *conflicts):
+        self.recipe = resolve_recipe(in_file, request.commands)
+        """What the user has written, in the runner or in `.postroom.toml`."""
+        self.project = self.recipe.written
+        for warning in (*warnings, *self.recipe.warnings):
             progress.report("warning", warning)
-        Recipe.of(self.project).require_directories(self.git, self.commit)
+        self.recipe.require_directories(self.git, self.commit)
         self.isolation = isolation_for(config)(
             config=config,
             variables=environment.variables | {"POSTROOM_RUN": TRIAL_RUN, "POSTROOM_DATA": str(scratch)},

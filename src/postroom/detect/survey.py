@@ -37,7 +37,7 @@ class Survey:
     def of(cls, steps: TrialSteps) -> Self:
         steps.check_out()
         tracked = steps.workspace.tracked
-        recipe = Recipe.of(steps.project)
+        recipe = steps.recipe
         notes = Notes()
         jobs = ci.read_all(steps.root, tracked, notes)
         for path in sorted(path for path in tracked if path.startswith(_OTHER_CI)):

@@ -15,7 +15,7 @@ from postroom.runners.environment import Secrets
 from postroom.runners.variants import commands_of
 from postroom.verify import provisional
 from postroom.verify.project import FILE, Project
-from postroom.verify.recipe import combine
+from postroom.verify.recipe_sources import resolve_recipe
 
 COMMAND = "postroom init --update --write-recipe"
 
@@ -29,8 +29,7 @@ def read_project(runner: Runner) -> Project:
 
 def project_of(runner: Runner) -> Project:
     """Return the settings that a run would use."""
-    project, _ = combine(commands_of(runner), read_project(runner))
-    return project
+    return resolve_recipe(read_project(runner), commands_of(runner)).written
 
 
 @dataclass(kw_only=True)

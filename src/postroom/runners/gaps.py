@@ -13,9 +13,10 @@ from postroom.runners.variants import commands_of, isolation_of, tried_commands
 from postroom.sandbox import services, toolchain
 from postroom.sandbox.tools import ToolProvider, requests_of
 from postroom.verify.ci_record import CiChange, CiProofs
-from postroom.verify.project import FILE, BrokenProject, Project
+from postroom.verify.project import FILE, BrokenProject
 from postroom.verify.provisional import is_provisional
-from postroom.verify.recipe import Recipe, combine, list_overridden, needs_of
+from postroom.verify.recipe import Recipe, needs_of
+from postroom.verify.recipe_sources import read_recipe
 
 
 @dataclass(frozen=True)
@@ -31,29 +32,22 @@ class Gap:
 def find_gaps(runner: Runner, data: Path) -> list[Gap]:
     """Return a runner's gaps, by its base as last fetched. This blocks, but installs and downloads nothing."""
     try:
-        in_file = Project.read(Git(runner.repository), runner.base)
-        project, _ = combine(commands_of(runner), in_file)
-        change = find_ci_change(runner, project, data)
+        recipe = read_recipe(Git(runner.repository), runner.base, commands_of(runner))
+        change = CiProofs(data, runner.repository, runner.name).find_change(recipe)
     except BrokenProject as error:
         fix = f"postroom runner try {runner.name}  # once {FILE} is corrected on {runner.base}"
         return [Gap(f"{runner.name} cannot read {error}", fix, stops_runs=True)]
     except OSError:  # a missing repository or base is a fault of its own
         return []
-    recipe = Recipe.of(project)
     fix = f"postroom runner try {runner.name}  # once that is corrected"
     typos = [Gap(f"{runner.name}: {typo}", fix) for typo in recipe.typos]
     return [
         *_find_unmet(runner, recipe, data),
         *typos,
         *_describe_ci_change(runner, change),
-        *_find_overridden(runner, in_file, project),
-        *_find_unchecked(runner, project, data),
+        *_find_overridden(runner, recipe),
+        *_find_unchecked(runner, recipe, data),
     ]
-
-
-def find_ci_change(runner: Runner, project: Project, data: Path) -> CiChange | None:
-    """Return the change of CI for which a runner's recipe is not known to hold; raise OSError."""
-    return CiProofs(data, runner.repository, runner.name).find_change(Recipe.of(project, base=runner.base))
 
 
 def _describe_ci_change(runner: Runner, change: CiChange | None) -> Iterator[Gap]:
@@ -69,8 +63,8 @@ def _describe_ci_change(runner: Runner, change: CiChange | None) -> Iterator[Gap
         )
 
 
-def _find_overridden(runner: Runner, in_file: Project, project: Project) -> Iterator[Gap]:
-    names = ", ".join(list_overridden(in_file, project))
+def _find_overridden(runner: Runner, recipe: Recipe) -> Iterator[Gap]:
+    names = ", ".join(recipe.overridden)
     if not names:
         return
     fix = f"postroom init --update --write-recipe  # in {runner.repository}, unless you have; then merge the file"
@@ -113,15 +107,14 @@ def _find_unmet(runner: Runner, recipe: Recipe, data: Path) -> Iterator[Gap]:
             yield Gap(what, f"{download}  # in {runner.repository}", stops_runs=True)
 
 
-def _find_unchecked(runner: Runner, project: Project, data: Path) -> Iterator[Gap]:
+def _find_unchecked(runner: Runner, recipe: Recipe, data: Path) -> Iterator[Gap]:
     name = runner.name
     update = f"postroom init --update  # in {runner.repository}"
-    recipe = Recipe.of(project)
     failure = FailedTrial(data, name)
     commands = tried_commands(runner)
     if failure.is_partial(commands):
         yield Gap(f"the checks of {name} leave something out: {failure.reason(commands)}", update)
-    elif not recipe.checks and project.check != "":
+    elif not recipe.checks and recipe.written.check != "":
         yield Gap(f"{name} has no check, so its work is not tested", update)
     elif recipe.checks and recipe.unchecked:
         yield Gap(f"{name} has no check for {', '.join(recipe.unchecked)}", update)

@@ -34,8 +34,8 @@ from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.merge import prepare_merge
 from postroom.verify.model import Verification
 from postroom.verify.preview import pairs
-from postroom.verify.project import BrokenProject, Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.project import BrokenProject
+from postroom.verify.recipe_sources import read_recipe
 from postroom.verify.results import Results, digest
 from postroom.verify.verifier import Verifier
 
@@ -84,7 +84,7 @@ class Recheck(RecheckJob):
         """Return a verifier with the recipe of the runner's base, as a run has."""
         config = self.config
         base = remotes.current_commit(git, config.base, online=config.fetch and not self.request.pages, warnings=[])
-        project, _ = combine(config.commands, Project.read(git, base))
+        recipe = read_recipe(git, base, config.commands)
         quarantine = None
         if self.request.has_foreign_code:
             if not config.is_isolated:
@@ -94,7 +94,7 @@ class Recheck(RecheckJob):
         variables = self.environment.variables | {"POSTROOM_RUN": self._name, "POSTROOM_DATA": str(folder)}
         verifier = build_verifier(
             config.sandbox_config,
-            Recipe.of(project, base=base),
+            recipe,
             folder,
             base=base,
             environment=replace(self.environment, variables=variables),

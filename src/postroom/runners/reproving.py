@@ -18,8 +18,8 @@ from postroom.runners.scheduler import Scheduler
 from postroom.runners.variants import commands_of
 from postroom.sandbox.variables import is_model_key
 from postroom.verify.ci_record import CiProofs
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import read_recipe
 from postroom.verify.results import KEEP_FAILURE_S
 
 FIRST_WAIT_S = 10.0
@@ -87,5 +87,4 @@ class Reprover:
 
 
 def _read_recipe(runner: Runner, base: str) -> Recipe:
-    project, _ = combine(commands_of(runner), Project.read(Git(runner.repository), base))
-    return Recipe.of(project, base=base)
+    return read_recipe(Git(runner.repository), base, commands_of(runner))

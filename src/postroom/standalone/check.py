@@ -19,8 +19,8 @@ from postroom.standalone.recipes import ChosenRecipe, RecipeChooser
 from postroom.standalone.revisions import find_revisions
 from postroom.verify.api import verify
 from postroom.verify.project import Project
-from postroom.verify.provisional import in_force
 from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import resolve_recipe
 from postroom.verify.report import ChangeReport
 from postroom.verify.results import digest
 
@@ -65,14 +65,14 @@ class BranchCheck:
 
     def _chooser(self, revisions: Revisions, folder: Path) -> RecipeChooser:
         flags = {"setup": self.options.setup, "check": self.options.check}
-        written = {name: command for name, command in flags.items() if command is not None}
-        if "check" not in written:
-            written = in_force(self.configuration.commands, Project.read(self.git, revisions.base.commit)) | written
+        given = {name: command for name, command in flags.items() if command is not None}
+        base = revisions.base.commit
+        recipe = resolve_recipe(Project.read(self.git, base), self.configuration.commands, flags=given, base=base)
         knows_hosts = self.configuration.sandbox.sandbox
         return RecipeChooser(
             git=self.git,
             base=revisions.base,
-            written=written,
+            recipe=recipe,
             completes=self.options.check is not None,
             learns_hosts=self._config.sandbox and not knows_hosts,
             config=self._config,

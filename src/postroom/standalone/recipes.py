@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from functools import cached_property
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from postroom.core.files import write_atomically
 from postroom.detect.model import TrialOutcome, TrialRequest
@@ -20,8 +20,9 @@ from postroom.standalone.model import CannotCheck
 from postroom.verify.api import lock_workspace
 from postroom.verify.ci_record import CI_PATHS, CiProofs
 from postroom.verify.evidence.model import Base
-from postroom.verify.project import COMMAND_SETTINGS, FILE, Project
-from postroom.verify.recipe import Recipe, combine
+from postroom.verify.project import COMMAND_SETTINGS, FILE
+from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import overrides_of, read_recipe
 from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
 from postroom.verify.setups import is_manifest
 
@@ -45,8 +46,8 @@ class RecipeChooser:
 
     git: Repository
     base: Base
-    written: dict[str, Any]
-    """The commands of the runner, or of the command line."""
+    recipe: Recipe
+    """What the command line, the runner and the base's file say."""
     completes: bool
     """Whether a trial may add setup and a test report to a written check."""
     learns_hosts: bool
@@ -59,7 +60,7 @@ class RecipeChooser:
     """Gets what is about to run, and raises CannotCheck if the user does not allow that."""
 
     def choose(self, *, redetect: bool) -> ChosenRecipe:
-        recipe = self._recipe(self.written)
+        recipe = replace(self.recipe, ci=True)
         for typo in recipe.typos:
             self.dialog.warn(typo)
         searches = self.completes or not recipe.checks
@@ -74,9 +75,9 @@ class RecipeChooser:
         commit, outcome = remembered or (self.base.commit, self._run_trial(searches=searches))
         if searches:
             self._require_check(outcome)
-            kept = {name: value for name, value in self.written.items() if name not in ("setup", "check")}
+            kept = {name: value for name, value in overrides_of(self.recipe).items() if name not in ("setup", "check")}
             found = {name: value for name, value in vars(outcome).items() if name in COMMAND_SETTINGS and value}
-            recipe = self._recipe(kept | found)
+            recipe = read_recipe(self.git, self.base.commit, kept | found | {"ci": True})
         elif outcome.unchecked:
             recipe = replace(recipe, unchecked=outcome.unchecked)
         if not remembered and outcome.verdict != "no_setup":
@@ -84,10 +85,6 @@ class RecipeChooser:
         if outcome.verdict != "proved":
             self.dialog.warn(outcome.reason)
         return ChosenRecipe(recipe, outcome.reached, is_from_earlier_base=commit != self.base.commit)
-
-    def _recipe(self, settings: dict[str, Any]) -> Recipe:
-        project, _ = combine(settings | {"ci": True}, Project.read(self.git, self.base.commit))
-        return Recipe.of(project, base=self.base.commit)
 
     def _run_trial(self, *, searches: bool) -> TrialOutcome:
         """Run a trial in the emptied check workspace, so that the change finds it set up."""
@@ -103,7 +100,7 @@ class RecipeChooser:
         request = TrialRequest(
             config=self.config,
             base=self.base.commit,
-            commands=self.written | {"ci": True},
+            commands=overrides_of(self.recipe) | {"ci": True},
             search="files" if searches else "none",
             learns_hosts=self.learns_hosts,
             adds_report=searches,
@@ -173,5 +170,12 @@ class RecipeChooser:
                 sources.append(entry)
         if self.config.install_tools:
             sources.append("conda-forge")
-        key = digest(sources, self.written, self.completes, self.learns_hosts, self.config.sandbox, self.config.wrapper)
+        key = digest(
+            sources,
+            overrides_of(self.recipe),
+            self.completes,
+            self.learns_hosts,
+            self.config.sandbox,
+            self.config.wrapper,
+        )
         return self.folder / f"{key}.json"

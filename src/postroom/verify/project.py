@@ -94,7 +94,12 @@ class Project:
     @property
     def recipe_settings(self) -> dict[str, Any]:
         """The recipe as a person would write it."""
-        settings = {name: getattr(self, name) for name in RECIPE_SETTINGS if getattr(self, name) is not None}
+        return {name: value for name, value in self.as_table().items() if name in RECIPE_SETTINGS}
+
+    def as_table(self) -> dict[str, Any]:
+        """Return all settings as a person would write them."""
+        names = (*COMMAND_SETTINGS, "instructions")
+        settings = {name: getattr(self, name) for name in names if getattr(self, name) is not None}
         if self.checks:
             settings["checks"] = [as_table(check) for check in self.checks]
         if self.preview:

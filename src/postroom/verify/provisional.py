@@ -29,15 +29,6 @@ def is_superseded(written: Mapping[str, Any], in_file: Project) -> bool:
     return bool(written["provisional"] != mark(Project.of_runner(written), in_file))
 
 
-def in_force(written: Mapping[str, Any], in_file: Project) -> dict[str, Any]:
-    """Return those of a runner's settings for setup and checks that still count."""
-    if not is_superseded(written, in_file):
-        return {name: value for name, value in written.items() if name != "provisional"}
-    if "ci" in written and in_file.ci is None:
-        return {"ci": written["ci"]}
-    return {}
-
-
 def _digest(project: Project) -> str:
     text = json.dumps(project.recipe_settings, sort_keys=True)
     return hashlib.sha256(text.encode()).hexdigest()[:8]

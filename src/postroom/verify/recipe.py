@@ -4,20 +4,18 @@ import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from enum import StrEnum
 from fnmatch import fnmatchcase
 from posixpath import join
-from typing import Any, Self
+from typing import Self
 
 from postroom.core.checks import Check, find_typos, port_of
 from postroom.core.preview import Preview
 from postroom.git.repository import Git
 from postroom.sandbox.needs import Needs
-from postroom.verify import provisional
-from postroom.verify.project import COMMAND_SETTINGS, FILE, BrokenProject, Project
+from postroom.verify.project import FILE, BrokenProject, Project
 from postroom.verify.testing.commands import without_report
 
-_THE_CHECK = {"check", "only", "coverage", "checks", "unchecked", "left_out", "from_ci"}
-"""These belong together, so a runner that names its check takes none of them from the repository."""
 _TEST = re.compile(
     r"(.*/)?((tests?|specs?|testdata|e2e|test-d|__(tests?|snapshots|mocks|fixtures)__)/.*"
     r"|(tests?|conftest|tests?[_-][^/]*|[^/]*[_.-](tests?|spec|test-d))\.(?!(ya?ml|toml|md|rst)$)\w+"
@@ -26,9 +24,18 @@ _TEST = re.compile(
 )
 
 
+class Origin(StrEnum):
+    """Where a setting of a recipe comes from."""
+
+    FLAG = "flag"
+    RUNNER = "runner"
+    PROVISIONAL = "runner (provisional)"
+    FILE = FILE
+
+
 @dataclass(frozen=True)
 class Recipe:
-    """How a project is set up, checked and previewed."""
+    """How a project is set up, checked and previewed. `recipe_sources.py` finds the one that applies."""
 
     entries: list[Check]
     """Each check has a unique name. The first entry may have no command, only a setup or the patterns for tests."""
@@ -42,6 +49,16 @@ class Recipe:
     from_ci: Mapping[str, str] = field(default_factory=dict)
     base: str = field(default="", compare=False)
     """The revision for which it was read, if its CI is to be compared with `from_ci`."""
+    measures_lines: bool = True
+    """Whether the coverage of changed lines is measured. `coverage = ""` turns that off."""
+    instructions: str = ""
+    """What the repository tells the agent."""
+    written: Project = field(default=Project(), compare=False)
+    """The settings that it was made of, for showing and writing them. Later changes to the recipe are not in here."""
+    origins: Mapping[str, Origin] = field(default_factory=dict, compare=False)
+    """The source of each of those settings."""
+    overridden: Sequence[str] = field(default=(), compare=False)
+    """The settings in `.postroom.toml` that are not used."""
 
     @classmethod
     def of(cls, project: Project, *, base: str = "") -> Self:
@@ -63,6 +80,9 @@ class Recipe:
             left_out=project.left_out or {},
             from_ci=project.from_ci or {},
             base=base,
+            measures_lines=project.coverage != "",
+            instructions=project.instructions or "",
+            written=project,
         )
 
     @property
@@ -106,6 +126,17 @@ class Recipe:
     @property
     def typos(self) -> list[str]:
         return list(dict.fromkeys(typo for entry in self.entries for typo in find_typos(entry)))
+
+    @property
+    def warnings(self) -> list[str]:
+        """Sentences about mistyped placeholders, and about the settings in `.postroom.toml` that are not used."""
+        warnings = self.typos
+        for name in self.overridden:
+            if name in self.origins:
+                warnings.append(f"The runner's `{name}` is used instead of the one in {FILE}.")
+            else:
+                warnings.append(f"`{name}` in {FILE} is not used, since the runner names its own check.")
+        return warnings
 
     def as_run(self, check: Check) -> Check:
         """Return a check with the variables that its command gets."""
@@ -195,26 +226,3 @@ def _matches(name: str, pattern: str) -> bool:
     name = name.removeprefix("./").rstrip("/")
     pattern = pattern.strip().removeprefix("./").rstrip("/")
     return name == pattern or name.startswith(f"{pattern}/") or fnmatchcase(name, pattern)
-
-
-def combine(written: Mapping[str, Any], project: Project) -> tuple[Project, list[str]]:
-    """Return a repository's settings with those `written` in the runner over them, and warnings about mistakes."""
-    written = provisional.in_force(written, project)
-    overrides = Project.of(written)
-    names = set(written)
-    if "check" in written or "checks" in written:
-        names |= _THE_CHECK
-    combined = replace(project, **{name: getattr(overrides, name) for name in names})
-    warnings = Recipe.of(combined).typos
-    for name in list_overridden(project, combined):
-        if name in written:
-            warnings.append(f"The runner's `{name}` is used instead of the one in {FILE}.")
-        else:
-            warnings.append(f"`{name}` in {FILE} is not used, since the runner names its own check.")
-    return combined, warnings
-
-
-def list_overridden(in_file: Project, combined: Project) -> list[str]:
-    """Return the settings of the repository that a runner does not use."""
-    names = [name for name in COMMAND_SETTINGS if name != "from_ci"]
-    return [name for name in names if getattr(in_file, name) not in (None, getattr(combined, name))]

@@ -28,8 +28,9 @@ from postroom.verify.base_health import check_base
 from postroom.verify.conditions import versions_of
 from postroom.verify.evidence.model import Base
 from postroom.verify.model import CheckResult
-from postroom.verify.project import BrokenProject, Project
-from postroom.verify.recipe import Recipe, combine, needs_of
+from postroom.verify.project import BrokenProject
+from postroom.verify.recipe import Recipe, needs_of
+from postroom.verify.recipe_sources import read_recipe
 from postroom.verify.results import Results
 from postroom.verify.verifier import Verifier
 
@@ -96,8 +97,8 @@ class Preparation:
         self._resources.close()
         try:
             prepared = self._check_out(replaced)
-            project = self._read_project(prepared)
-            recipe = Recipe.of(project, base=prepared.base)
+            recipe = read_recipe(self._git, prepared.base, self._job.config.commands)
+            self._journal.warn(recipe.warnings)
             recipe.require_directories(self._git, prepared.base)
         except BrokenProject as error:
             return obstructed(str(error))
@@ -113,7 +114,7 @@ class Preparation:
         lookup = CommandLookup(shell, [self._job.config.program, *(match[1] for match in matches if match)])
         if obstacle := _find_obstacle(shell, lookup, recipe):
             return obstructed(obstacle)
-        return self._prepare_commands(shell, lookup, recipe, prepared, instructions=project.instructions or "")
+        return self._prepare_commands(shell, lookup, recipe, prepared)
 
     def recheck_base(self, placement: Placement) -> Verdict | None:
         """Return a verdict if the base or the machine has broken since the base's result was stored."""
@@ -131,7 +132,7 @@ class Preparation:
         return awaiting_repair(self._job, reason) if reason else None
 
     def _prepare_commands(
-        self, shell: Shell, lookup: CommandLookup, recipe: Recipe, prepared: Prepared, *, instructions: str
+        self, shell: Shell, lookup: CommandLookup, recipe: Recipe, prepared: Prepared
     ) -> PreparedRun | Verdict:
         """Run setup on the checked-out files, and get the checks and the prompt ready."""
         workspace = InPlaceWorkspace(
@@ -156,7 +157,7 @@ class Preparation:
             return verdict
         if verdict := self._find_missing_command(shell, lookup, recipe, prepared):
             return verdict
-        rules = self._write_rules(shell, recipe, instructions=instructions, is_set_up=not failed_setups)
+        rules = self._write_rules(shell, recipe, is_set_up=not failed_setups)
         notes = self._write_notes(prepared, failed_setups)
         return self._build_run(placement, workspace, prepared, rules=rules, notes=notes)
 
@@ -177,12 +178,6 @@ class Preparation:
         self._journal.redactor.learn(self._workspace.secrets(prepared.warnings))
         self._journal.warn(prepared.warnings)
         return prepared
-
-    def _read_project(self, prepared: Prepared) -> Project:
-        """Return the project's settings on the base, combined with the runner's."""
-        project, warnings = combine(self._job.config.commands, Project.read(self._git, prepared.base))
-        self._journal.warn(warnings)
-        return project
 
     def _report_foreign_code(self) -> None:
         if self._job.is_quarantined:
@@ -287,13 +282,13 @@ class Preparation:
                 return obstructed(f"check `{check.name}` cannot run: there is no command {match[1]}")
         return None
 
-    def _write_rules(self, shell: Shell, recipe: Recipe, *, instructions: str, is_set_up: bool) -> list[str]:
+    def _write_rules(self, shell: Shell, recipe: Recipe, *, is_set_up: bool) -> list[str]:
         """Return the rules of the prompt that depend on the repository's files."""
         rules = []
         if self._job.is_quarantined:
             rules.append(_QUARANTINE)
         rules += describe_recipe(recipe, self._job.start, is_clean=self._job.policy.clean_check, is_set_up=is_set_up)
-        rules.append(instructions)
+        rules.append(recipe.instructions)
         rules.append(self._program.local_instructions(shell.folder(recipe.directory)))
         return [rule.strip() for rule in rules if rule]
 
