@@ -4,14 +4,12 @@ import json
 import os
 import signal
 import subprocess
-import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict
 from itertools import count
 from pathlib import Path
-from queue import SimpleQueue
 from tempfile import mkdtemp
 from threading import Event, Lock, Thread
 from typing import Any
@@ -24,9 +22,8 @@ from postroom.detect.steps import TrialProgress
 from postroom.git import places
 from postroom.git.files import delete, locked
 from postroom.onboarding.trial_agent import TrialAgent
-from postroom.sandbox.cleanup import adopt_orphans
+from postroom.sandbox import child_process
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import Interrupted
 from postroom.sandbox.wrapper import SHARED_SOCKET
 
@@ -54,10 +51,7 @@ def run_trial(
 
     `report` gets the progress: `part`, `step`, `output`, `result` or `warning`, with a line of text.
     """
-    command = [sys.executable, "-P", "-m", __name__]
-    process = subprocess.Popen(
-        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, start_new_session=True
-    )
+    process = child_process.start(__name__, output=subprocess.PIPE)
     assert process.stdin
     assert process.stdout
     try:
@@ -78,19 +72,16 @@ def run_trial(
         process.stdout.close()
         with suppress(BrokenPipeError):
             process.stdin.close()  # this ends a running command
-        reaper = Thread(target=process.wait, daemon=True)
-        reaper.start()
-        reaper.join(GRACE_S + 5 * _TICK_S)
+        with suppress(subprocess.TimeoutExpired):
+            process.wait(GRACE_S + 5 * _TICK_S)
 
 
-class _Caller:
-    """The process that waits for the trial. It answers with one letter, and leaves by closing our input."""
+class _Caller(child_process.Parent):
+    """The process that waits for the trial. It gets reports, and answers with one letter."""
 
     def __init__(self) -> None:
-        self.has_left = Event()
+        super().__init__("the trial")
         self._writing = Lock()
-        self._answers = SimpleQueue[bytes]()
-        Thread(target=self._listen, daemon=True).start()
 
     def report(self, kind: str, content: Any) -> None:
         with self._writing, suppress(BrokenPipeError):
@@ -109,29 +100,16 @@ class _Caller:
 
     def _agrees(self, kind: str, content: Any) -> bool:
         self.report(kind, content)
-        return not self.has_left.is_set() and self._answers.get() == b"y"
-
-    def find_interruption(self) -> str | None:
-        return "nobody waits for the trial" if self.has_left.is_set() else None
-
-    def _listen(self) -> None:
-        while answer := os.read(0, 1):
-            self._answers.put(answer)
-        self.has_left.set()
-        self._answers.put(b"n")
+        return self.read_answer() == b"y"
 
 
 def main() -> None:
     """Read the arguments of `run_trial` from the input, run the trial, and clean up."""
-    line = sys.stdin.readline()
-    if not line:
-        return
-    values, environment, agent, failed = json.loads(line)
+    values, environment, agent, failed = child_process.read_request()
     budget = Budget(*values["budget"]) if values["budget"] else None
     request = TrialRequest(**values | {"config": SandboxConfig(**values["config"]), "budget": budget})
+    child_process.prepare(request.config)
     caller = _Caller()
-    if not isolation_for(request.config).contains_processes:
-        adopt_orphans()
     data = Path(request.config.data)
     trials = places.choose(data, "trials")
     shared = (data / SHARED_SOCKET).parent  # a wrapper mounts it

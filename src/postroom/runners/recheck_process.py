@@ -4,14 +4,11 @@ It reads one line of JSON, and prints its result. It ends early when its input i
 """
 
 import json
-import os
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, replace
 from functools import partial
 from pathlib import Path
-from threading import Thread
 
 from postroom.git import remotes
 from postroom.git.files import delete
@@ -20,11 +17,10 @@ from postroom.runners.job import RunFiles, RunnerConfig, marker_of
 from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.workspaces.disk import CheckFolder
-from postroom.sandbox import secret_files
-from postroom.sandbox.cleanup import adopt_orphans, end_processes
+from postroom.sandbox import child_process, secret_files
+from postroom.sandbox.cleanup import end_processes
 from postroom.sandbox.config import Environment
 from postroom.sandbox.isolation import Unavailable
-from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
 from postroom.verify.api import build_verifier
@@ -39,7 +35,6 @@ from postroom.verify.recipe_sources import read_recipe
 from postroom.verify.results import Results, digest
 from postroom.verify.verifier import Verifier
 
-NICENESS = 10
 MAX_PROBLEM = 300
 
 
@@ -160,21 +155,17 @@ def _require_working_machine(verifier: Verifier, verification: Verification, tip
 
 
 def main() -> None:
-    values = json.loads(sys.stdin.readline())
+    values = child_process.read_request()
     recheck = Recheck(
         request=RecheckRequest(**values.pop("request")),
         config=RunnerConfig(**values.pop("config")),
         environment=Environment(**values.pop("environment")),
         **values,
     )
-    if not recheck.request.pages:
-        os.nice(NICENESS)
-    if not isolation_for(recheck.config.sandbox_config).contains_processes:
-        adopt_orphans()
-    reader = Thread(target=os.read, args=[sys.stdin.fileno(), 1], daemon=True)
-    reader.start()
-    result = recheck.perform(lambda: None if reader.is_alive() else "nobody waits for the result")
-    if reader.is_alive():
+    child_process.prepare(recheck.config.sandbox_config, is_background=not recheck.request.pages)
+    daemon = child_process.Parent("the result")
+    result = recheck.perform(daemon.find_interruption)
+    if not daemon.has_left.is_set():
         print(json.dumps(asdict(result)))
 
 

@@ -3,14 +3,11 @@
 import asyncio
 import json
 import subprocess
-import sys
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from tempfile import TemporaryFile
-from threading import Thread
-from typing import IO
 
 from pydantic import TypeAdapter
 from pydantic_core import to_json
@@ -23,6 +20,7 @@ from postroom.runners.model import Run
 from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.variants import config_of, program_of, variants
+from postroom.sandbox import child_process
 from postroom.sandbox.config import Environment
 from postroom.verify.evidence.model import Finding
 
@@ -104,7 +102,7 @@ async def run_process(
 ) -> subprocess.CompletedProcess[bytes] | None:
     """Run a module that reads its request as JSON, and ends when its input closes. Return None if it had to stop."""
     with TemporaryFile() as output:
-        process = _start(module, output)
+        process = child_process.start(module, output=output, variables=supervisor_variables())
         assert process.stdin
         with suppress(BrokenPipeError), process.stdin as pipe:
             await asyncio.to_thread(print, json.dumps(request), file=pipe, flush=True)
@@ -114,17 +112,3 @@ async def run_process(
                 await asyncio.sleep(POLL_S)
         output.seek(0)
         return subprocess.CompletedProcess(module, 0 if process.returncode == 0 else 1, output.read())
-
-
-def _start(module: str, output: IO[bytes]) -> subprocess.Popen[str]:
-    """Start the process. A thread collects it, so that it can end its commands after the caller has left."""
-    process = subprocess.Popen(
-        [sys.executable, "-P", "-m", module],
-        env=supervisor_variables(),
-        stdin=subprocess.PIPE,
-        stdout=output,
-        text=True,
-        start_new_session=True,
-    )
-    Thread(target=process.wait, daemon=True).start()
-    return process
