@@ -9,25 +9,17 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import objects
 from postroom.git.limits import some_of
+from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import Git, GitError, Repository, is_lfs
 
 MAX_DECRYPTED_BYTES = 1024 * 1024
 """So much of each decrypted file is read."""
 _ATTRIBUTES = ".gitattributes"
 _PROBE = "Text that no filter has stored.\n"
-
-
-class _BlobChange(NamedTuple):
-    """How a path differs between two trees."""
-
-    old_id: str
-    new_mode: str
-    new_id: str
 
 
 class Filters:
@@ -62,12 +54,12 @@ class Filters:
 
         Return whether the index was written, and a sentence for the agent if a filter cannot be applied.
         """
-        changes = _changes(git, saved, tree) if self.names else {}
+        changes = read_raw_diff(git, "diff-tree", "-r", saved, tree) if self.names else {}
         has_new_attributes = any(os.path.basename(path) == _ATTRIBUTES for path in changes)
         if not (has_new_attributes or self.of(git, changes)):
             return False, ""
-        beyond_base = changes if base == saved else _changes(git, base, tree)
-        filtered = self.of(git, [path for path, change in beyond_base.items() if change.new_mode.startswith("100")])
+        beyond_base = changes if base == saved else read_raw_diff(git, "diff-tree", "-r", base, tree)
+        filtered = self.of(git, [path for path, change in beyond_base.items() if change.new.is_file])
         before = self.at(saved, filtered) if has_new_attributes else filtered
         in_base = self.at(base, filtered) if has_new_attributes or base != saved else filtered
         entries = []
@@ -79,12 +71,12 @@ class Filters:
             change = beyond_base[path]
             known = set()
             if has_same_filter:
-                known.add(changes[path].old_id)
+                known.add(changes[path].old.id)
             if path in in_base:
-                known.add(change.old_id)
-            stored = "" if name in self.lfs else self._stored_form(git, path, like=change.new_id, known=known)
+                known.add(change.old.id)
+            stored = "" if name in self.lfs else self._stored_form(git, path, like=change.new.id, known=known)
             # The entry has no file times, so that git reads the file again.
-            entries.append(f"{change.new_mode} {stored or change.new_id}\t{path}\0")
+            entries.append(f"{change.new.mode} {stored or change.new.id}\t{path}\0")
             if not stored:
                 paths.append(path)
         applied = self.of(git, paths, cached=False)
@@ -173,16 +165,6 @@ def _survives(git: Git, path: str, blob: str) -> bool:
     with suppress(GitError), offline.stream("cat-file", "--filters", f"--path={path}", blob) as plain:
         return git("hash-object", "--stdin", f"--path={path}", stdin=plain) == blob
     return False
-
-
-def _changes(git: Git, old: str, new: str) -> dict[str, _BlobChange]:
-    """Compare two trees."""
-    records = git.records("diff-tree", "-r", "--raw", old, new)
-    changes = {}
-    for description, path in zip(records[::2], records[1::2], strict=True):
-        _, new_mode, old_id, new_id, _ = description.split()
-        changes[path] = _BlobChange(old_id, new_mode, new_id)
-    return changes
 
 
 def _name(key: str) -> str:

@@ -3,8 +3,8 @@
 from typing import NamedTuple
 
 from postroom.git.repository import Git
-from postroom.git.submodules import GITLINK
 
+GITLINK = "160000"
 _EMPTY_BLOBS = (
     "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391",
     "473a0f4c3be8a93681a267e3b1e9a7dcda1185436fe141f7749120a303721813",
@@ -17,6 +17,14 @@ class TreeEntry(NamedTuple):
 
     mode: str
     id: str
+
+    def __str__(self) -> str:
+        return f"{self.mode} {self.id}"
+
+    @property
+    def is_file(self) -> bool:
+        """Whether it is a regular file."""
+        return self.mode.startswith("100")
 
     @property
     def is_submodule(self) -> bool:

@@ -17,8 +17,9 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.git import conversions, limits
 from postroom.git.clone import Clone, exclude_options
 from postroom.git.gitdir import ID
+from postroom.git.listings import GITLINK
 from postroom.git.repository import Confined, GitError
-from postroom.git.submodules import GITLINK, declared_urls
+from postroom.git.submodules import declared_urls
 
 _ORDINARY = ("H 10", "H 12")
 """How `ls-files --stage -v` begins for a file or link without a conflict or a flag."""

@@ -8,10 +8,9 @@ from tempfile import TemporaryDirectory
 from urllib.parse import quote
 
 from postroom.git.clone import Clone
+from postroom.git.listings import GITLINK
 from postroom.git.remotes import default_remote, fetch
 from postroom.git.repository import Git, Repository, parse_config
-
-GITLINK = "160000"
 
 
 def declared_urls(git: Git, tree: str) -> dict[str, str]:

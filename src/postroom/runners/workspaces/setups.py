@@ -13,8 +13,8 @@ from typing import NamedTuple
 from postroom.git import copies
 from postroom.git.clone import Clone
 from postroom.git.generated import is_environment, untouched
+from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import GitError
-from postroom.git.submodules import GITLINK
 from postroom.runners.workspaces.state import Setup, WorkspaceState
 from postroom.verify.setups import has_manifest
 
@@ -157,8 +157,8 @@ def is_intact(clone: Clone, setup: Setup) -> bool:
 def _has_other_manifests(clone: Clone, commit: str, key: SetupKey) -> bool:
     """Compare a commit with the index. Submodules, and files that the command names, count as manifests."""
     try:
-        records = clone.indexed.records("diff-index", "--cached", "--raw", "--ignore-submodules=none", commit, "--")
+        changes = read_raw_diff(clone.indexed, "diff-index", "--cached", "--ignore-submodules=none", commit, "--")
     except GitError:  # the commit is gone
         return True
-    has_submodule = any(GITLINK in entry[1:].split()[:2] for entry in records[::2])
-    return has_submodule or has_manifest(records[1::2], key.command)
+    has_submodule = any(change.old.is_submodule or change.new.is_submodule for change in changes.values())
+    return has_submodule or has_manifest(changes, key.command)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import IO
 
 from postroom.git.diff_lines import Hunk, parse_hunk
+from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import Git
 
 _MAX_LINE_BYTES = 16 * 1024
@@ -54,20 +55,16 @@ def read_diff(git: Git, old: str, new: str) -> list[FileDiff]:
                 binaries.add(blobs)
 
     files = []
-    records = iter(git.records("diff-tree", "--raw", *options))
-    for record in records:
-        _, mode, old_blob, blob, status = record.split()
-        old_path = next(records)
-        path = next(records) if status.startswith("R") else old_path
-        if status == "T":  # the patch deletes the old entry, and adds the new one
-            old_blob = "0" * len(blob)
-        blobs = (old_blob, blob)
+    for path, change in read_raw_diff(git, "diff-tree", *options).items():
+        blobs = (change.old.id, change.new.id)
+        if change.status == "T":  # the patch deletes the old entry, and adds the new one
+            blobs = ("0" * len(change.new.id), change.new.id)
         files.append(
             FileDiff(
-                old_path=old_path,
+                old_path=change.old_path,
                 path=path,
-                mode=mode,
-                blob=blob,
+                mode=change.new.mode,
+                blob=change.new.id,
                 hunks=hunks.get(blobs, []),
                 is_binary=blobs in binaries,
             )

@@ -3,26 +3,17 @@
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NamedTuple
 
 from postroom.git import objects
 from postroom.git.edits import commit_with
+from postroom.git.listings import TreeEntry
+from postroom.git.raw_diff import FileChange, read_raw_diff
 from postroom.git.repository import Git
 from postroom.verify.coverage.languages import has_no_code
 from postroom.verify.coverage.syntax import read_outline
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.recipe import Recipe, is_test
 from postroom.verify.setups import is_manifest
-
-
-class Change(NamedTuple):
-    """How one file differs between two commits."""
-
-    status: str
-    """A, D, M or T."""
-    old: str
-    new: str
-    """Each as "MODE ID"."""
 
 
 @dataclass(frozen=True)
@@ -32,22 +23,20 @@ class Changes:
     git: Git
     base: str
     head: str
-    tests: dict[str, Change]
-    code: dict[str, Change]
+    tests: dict[str, FileChange]
+    code: dict[str, FileChange]
     """Everything that is no test."""
 
     @classmethod
     def read(cls, git: Git, base: str, head: str, recipe: Recipe) -> "Changes":
-        records = git.records("diff-tree", "-r", "--raw", "--no-renames", base, head)
         changes = cls(git, base, head, {}, {})
-        for entry, path in zip(records[::2], records[1::2], strict=True):
-            old_mode, new_mode, old, new, status = entry[1:].split()
+        for path, change in read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head).items():
             group = changes.tests if is_test(path, recipe) else changes.code
-            group[path] = Change(status, f"{old_mode} {old}", f"{new_mode} {new}")
+            group[path] = change
         return changes
 
     @property
-    def all(self) -> dict[str, Change]:
+    def all(self) -> dict[str, FileChange]:
         return self.tests | self.code
 
     def tests_not(self, status: str) -> list[str]:
@@ -86,20 +75,19 @@ class Changes:
 
     def with_old_tests(self) -> str:
         """Return a commit of the change with the test files of the base."""
-        return self._combine(self.head, {path: change.old for path, change in self.tests.items()})
+        return self._combine(self.head, {path: str(change.old) for path, change in self.tests.items()})
 
     def without_fix(self) -> str:
         """Return a commit of the base with the changed test files."""
-        return self._combine(self.base, {path: change.new for path, change in self.tests.items()})
+        return self._combine(self.base, {path: str(change.new) for path, change in self.tests.items()})
 
     def _combine(self, commit: str, files: Mapping[str, str]) -> str:
         """Return a commit with some files replaced. Mode 0 deletes a file."""
         return commit_with(self.git, commit, files, "Combine tests and code")
 
 
-def _blob_of(entry: str) -> str:
-    mode, blob = entry.split()
-    return blob if mode.startswith("100") else ""
+def _blob_of(entry: TreeEntry) -> str:
+    return entry.id if entry.is_file else ""
 
 
 def _code_of(path: str, text: str) -> list[str]:
