@@ -172,6 +172,8 @@ MOVED_NAMES = {
         "sandbox.kinds": "isolation_for",
         "sandbox.wrapper": "PEER RUNS_SOCKET SHARED_SOCKET expand share_socket",
     },
+    # 0.6
+    "cli.serve": {"cli.config": "config"},
 }
 """For a module that still exists: the new homes of the names that left it. `OLD=NEW` is a renamed one."""
 
