@@ -148,6 +148,8 @@ def test_a_build_is_part_of_the_check(candidates):
         ({"package.json": '{"workspaces": ["./apps/*"]}', "package-lock.json": ""}, "cd ../.. && npm ci"),
         ({"package.json": '{"workspaces": ["libs/*"]}', "package-lock.json": ""}, NPM),
         ({"pnpm-workspace.yaml": "packages:\n\n  - 'apps/**'\n"}, "cd ../.. && pnpm install --no-lockfile"),
+        ({"pnpm-workspace.yaml": '{"packages": ["apps/*"]}'}, "cd ../.. && pnpm install --no-lockfile"),
+        ({"pnpm-workspace.yaml": "packages:\n  - libs/*\n  # - apps/*\n"}, NPM),
     ],
 )
 def test_a_member_of_a_workspace_is_installed_from_the_top(candidates, top, setup):

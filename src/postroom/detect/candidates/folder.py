@@ -14,6 +14,7 @@ from typing import Any
 
 from postroom.core.files import EncodingError, decode, normalize_newlines
 from postroom.core.untrusted import UntrustedFolder
+from postroom.detect.candidates.yaml_files import parse_yaml
 
 MAX_BYTES = 1024 * 1024
 MAX_FILES = 20_000
@@ -77,6 +78,9 @@ class Folder:
 
     def toml(self, name: str) -> dict[str, Any]:
         return self._parse(name, tomllib.loads)
+
+    def yaml(self, name: str) -> dict[str, Any]:
+        return self._parse(name, parse_yaml)
 
     def ini(self, name: str) -> dict[str, Any]:
         """Return the sections of an INI file. Every value is a list of lines."""

@@ -98,9 +98,9 @@ def find_workspace(folder: Folder) -> Folder:
 def _members(folder: Folder) -> list[str]:
     """Return the patterns for the packages of a workspace."""
     declared = folder.json("package.json").get("workspaces")
-    listed = re.search(r"(?m)^packages:(.*(\n[ \t#-].*|\n$)*)", folder.text("pnpm-workspace.yaml"))
-    patterns = re.findall(r"[\w.*!@][\w./*@-]*", listed[1]) if listed else []
-    return [pattern for pattern in strings(table(declared).get("packages", declared)) + patterns if pattern != "."]
+    patterns = strings(table(declared).get("packages", declared))
+    patterns += strings(folder.yaml("pnpm-workspace.yaml").get("packages"))
+    return [pattern for pattern in patterns if pattern != "."]
 
 
 def _find_managers(workspace: Folder) -> list[Manager]:

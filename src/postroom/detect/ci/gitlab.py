@@ -7,8 +7,9 @@ from typing import Any
 
 from postroom.detect import versions
 from postroom.detect.candidates.folder import Folder, table
+from postroom.detect.candidates.yaml_files import Reference
 from postroom.detect.ci import documents, services
-from postroom.detect.ci.documents import Reference, listed, short_or_long, text, variables
+from postroom.detect.ci.documents import listed, short_or_long, text, variables
 from postroom.detect.ci.model import ROOT, CiJob, CiStep, Notes, Unusable
 
 FILES = re.compile(r"\.gitlab-ci\.yml")
