@@ -59,10 +59,34 @@ def account(read_ci):
         ([], "pytest"),
     ],
 )
-def test_a_file_that_cis_own_command_does_not_run_is_excused(account, steps, command):
-    result = account(steps, command)
+def test_a_file_that_cis_own_command_does_not_run_needs_only_a_reason(account, steps, command):
+    assert list(account(steps, command).gaps.values()) == [[OTHER]]
+    result = account(steps, command, left_out={OTHER: "CI does not run it"})
     assert result.gaps == {}
-    assert list(result.excused.values()) == [[OTHER]]
+    assert result.excused == {"CI does not run it": [OTHER]}
+
+
+@pytest.mark.parametrize("file", ["api_tests/test_orders.py", "api_tests/vendors/test_orders.py"])
+@pytest.mark.parametrize(
+    "step",
+    [
+        "docker compose run --rm api pytest",
+        "docker compose run api",
+        "docker compose up api",
+        "lefthook run gate",
+        "tox",
+    ],
+)
+def test_a_file_that_a_step_may_run_out_of_sight_is_named_with_that_step(account, step, file):
+    [(problem, files)] = account(["pytest", step], "pytest", other=file).gaps.items()
+    assert files == [file]
+    assert f"`{step}`" in problem
+
+
+def test_examples_that_no_step_may_run_need_no_reason(account):
+    result = account(["docker compose up -d", "pytest"], "pytest", other="examples/test_shop.py")
+    assert result.gaps == {}
+    assert list(result.excused.values()) == [["examples/test_shop.py"]]
 
 
 @pytest.mark.parametrize(
@@ -163,3 +187,21 @@ def test_a_linter_in_the_script_that_runs_the_tests_is_named(read_ci, tmp_path):
     root, jobs = read_ci(["sh ci.sh"])
     result = account_for_steps(jobs, Recipe([Check(command="pytest && ruff check")]), root, directory="")
     assert list(result.excused.values()) == [["`mypy`"]]
+
+
+@pytest.mark.parametrize("step", ["lefthook run gate", "./ci.sh", "docker compose run api", "docker compose up api"])
+def test_an_unknown_step_is_a_gap_whatever_its_job_is_called(tmp_path, step):
+    (tmp_path / ".gitlab-ci.yml").write_text(f"gate: {{script: {step}}}")
+    root = Folder(tmp_path, tmp_path, bool)
+    jobs = ci.read_all(root, [".gitlab-ci.yml"], Notes())
+    result = account_for_steps(jobs, Recipe([Check(command="pytest")]), root, directory="")
+    assert result.gaps == {UNEXPLAINED: [f"`{step}`"]}
+
+
+@pytest.mark.parametrize(
+    "step",
+    ["rm -rf build", "go install acme.io/gen@v1", "docker compose up --wait db", "docker run --name db -d postgres"],
+)
+def test_a_step_that_prepares_the_machine_is_no_gap(read_ci, step):
+    root, jobs = read_ci([step, "pytest"])
+    assert account_for_steps(jobs, Recipe([Check(command="pytest")]), root, directory="").gaps == {}

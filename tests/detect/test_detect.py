@@ -294,3 +294,12 @@ def test_linters_of_other_files_are_proved_and_a_script_that_ignores_their_resul
     }
     [gap] = trial.run(checks=[{"name": name, "command": command} for name, command in commands.items()]).gaps
     assert "`sh lint.sh` passes" in gap
+
+
+def test_an_unknown_step_and_tests_in_a_container_are_both_named(trial):
+    steps = workflow("lefthook run gate", "docker compose run --rm api")
+    trial.commit(PYTHON | steps | {"api_tests/test_orders.py": CASE, "api_tests/vendors/test_list.py": CASE})
+    outcome = trial.run()
+    assert outcome.verdict == "partial"
+    assert "`lefthook run gate`, `docker compose run --rm api`" in outcome.reason
+    assert "api_tests/test_orders.py, api_tests/vendors/test_list.py" in outcome.reason

@@ -93,3 +93,11 @@ async def test_after_a_refused_command_the_check_decides(rig):
     assert (run.outcome, run.check_exit_code, run.refusals) == ("done", 0, ["Bash(ruff check)"])
     report = wording.report("", todo=await rig.post.app.state.todos.get(DAEMON, run.todo_id), runs=[run], commit="")
     assert "refused `Bash(ruff check)`" in report.text
+
+
+@on_sqlite
+async def test_the_report_names_the_checks_of_ci_that_do_not_run(rig):
+    sh(rig.shop, "commit .gitlab-ci.yml 'test: {script: [test -e fixed, pyright]}'")
+    await rig.configure("touch fixed", check="test -e fixed")
+    _, run = await rig.finish()
+    assert "Not run here: pyright" in [finding.describe() for finding in run.evidence]

@@ -83,3 +83,23 @@ def test_gitlab(run_job, tmp_path):
 @pytest.mark.matrix
 def test_the_workflow_is_valid():
     subprocess.run([require("actionlint"), "-"], input=GITHUB, text=True, check=True, timeout=PATIENCE_S)
+
+
+@pytest.mark.parametrize("place", ["own workflow", "gitlab", "existing job"])
+def test_postrooms_own_step_leaves_a_proved_recipe_as_it_is(shop, verify, place):
+    workflow = shop / ".github/workflows/ci.yml"
+    sh(shop, "git switch main; mkdir -p .github/workflows; commit cart.py pass")
+    workflow.write_text("on: push\njobs:\n  test:\n    steps:\n      - run: python3 cart.py\n      - run: mypy .\n")
+    sh(shop, "git add .; git commit -m CI")
+    recorded = sh(shop, "git rev-parse HEAD:.github/workflows")[:12]
+    (shop / ".postroom.toml").write_text(f'check = "python3 cart.py"\nfrom_ci = {{".github/workflows" = "{recorded}"}}')
+    if place == "own workflow":
+        workflow.with_name("postroom.yml").write_text(GITHUB)
+    elif place == "gitlab":
+        (shop / ".gitlab-ci.yml").write_text(GITLAB)
+    else:
+        workflow.write_text(workflow.read_text() + GITHUB[GITHUB.index("      - name: Install") :])
+    sh(shop, "git add .; git commit -m Postroom; git switch -c docs; commit README")
+    result = verify("--strict", "--markdown")
+    assert result.returncode == 0, result.stdout
+    assert "▫️ Not run here: `mypy .`\n" in result.stdout

@@ -16,6 +16,7 @@ from postroom.detect.ci import checks, gitlab
 from postroom.detect.ci.commands import Command, ResolvedJob
 from postroom.detect.ci.model import Notes, Unusable
 from postroom.detect.ci.roles import Purpose
+from postroom.detect.ci.steps import provisions
 from postroom.git.repository import Git, GitError
 from postroom.verify.ci_record import CI_PATHS
 
@@ -37,7 +38,7 @@ class CiState(NamedTuple):
 
     checks: list[CiCheck]
     scripts: set[tuple[str, str]]
-    """The folder and text of all that runs for a change, whether or not the rules understand it."""
+    """The folder, variables and text of all that runs for a change, whether or not the rules understand it."""
     files: set[str]
     """The files that define it."""
 
@@ -81,9 +82,10 @@ def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) ->
     scripts = set()
     copies = []
     for job in ci.read_all(folder, tracked, Notes()):
-        scripts |= {(step.directory, step.script) for step in job.definition.steps}
         for command in job.commands:
-            scripts.add((command.directory, command.purpose.text))
+            if command.purpose.role != "skip" or not provisions(command):
+                variables = " ".join([*map("=".join, command.environment.items()), *command.exports])
+                scripts.add((command.directory, f"{variables} {command.purpose.text}"))
             if command.purpose.role in ("test", "lint") and not command.may_fail:
                 copies.append(_copy(job, command, root))
     return CiState(copies, scripts, {path for path in folder.opened if path in tracked and _INCLUDED.search(path)})

@@ -11,11 +11,11 @@ from postroom.detect.parts import ProjectPart, find_parts, is_within
 from postroom.detect.steps import TrialSteps
 from postroom.git import objects
 from postroom.git.listings import Listings
+from postroom.verify.ci_record import OTHER_CI_PATHS
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.recipe import Recipe, is_test
 
 _TASK_FILES = ("tox.", "noxfile.", "hatch.", "Makefile", "justfile", "Taskfile", "Dockerfile", "docker-compose")
-_OTHER_CI = (".circleci/", ".travis.yml", "Jenkinsfile", "azure-pipelines", ".woodpecker", ".drone.yml", ".buildkite/")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,8 +40,6 @@ class Survey:
         recipe = steps.recipe
         notes = Notes()
         jobs = ci.read_all(steps.root, tracked, notes)
-        for path in sorted(path for path in tracked if path.startswith(_OTHER_CI)):
-            notes.leave_out(path, "its format is not read")
         parts = find_parts(
             steps.root,
             tracked,
@@ -49,7 +47,7 @@ class Survey:
             tested=ci.find_tested(ci.usable(jobs, Notes())),
             tests=[join(entry.directory, glob) for entry in recipe.entries for glob in entry.tests],
         )
-        tasks = [path for path in tracked if basename(path).startswith(_TASK_FILES) or path.startswith(_OTHER_CI)]
+        tasks = [path for path in tracked if basename(path).startswith(_TASK_FILES) or path.startswith(OTHER_CI_PATHS)]
         return cls(
             directory=recipe.directory,
             parts=parts,

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
+from postroom.detect.omissions import with_omissions
 from postroom.git.files import Busy, locked
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
@@ -95,7 +96,7 @@ class BranchCheck:
                 config,
                 base=revisions.base,
                 head=revisions.head,
-                recipe=chosen.recipe,
+                recipe=with_omissions(chosen.recipe),
                 environment=self._environment,
                 log=Progress(self.dialog.progress),
                 merge=True,

@@ -194,7 +194,7 @@ class Assessment:
         uncovered = [path for path in self._changes.all if not is_checked(recipe, path)]
         if recipe.checks and uncovered:
             findings.append(Finding.about("uncovered", uncovered))
-        return findings + self._recipe_findings + self._trees.unobserved
+        return findings + self._recipe_findings + self._omissions + self._trees.unobserved
 
     @cached_property
     def _recipe_findings(self) -> list[Finding]:
@@ -205,6 +205,12 @@ class Assessment:
         if change.problems:
             return [Finding.about("recipe_outdated", change.paths, output="\n".join(change.problems))]
         return [Finding.about("recipe_unproved", change.paths)]
+
+    @cached_property
+    def _omissions(self) -> list[Finding]:
+        recipe = self._verifier.recipe
+        names = recipe.list_omissions(self._verifier.git, recipe) if recipe.list_omissions else []
+        return [Finding.about("ci_checks_not_run", names=names)] if names else []
 
     def _about_tests(self) -> list[Finding]:
         changes = self._changes

@@ -14,6 +14,16 @@ from postroom.verify.results import KEEP_FAILURE_S, digest
 
 CI_PATHS = (".github/workflows", ".gitea/workflows", ".forgejo/workflows", ".gitlab-ci.yml")
 """Folders are recorded whole, so that a new workflow is a change too."""
+OTHER_CI_PATHS = (
+    ".circleci/",
+    ".travis.yml",
+    "Jenkinsfile",
+    "azure-pipelines",
+    ".woodpecker",
+    ".drone.yml",
+    ".buildkite/",
+)
+"""How the paths of other CI systems begin, whose formats are not read."""
 ID_LENGTH = 12
 
 

@@ -6,6 +6,8 @@ from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci import github, gitlab
 from postroom.detect.ci.commands import ResolvedJob, resolve
 from postroom.detect.ci.model import Notes, Unusable
+from postroom.detect.ci.steps import provisions
+from postroom.verify.ci_record import OTHER_CI_PATHS
 from postroom.verify.testing import scripts
 
 
@@ -15,7 +17,9 @@ def read(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJ
 
 
 def read_all(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:
-    """Return the jobs that run for a change."""
+    """Return the jobs that run for a change, other than Postroom's own."""
+    for path in sorted(path for path in tracked if path.startswith(OTHER_CI_PATHS)):
+        notes.leave_out(path, "its format is not read")
     jobs: list[ResolvedJob] = []
     for system in (github, gitlab):
         for file in sorted(filter(system.FILES.fullmatch, tracked)):
@@ -26,9 +30,12 @@ def read_all(root: Folder, tracked: Collection[str], notes: Notes) -> list[Resol
                 continue
             for definition in definitions:
                 try:
-                    jobs.append(resolve(definition, root))
+                    job = resolve(definition, root)
                 except Unusable as error:
                     notes.leave_out(definition.title, str(error))
+                    continue
+                if not _only_runs_postroom(job):
+                    jobs.append(job)
     return jobs
 
 
@@ -52,6 +59,10 @@ def find_tested(jobs: Iterable[ResolvedJob]) -> set[tuple[str, str]]:
             if command.purpose.role == "test":
                 tested |= {(command.directory, language) for language in command.purpose.languages}
     return tested
+
+
+def _only_runs_postroom(job: ResolvedJob) -> bool:
+    return job.runs_postroom and not job.definition.actions and all(map(provisions, job.commands))
 
 
 def _checks_changes(job: ResolvedJob) -> bool:

@@ -18,6 +18,7 @@ MAX_COMMANDS = 300
 MAX_LENGTH = 10_000
 _FOR_LATER_STEPS = re.compile(r"""echo (["']?)(\w+=.*)\1 *>> *"?\$\{?GITHUB_ENV\}?"?""")
 _COMPOSE = re.compile(r"\bdocker[ -]compose\b(.*?) (up|run|exec)\b(.*)")
+_POSTROOM = re.compile(r"[^;&|]*\bpostroom(@\S+)? verify\b(\d?>&\d|\| *tee |[^;&|])*")
 _STARTS = re.compile(r"\b(?:systemctl (?:re)?start|service|init\.d/|docker run)\b.*|^redis-server\b")
 
 
@@ -43,6 +44,8 @@ class ResolvedJob:
     services: list[Service] = field(default_factory=list)
     packages: list[str] = field(default_factory=list)
     """Those that it installs with apt."""
+    runs_postroom: bool = False
+    """Whether it calls `postroom verify`. That runs the recipe, so it is not among the commands."""
 
 
 def resolve(job: CiJob, root: Folder) -> ResolvedJob:
@@ -53,6 +56,9 @@ def resolve(job: CiJob, root: Folder) -> ResolvedJob:
         for command in _resolve_step(step, root, job_assignments):
             if len(resolved.commands) == MAX_COMMANDS:
                 raise Unusable(f"it has more than {MAX_COMMANDS} commands")
+            if _is_postroom(command):
+                resolved.runs_postroom = True
+                continue
             resolved.services += _started_by(command, root)
             if packages := re.search(r"\bapt(?:-get)? .*?install ([^;&|\n]*)", command.text):
                 resolved.packages += re.findall(r"(?<!\S)[a-z][\w.+-]+(?!\S)", packages[1])
@@ -103,6 +109,12 @@ def _assign(given: dict[str, str], assignments: list[str]) -> tuple[dict[str, st
         with suppress(ValueError):
             environment |= dict(word.split("=", 1) for word in shlex.split(assignment) if is_assignment(word))
     return environment, tuple(exports)
+
+
+def _is_postroom(command: Command) -> bool:
+    """Return whether a command does nothing but call `postroom verify`."""
+    lines = [line for line in roles.without_calls(command.purpose.text).splitlines() if line]
+    return bool(lines) and all(map(_POSTROOM.fullmatch, lines))
 
 
 def _without_sudo(text: str) -> str:

@@ -28,6 +28,7 @@ _REPORTS = re.compile(r"cov|test-?re(sult|port)|unit-test|junit|artifact|comment
 _NEEDLESS = re.compile(
     r"checkout|cache|harden-runner|filter|changed|poetry|pnpm|setup-(uv|bun|pdm|just|node|python|biome)"
 )
+_INSTALLS = re.compile(r"(?i)setup|install|toolchain|download")
 _COMMANDS = {
     r"pre-commit/action|prek-action": "pip install pre-commit && pre-commit install-hooks && pre-commit run -a",
     r"ruff-action": "pip install ruff && ruff check",
@@ -147,6 +148,8 @@ class _Reader:
             job.omitted.append(f"the checkout of {inputs['repository']}")
         elif not (_NEEDLESS.search(uses) or _REPORTS.search(uses)):
             job.omitted.append(uses)
+            if not _INSTALLS.search(uses):
+                job.actions.append(uses)
 
     def _load(self, uses: str) -> dict[str, Any]:
         if not (uses.startswith("./") and ".." not in uses and self.root.text(uses)):

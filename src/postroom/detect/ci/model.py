@@ -23,6 +23,10 @@ class Notes:
         self._names.setdefault(reason, {})[name] = None
 
     @property
+    def names(self) -> list[str]:
+        return [name for names in self._names.values() for name in names]
+
+    @property
     def sentences(self) -> list[str]:
         return [f"Not used from CI, since {reason}: {', '.join(names)}." for reason, names in self._names.items()]
 
@@ -50,6 +54,8 @@ class CiJob:
     deploys: bool = False
     omitted: list[str] = field(default_factory=list)
     """The actions and services that have no counterpart here."""
+    actions: list[str] = field(default_factory=list)
+    """Those of the actions that may check something."""
 
     @property
     def title(self) -> str:

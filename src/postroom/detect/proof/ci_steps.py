@@ -6,33 +6,35 @@ from collections.abc import Iterator, Sequence
 
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.commands import Command, ResolvedJob
-from postroom.detect.ci.roles import examine, has_browser_tests
+from postroom.detect.ci.roles import examine, has_browser_tests, without_calls
+from postroom.detect.ci.steps import is_side_check, is_threshold, provisions, runs_in_container
 from postroom.detect.parts import folder_of, is_within
 from postroom.detect.proof import arguments
 from postroom.detect.proof.account import Account
 from postroom.verify.recipe import Recipe, reason_to_leave_out
+from postroom.verify.shell_syntax import find_programs
 from postroom.verify.testing import scripts
 
 MAX_NAME = 80
 UNEXPLAINED = "Steps of CI that no check runs, and that have no reason in `left_out`"
-_IN_CONTAINER = re.compile(r"\bdocker\b.* (run(?! -d| --detach)|exec|--exit-code-from|--abort-on-container-exit)\b")
-_INSTALLS_IN_CONTAINER = re.compile(r"docker\b[^;&|\n]* (pip3?|npm|apt-get) install\b[^;&|\n]*")
+TASK_RUNNER = re.compile(r"(tox|nox|hatch)\b")
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
-_MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code")
-_THRESHOLD = re.compile(r"fail.under|check-coverage")
-_SIDE_CHECK = re.compile(r"--exit-zero|\btwine check|(?<!no-)\baudit\b|\b(tox|nox)\b.*docs")
+_MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code|git (diff|status)")
+_UTILITY = re.compile(
+    r"rm|cp|mv|ln|mkdir|touch|chmod|chown|sed|awk|cut|tr|tee|head|tail|cat|echo|printf|ls|curl|wget|tar|unzip|git|sleep"
+    r"|date|uname|id|whoami|nproc|free|ulimit|unset|export|source|\.|cd|exit|true|test|\[+|if|then|else|fi"
+)
 
 
 def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder, *, directory: str) -> Account:
     """A step that starts a known test runner is judged by the test files, and one that installs by the tests' pass."""
     account = Account()
-    for job in filter(_checks_changes, jobs):
+    for job in filter(checks_changes, jobs):
         for command in job.commands:
-            is_elsewhere = not (is_within(command.directory, directory) or is_within(directory, command.directory))
-            if is_elsewhere or _provisions(command) or _is_used(command, recipe, root):
+            if is_elsewhere(command, directory) or provisions(command) or is_used(command, recipe, root):
                 continue
-            if unit_test_calls(command) and not _is_side_check(command):
-                for linter in _find_unused_linters(command, recipe, root):
+            if unit_test_calls(command) and not is_side_check(command):
+                for linter in find_unused_linters(command, recipe, root):
                     reason = reason_to_leave_out(recipe, linter) or "the script that runs the tests also names it"
                     account.excused[reason].append(f"`{linter}`")
                 continue
@@ -56,15 +58,31 @@ def find_test_steps(jobs: Sequence[ResolvedJob]) -> Iterator[Command]:
     """Yield the commands that may run unit tests, and whose failure counts."""
     for job in jobs:
         for command in job.commands:
-            if command.may_fail or _provisions(command):
+            if command.may_fail or provisions(command):
                 continue
-            is_unknown = command.purpose.role in ("other", "skip") and not scripts.only_lints(command.text)
+            has_no_role = command.purpose.role in ("other", "skip") and not scripts.only_lints(command.text)
             if (
                 command.purpose.role == "test"
                 or unit_test_calls(command)
-                or (is_unknown and _MAY_TEST.search(command.text))
+                or (has_no_role and _MAY_TEST.search(command.text))
             ):
                 yield command
+
+
+def find_opaque_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder) -> Iterator[Command]:
+    """Yield the commands that may run any tests, since only running them would show which, and the recipe does not."""
+    for job in filter(checks_changes, jobs):
+        for command in job.commands:
+            if command.may_fail or provisions(command) or is_side_check(command):
+                continue
+            hides_tests = is_unknown(command) or any(map(TASK_RUNNER.match, unit_test_calls(command)))
+            if runs_in_container(command) or (hides_tests and not is_used(command, recipe, root)):
+                yield command
+
+
+def is_elsewhere(command: Command, directory: str) -> bool:
+    """Return whether a command belongs to another project of the repository than the one in `directory`."""
+    return not (is_within(command.directory, directory) or is_within(directory, command.directory))
 
 
 def unit_test_calls(command: Command) -> list[str]:
@@ -73,24 +91,31 @@ def unit_test_calls(command: Command) -> list[str]:
     return [call for call in arguments.runner_calls(command.purpose.text) if not has_browser_tests(call)]
 
 
-def _checks_changes(job: ResolvedJob) -> bool:
+def checks_changes(job: ResolvedJob) -> bool:
+    """Return whether a job may check a change. One with a command that nobody knows may, unless it deploys."""
     if _MAY_TEST.search(job.definition.name) or "lint" in job.definition.name:
         return True
-    commands = [command for command in job.commands if not _provisions(command)]
-    return any(_may_check(command) or command.purpose.role == "browser" for command in commands)
-
-
-def _provisions(command: Command) -> bool:
-    """Return whether a command only prepares CI's machine, or sends a report."""
-    if _INSTALLS_IN_CONTAINER.fullmatch(command.text):
+    commands = [command for command in job.commands if not provisions(command)]
+    if any(_may_check(command) or command.purpose.role == "browser" for command in commands):
         return True
+    return not deploys(job) and any(map(is_unknown, commands))
+
+
+def deploys(job: ResolvedJob) -> bool:
+    return job.definition.deploys or any(command.purpose.role == "deploy" for command in job.commands)
+
+
+def is_unknown(command: Command) -> bool:
+    """Return whether a command's text does not tell what it runs."""
     if command.purpose.role == "skip":
-        return not any(pattern.search(command.text) for pattern in (_IN_CONTAINER, _THRESHOLD, _SIDE_CHECK))
-    return command.purpose.role in ("install", "file", "database")
+        return runs_in_container(command)
+    return command.purpose.role == "other" and not is_housekeeping(command)
 
 
-def _is_side_check(command: Command) -> bool:
-    return command.purpose.role == "skip" and bool(_SIDE_CHECK.search(command.text))
+def is_housekeeping(command: Command) -> bool:
+    """Return whether a command starts only the shell's usual utilities, and checks nothing with them."""
+    programs = find_programs(without_calls(command.purpose.text))
+    return bool(programs) and all(map(_UTILITY.fullmatch, programs)) and not _may_check(command)
 
 
 def _may_check(command: Command) -> bool:
@@ -100,7 +125,7 @@ def _may_check(command: Command) -> bool:
     return bool(_MAY_TEST.search(text) or _MAY_CHECK.search(text))
 
 
-def _is_used(command: Command, recipe: Recipe, root: Folder) -> bool:
+def is_used(command: Command, recipe: Recipe, root: Folder) -> bool:
     words = arguments.words_of(command.text)
     for entry in recipe.entries:
         expanded = examine(entry.command, folder_of(root, entry.directory)).text
@@ -108,12 +133,12 @@ def _is_used(command: Command, recipe: Recipe, root: Folder) -> bool:
         is_same_place = entry.directory == command.directory or command.directory in used or not command.directory
         if words <= used and is_same_place:
             return True
-        if entry.command and _IN_CONTAINER.search(command.text) and entry.command in command.text:
+        if entry.command and runs_in_container(command) and entry.command in command.text:
             return True
     return False
 
 
-def _find_unused_linters(command: Command, recipe: Recipe, root: Folder) -> list[str]:
+def find_unused_linters(command: Command, recipe: Recipe, root: Folder) -> list[str]:
     used = "\n".join(examine(check.command, folder_of(root, check.directory)).text for check in recipe.checks)
     return sorted(linter for linter in scripts.find_linters(command.purpose.text) if linter not in used)
 
@@ -124,12 +149,14 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "CI lets it fail"
     if role == "browser":
         return "it runs end-to-end tests"
-    if role == "deploy" or job.definition.deploys:
+    if role == "deploy" or job.definition.deploys or (deploys(job) and not _may_check(command)):
         return "its job deploys or publishes"
-    if _THRESHOLD.search(command.text):
+    if is_threshold(command):
         return "a coverage threshold"
-    if _is_side_check(command):
+    if is_side_check(command):
         return "it only warns, or checks packages or documentation"
-    if role == "build" or not _may_check(command):
-        return "not a known test or linter"
+    if role == "build":
+        return "it only builds"
+    if is_housekeeping(command):
+        return "it only prepares CI's machine"
     return ""

@@ -24,13 +24,13 @@ from postroom.verify.evidence.files import is_mixin
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.recipe import Recipe, reason_to_leave_out
 
+UNEXPLAINED = "Test files that no check was seen to run, and that have no reason in `left_out`"
 FEW_SKIPPED_SHARE = 0.1
 """More skipped tests need a reason, since a service or a variable may be missing."""
 MAX_SKIPPED_SHARE = 0.5
 _END_TO_END_PATH = re.compile(r"(^|[/._-])(e2e|cypress|playwright|selenium)[/._-]")
 _DRIVES_BROWSER = re.compile(r"\b(import|from|require)\b[ ('\"@]+(playwright|selenium|puppeteer|splinter|webdriverio)")
 _NOT_OWN = re.compile(r"(^|/)(examples?|samples?|_*fixtures_*|testdata|_?vendor\w*|third.party|node_modules)/")
-_TASK_RUNNER = re.compile(r"(tox|nox|hatch)\b")
 _RUNNER_NAMES = {"pytest", "unittest", "discover", "manage.py", "test", "--test", "jest", "vitest", "mocha"}
 
 
@@ -67,6 +67,9 @@ class SuiteAccountant:
         self._project_words = arguments.words_of(f"{ci_script}\n{survey.task_definitions}") | _RUNNER_NAMES
         self._hooks = arguments.hooks_of(recipe.entries) - arguments.hooks_in(ci_script)
         self._steps = [self._of_step(command) for command in ci_steps.find_test_steps(survey.jobs)]
+        self._opaque_steps = [
+            self._of_step(command) for command in ci_steps.find_opaque_steps(survey.jobs, recipe, root)
+        ]
         self._suggested_words = cache(lambda directory: _find_suggested_words(folder_of(root, directory)))
         self._is_test_path = cache(lambda path: any(is_within(file, path) for file in survey.test_files))
 
@@ -83,7 +86,7 @@ class SuiteAccountant:
                 continue
             if _END_TO_END_PATH.search(path) or _DRIVES_BROWSER.search(text):
                 account.excused["end-to-end tests"].append(path)
-            elif _NOT_OWN.search(path) and not is_reported:
+            elif _NOT_OWN.search(path) and not (is_reported or self._may_run_in_ci(path, reaching)):
                 account.excused["examples, fixtures or vendored code"].append(path)
             elif needs_reports and reaching and not any(check.name in self._tallies for check in reaching):
                 account.gaps["Their check writes no test report, so it is not known whether these ran"].append(path)
@@ -103,10 +106,16 @@ class SuiteAccountant:
             account.excused[reason].append(path)
         elif any(tally is None or "" in tally.files for tally in tallies):
             account.excused["their check has no report that names its files"].append(path)
-        elif checks:
-            account.excused["the project's own test command does not find them"].append(path)
+        elif steps := [step.name for step in self._opaque_steps if self._may_select(step, path)]:
+            account.gaps[f"{UNEXPLAINED}, although {list_names(steps)} may run them"].append(path)
         else:
-            account.gaps["Test files that no check runs, and that have no reason in `left_out`"].append(path)
+            account.gaps[UNEXPLAINED].append(path)
+
+    def _may_run_in_ci(self, path: str, checks: list[_Selection]) -> bool:
+        """Return whether CI may run a file that the checks do not. The name of its folder then proves nothing."""
+        if any(self._may_select(step, path) for step in self._opaque_steps):
+            return True
+        return bool(self._steps and self._find_difference(path, checks))
 
     def _tests_that_ran(self) -> dict[str, list[str]]:
         """Return the names of the tests that were not skipped, for each reported file."""
@@ -149,11 +158,14 @@ class SuiteAccountant:
         if not self._steps:
             return self._compare(path, self._of_project(checks), checks) if checks else ""
         for step in self._steps:
-            paths = [word for word in step.words if self._is_test_path(normpath(join(step.directory, word)))]
-            names_only_others = paths and not any(step.names(word, path) for word in paths)
-            if step.reaches(path) and not names_only_others and (difference := self._compare(path, step, checks)):
+            if self._may_select(step, path) and (difference := self._compare(path, step, checks)):
                 return difference
         return ""
+
+    def _may_select(self, step: _Selection, path: str) -> bool:
+        paths = [word for word in step.words if self._is_test_path(normpath(join(step.directory, word)))]
+        names_only_others = bool(paths) and not any(step.names(word, path) for word in paths)
+        return step.reaches(path) and not names_only_others
 
     def _compare(self, path: str, step: _Selection, checks: list[_Selection]) -> str:
         differences = []
@@ -186,7 +198,7 @@ class SuiteAccountant:
     def _of_step(self, command: Command) -> _Selection:
         """Where a step hides its runner, as tox and a container do, the project's files may have its words."""
         name = f"CI's `{ci_steps.name_of(command.text)}`"
-        calls = "\n".join(call for call in ci_steps.unit_test_calls(command) if not _TASK_RUNNER.match(call))
+        calls = "\n".join(call for call in ci_steps.unit_test_calls(command) if not ci_steps.TASK_RUNNER.match(call))
         languages = examine(calls, self._root).languages or command.purpose.languages
         if not calls:
             words = arguments.words_of(command.text) if command.purpose.role == "other" else set()

@@ -5,6 +5,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from postroom.detect.omissions import with_omissions
 from postroom.git import remotes
 from postroom.programs import Program
 from postroom.runners.job import TASK_FOLLOWS, Job, marker_of, section_key
@@ -97,7 +98,7 @@ class Preparation:
         self._resources.close()
         try:
             prepared = self._check_out(replaced)
-            recipe = read_recipe(self._git, prepared.base, self._job.config.commands)
+            recipe = with_omissions(read_recipe(self._git, prepared.base, self._job.config.commands))
             self._journal.warn(recipe.warnings)
             recipe.require_directories(self._git, prepared.base)
         except BrokenProject as error:

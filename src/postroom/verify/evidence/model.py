@@ -21,7 +21,7 @@ Kind = Literal[
     "review_clean", "review_remarks", "review_unobserved",
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
-    "recipe_unproved", "recipe_outdated", "check_killed",
+    "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
@@ -99,6 +99,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
         "warning",
         "CI has changed ({paths}), and the checks no longer match it; to update them, run {update}",
     ),
+    "ci_checks_not_run": ("note", "Not run here: {names}"),
     "no_tests": ("note", "No test file has changed"),
     "only_tests": ("note", "Only tests have changed ({paths})"),
     "ignored_files": (
@@ -221,6 +222,8 @@ class Finding:
         shown = (self.tests or self.names or self.paths)[:SHOWN_PATHS]
         while len(shown) > 1 and sum(map(len, shown)) > SHOWN_CHARACTERS:
             shown.pop()
+        if self.kind == "ci_checks_not_run":  # no other place has the rest
+            shown = self.names
         names = ", ".join(map(literal, shown))
         if self.count > len(shown):
             names += f" and {self.count - len(shown):,} more"

@@ -1,0 +1,71 @@
+"""Which checks of CI a report names as not run."""
+
+import json
+
+import pytest
+
+from detect.projects import WORKFLOW, workflow
+from postroom.core.checks import Check
+from postroom.detect.omissions import with_omissions
+from postroom.git.repository import Git
+from postroom.verify.recipe import Recipe
+
+FILES = {
+    "tests/test_cart.py": "",
+    "Makefile": "all:\n\tmypy shop\n\tpytest\nreview:\n\tpostroom verify HEAD\n",
+    "bin/unit": "#!/bin/sh\npytest\n",
+    "web/package.json": json.dumps({"scripts": {"test": "vitest run"}}),
+}
+SHARDS = [f"node --test --test-shard={number}/3" for number in (1, 2, 3)]
+
+
+@pytest.fixture
+def omitted(trial):
+    def find(files, *checks, **settings):
+        trial.commit(FILES | files)
+        git = Git(trial.repository)
+        entries = [Check(command=check) if isinstance(check, str) else check for check in checks]
+        recipe = with_omissions(Recipe(entries, base=git.resolve("HEAD"), **settings))
+        return recipe.list_omissions(git, recipe)
+
+    return find
+
+
+@pytest.mark.parametrize(
+    ("steps", "check", "names"),
+    [
+        (["pytest", "pyright", {"uses": "acme/scan@v2"}], "pytest", ["pyright", "acme/scan"]),
+        (["pip install .", "rm -rf build", {"uses": "actions/setup-go@v5"}, "pytest --cov"], "python -m pytest", []),
+        (["pytest tests/"], "pytest", []),
+        (["pytest", "pytest --run-slow", "npx jest"], "pytest", ["pytest --run-slow", "npx jest"]),
+        (["make all"], "pytest", ["mypy"]),
+        (["make all"], "make all", []),
+        (["bin/unit"], "pytest", []),
+        (["cd web && npm test"], Check(directory="web", command="npx vitest run"), []),
+        (SHARDS, SHARDS[0], SHARDS[1:]),
+        (SHARDS, "node --test", []),
+        (["lefthook run gate", "npx playwright test"], "pytest", ["lefthook run gate", "npx playwright test"]),
+        (["docker compose run api pytest"], "pytest", ["docker compose run api pytest"]),
+        (["pytest", "postroom verify HEAD --check pytest", "make review"], "pytest", []),
+    ],
+)  # fmt: skip
+def test_the_steps_that_no_check_runs_are_named(omitted, steps, check, names):
+    assert omitted(workflow(*steps), check) == names
+
+
+def test_a_reason_does_not_hide_a_step(omitted):
+    assert omitted(workflow("pytest", "mypy ."), "pytest", left_out={"mypy *": "slow"}) == ["mypy ."]
+
+
+def test_what_cannot_be_read_is_named_and_a_deployment_is_not(omitted):
+    jobs = {
+        "shared": {"uses": "acme/shared/.github/workflows/lint.yml@v1"},
+        "types": {"steps": [{"uses": "jakebailey/pyright-action@v2"}]},
+        "site": {"steps": [{"run": "mkdocs build"}, {"uses": "actions/deploy-pages@v4"}]},
+    }
+    files = {WORKFLOW: json.dumps({"on": "push", "jobs": jobs}), "Jenkinsfile": ""}
+    assert omitted(files, "pytest") == ["jakebailey/pyright-action", "Jenkinsfile", "job shared in ci.yml"]
+
+
+def test_without_ci_nothing_is_named(omitted):
+    assert omitted({}, "pytest") == []
