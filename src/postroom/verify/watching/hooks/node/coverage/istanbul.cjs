@@ -1,0 +1,40 @@
+// Coverage in Istanbul's format, which Jest and Vitest produce.
+"use strict";
+
+const watch = require("../watch.cjs");
+const parts = require("./parts.cjs");
+
+const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
+
+function measuredScriptsIn(folder) {
+  return watch.request().measure.filter((file) => file.startsWith(`${folder}/`) && SCRIPT.test(file));
+}
+
+/** Saves the measured files of the report that `read` returns, for a runner whose project is in `folder`. */
+function save(read, folder) {
+  try {
+    const report = read();
+    const files = watch.request().measure.filter((file) => report[file]);
+    parts.save(files.flatMap((file) => pointsOf(file, report[file].data || report[file])));
+    if (measuredScriptsIn(folder).some((file) => !report[file])) {
+      parts.saveProblem("the project's own coverage leaves out a changed file");
+    }
+  } catch {
+    parts.saveProblem("the test runner reported no coverage");
+  }
+}
+
+function pointsOf(file, coverage) {
+  const points = [];
+  const add = ({ start }, count) => {
+    if (start.line) points.push({ file, line: start.line, column: start.column || 0, hasRun: count > 0 });
+  };
+  for (const [id, location] of Object.entries(coverage.statementMap)) add(location, coverage.s[id]);
+  for (const [id, branch] of Object.entries(coverage.branchMap)) {
+    // The branches of an `if` are statements too, and Istanbul puts them at the place of the `if` itself.
+    if (branch.type !== "if") branch.locations.forEach((location, index) => add(location, coverage.b[id][index]));
+  }
+  return points;
+}
+
+module.exports = { measuredScriptsIn, save };

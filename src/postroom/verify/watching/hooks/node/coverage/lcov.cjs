@@ -1,0 +1,25 @@
+// The report of all processes that have been measured so far.
+"use strict";
+
+const parts = require("./parts.cjs");
+
+function write() {
+  try {
+    const files = Object.entries(parts.join());
+    parts.saveReport(["TN:\n", ...files.map(([file, lines]) => describeFile(file, lines))].join(""));
+  } catch {
+    parts.saveProblem("the coverage of Node could not be read");
+  }
+}
+
+/** A line that has run gets a second branch, which says whether all of the line has run. */
+function describeFile(file, lines) {
+  const entries = [`SF:${file}`];
+  for (const [line, { hasRun, missed }] of Object.entries(lines)) {
+    entries.push(`DA:${line},${Number(hasRun)}`);
+    if (hasRun) entries.push(`BRDA:${line},0,0,1`, `BRDA:${line},0,1,${Number(!missed.length)}`);
+  }
+  return `${entries.join("\n")}\nend_of_record\n`;
+}
+
+module.exports = { write };

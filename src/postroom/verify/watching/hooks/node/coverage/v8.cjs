@@ -1,0 +1,93 @@
+// Measures this process or thread with V8's counters. That needs no package, and works behind any compiler that
+// leaves a source map.
+"use strict";
+
+const { readFileSync, readdirSync } = require("fs");
+const path = require("path");
+const { fileURLToPath } = require("url");
+const watch = require("../watch.cjs");
+
+/** Set by c8 and by Node's own coverage, which count in this process too. */
+const SHARED_FOLDER = process.env.NODE_V8_COVERAGE && path.resolve(process.env.NODE_V8_COVERAGE);
+
+let session = null;
+
+/** Measures from now until the process ends, if Postroom has asked for coverage. */
+function measureProcess() {
+  if (!watch.isMeasuring() || session) return;
+  start();
+  process.on("exit", save);
+}
+
+function start() {
+  if (session) return;
+  session = new (require("inspector").Session)();
+  session.connect();
+  if (SHARED_FOLDER) return;
+  post("Profiler.enable");
+  post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
+}
+
+/** Saves what has run since the last call. */
+function save() {
+  const parts = require("./parts.cjs");
+  try {
+    const scripts = take()
+      .map((script) => ({ ...script, file: fileOf(script.url) }))
+      .filter((script) => mayHoldMeasuredCode(script.file));
+    if (scripts.length) parts.save(withSources(scripts).flatMap(require("./points.cjs").pointsOf));
+  } catch {
+    parts.saveProblem("the coverage of a Node process could not be read");
+  }
+}
+
+/** Taking the counters resets them. If another tool needs them too, Node writes them to its folder first. */
+function take() {
+  if (!SHARED_FOLDER) return post("Profiler.takePreciseCoverage").result;
+  require("v8").takeCoverage();
+  const ownName = new RegExp(`^coverage-${process.pid}-\\d+-${require("worker_threads").threadId}\\.json$`);
+  const names = readdirSync(SHARED_FOLDER).filter((name) => ownName.test(name));
+  return JSON.parse(readFileSync(path.join(SHARED_FOLDER, names.sort().pop()), "utf8")).result;
+}
+
+/** Returns "" for a script that is not one of the project's files. */
+function fileOf(url) {
+  if (url.includes("/node_modules/")) return "";
+  const file = url.startsWith("file:") ? watch.attempt(() => fileURLToPath(url)) : url.split("?")[0];
+  return file && path.isAbsolute(file) && !file.startsWith(watch.FOLDER) ? watch.realPath(file) : "";
+}
+
+/** Whether a file is measured, or is a build that may have been made from one. */
+function mayHoldMeasuredCode(file) {
+  const { measure, root } = watch.request();
+  if (measure.includes(file)) return true;
+  return file.startsWith(`${root}/`) && Boolean(watch.attempt(() => readFileSync(file).includes("# sourceMappingURL=")));
+}
+
+/** Only the debugger knows the code that a compiler has handed to V8. */
+function withSources(scripts) {
+  const sourceMapURLs = new Map();
+  const onScript = ({ params }) => sourceMapURLs.set(params.scriptId, params.sourceMapURL);
+  session.on("Debugger.scriptParsed", onScript);
+  post("Debugger.enable");
+  try {
+    return scripts.map((script) => ({
+      ...script,
+      source: post("Debugger.getScriptSource", { scriptId: script.scriptId }).scriptSource,
+      sourceMapURL: sourceMapURLs.get(script.scriptId),
+    }));
+  } finally {
+    post("Debugger.disable");
+    session.off("Debugger.scriptParsed", onScript);
+  }
+}
+
+/** A session in the same thread answers at once. */
+function post(method, parameters) {
+  let answer;
+  session.post(method, parameters, (error, result) => (answer = { error, result }));
+  if (answer.error) throw answer.error;
+  return answer.result;
+}
+
+module.exports = { measureProcess, save, start };

@@ -1,0 +1,139 @@
+// Jest. The hook adds no reporter, but reads the results that Jest itself collects.
+"use strict";
+
+const path = require("path");
+const { pathToFileURL } = require("url");
+const { REPEATED, Record } = require("./record.cjs");
+const watch = require("./watch.cjs");
+
+const SUITE_FAILED = "Test suite failed to run";
+
+/** The run in progress: its `record`, `globalConfig` and `results`. */
+let run = null;
+
+/** Returns what a module gets instead of the exports of one of Jest's packages. */
+function attach({ request, parent, exports }) {
+  if (request === "@jest/core") return replace(exports, "runCLI", runCLI);
+  if (!/\/(@jest\/|jest-)core\//.test(parent.filename)) return exports;
+  if (request === "jest-config") return replace(exports, "readConfigs", readConfigs);
+  return replace(exports, "makeEmptyAggregatedTestResult", makeResults);
+}
+
+/** Jest's exports are read-only, so this returns a copy. The replacement gets the original function first. */
+function replace(exports, name, replacement) {
+  const original = exports[name];
+  if (typeof original !== "function") return exports;
+  const properties = Object.getOwnPropertyDescriptors(exports);
+  properties[name] = { value: (...args) => replacement(original, ...args), enumerable: true };
+  return Object.defineProperties({}, properties);
+}
+
+async function runCLI(original, argv, ...rest) {
+  const runsNoTests = ["listTests", "showConfig", "clearCache", "collectTests"].some((option) => argv[option]);
+  const record = run || runsNoTests ? null : watch.attempt(() => new Record("jest"));
+  if (!record) return original(argv, ...rest);
+
+  const current = { record, globalConfig: null, results: null };
+  // At a bail, and if it finds no tests, Jest ends the process instead of returning.
+  const onExit = () => record.guard(() => finish(current, { hasReturned: false }));
+  process.prependListener("exit", onExit);
+  run = current;
+  const returned = await original(argv, ...rest);
+  run = null;
+  process.removeListener("exit", onExit);
+  current.results = returned.results;
+  if (record.guard(() => finish(current, { hasReturned: true }))) returned.results.success = true;
+  return returned;
+}
+
+function makeResults(original) {
+  const results = original();
+  if (run) run.results = results;
+  return results;
+}
+
+async function readConfigs(original, ...args) {
+  const read = await original(...args);
+  if (!run) return read;
+  try {
+    const adjusted = await adjust(read);
+    run.globalConfig = adjusted.globalConfig;
+    return adjusted;
+  } catch {
+    run.record.isBroken = true;
+    return read;
+  }
+}
+
+async function adjust(read) {
+  const globalConfig = { ...read.globalConfig };
+  let configs = read.configs;
+  if (watch.ignoresBail()) globalConfig.bail = 0;
+  if (watch.request().select) {
+    await narrow(globalConfig.testSequencer);
+    Object.assign(globalConfig, { passWithNoTests: true, collectCoverage: false, coverageThreshold: undefined });
+  }
+  if (watch.isMeasuring() && !globalConfig.collectCoverage) {
+    const collectCoverageFrom = [...new Set(configs.flatMap((config) => measuredGlobs(config.rootDir)))];
+    if (collectCoverageFrom.length) {
+      const coverage = { collectCoverage: true, collectCoverageFrom };
+      Object.assign(globalConfig, coverage, { coverageReporters: [], coverageThreshold: undefined });
+      configs = configs.map((config) => Object.freeze({ ...config, ...coverage, coveragePathIgnorePatterns: [] }));
+    }
+  }
+  return { ...read, globalConfig: Object.freeze(globalConfig), configs };
+}
+
+/** The sequencer sorts the test files after all of the project's filters, and after sharding. */
+async function narrow(sequencerPath) {
+  const exports = watch.attempt(() => require(sequencerPath)) || (await import(pathToFileURL(sequencerPath)));
+  const { prototype } = exports.default || exports;
+  const sort = prototype.sort;
+  prototype.sort = function (tests) {
+    const selected = tests.filter((test) => watch.isSelected(test.path));
+    return sort.call(this, selected);
+  };
+}
+
+function measuredGlobs(rootDir) {
+  const files = require("./coverage/istanbul.cjs").measuredScriptsIn(rootDir);
+  return files.map((file) => path.relative(rootDir, file).replace(/[()[\]{}*?!+@|^$]/g, "\\$&"));
+}
+
+function finish({ record, globalConfig, results }, { hasReturned }) {
+  if (!results) return false;
+  const suites = results.testResults;
+  const haveOwnFailure = suites.map((suite) => addSuite(record, suite));
+  if (watch.isMeasuring() && globalConfig.collectCoverage) {
+    require("./coverage/istanbul.cjs").save(() => results.coverageMap.toJSON(), globalConfig.rootDir);
+  }
+  const hasThreshold = globalConfig.collectCoverage && Object.keys(globalConfig.coverageThreshold || {}).length > 0;
+  const hasObsoleteSnapshot = results.snapshot.failure && (results.snapshot.unchecked || results.snapshot.filesRemoved);
+  const hasOtherFailure = haveOwnFailure.includes(true) || hasThreshold || hasObsoleteSnapshot || results.runExecError;
+  return record.finish({
+    isWhole: !results.wasInterrupted && suites.length === results.numTotalTestSuites,
+    failsOnlyByTests: hasReturned && !results.success && globalConfig.testFailureExitCode !== 0 && !hasOtherFailure,
+  });
+}
+
+/** Adds the tests of one file, and returns whether that file has failed outside of them. */
+function addSuite(record, suite) {
+  const file = suite.testFilePath;
+  for (const test of suite.testResults) addTest(record, file, test);
+  if (!suite.testExecError) return false;
+  const error = (suite.failureMessage || "").split(SUITE_FAILED).pop() || suite.testExecError;
+  const name = path.relative(watch.request().root, file);
+  record.add({ file, name, outcome: suite.testResults.length ? "error" : "unloaded", error });
+  return true;
+}
+
+function addTest(record, file, test) {
+  const error = test.failureMessages.join("\n");
+  let outcome = "skipped";
+  if (test.status === "failed") outcome = error.includes("at _callCircusHook ") ? "error" : "failed";
+  else if (test.status === "passed" && !test.failing) outcome = "passed";
+  const failedAttempt = test.invocations > 1 && ((test.retryReasons || []).join("\n") || REPEATED);
+  record.add({ file, name: [...test.ancestorTitles, test.title].join(" > "), outcome, error, failedAttempt });
+}
+
+module.exports = { attach };

@@ -1,0 +1,59 @@
+// Node loads this file into every process of a watched command. It notices when a test runner starts, and hands that
+// runner to its hook: a file that exports `attach`, and writes a `Record`.
+//
+// Most processes are not test runners, so little happens here. The syntax is that of old Nodes, on which a hook that
+// cannot be loaded leaves the runner alone.
+"use strict";
+
+const Module = require("module");
+const path = require("path");
+const watch = require("./watch.cjs");
+
+/** The hooks, by the script that Node was told to run. `attach` gets that script, and may return a promise. */
+const BY_SCRIPT = [
+  [/\/vitest\/(vitest\.mjs|dist\/cli(-wrapper)?\.m?js)$/, "./vitest.cjs"],
+  [/\/mocha\/(bin\/_?mocha(\.c?js)?|lib\/cli\/cli\.c?js)$/, "./mocha.cjs"],
+  [/\/(c8\/bin\/c8|nyc\/bin\/nyc)\.js$/, "./thresholds.cjs"],
+  [/\/yarn(pkg)?(-[\d.]+)?\.c?js$/, "./yarn.cjs"],
+];
+
+/** The workers of Jest and Vitest are measured by their hooks. */
+const WORKER = /\/node_modules\/(jest-worker|tinypool|vitest\/dist\/workers)\//;
+
+function attach(hook, subject) {
+  return watch.attempt(() => require(hook).attach(subject));
+}
+
+/** Tools such as nyc replace the script after the preloads, so it is known only when Node runs it. */
+function watchScript() {
+  const runMain = Module.runMain;
+  Module.runMain = function (...args) {
+    const run = () => runMain.apply(this, args);
+    const script = watch.attempt(() => require.resolve(path.resolve(process.argv[1]))) || "";
+    const match = BY_SCRIPT.find(([pattern]) => pattern.test(script));
+    const attaching = match && attach(match[1], script);
+    if (!attaching) return run();
+    const runOutsidePromise = () => process.nextTick(run);
+    attaching.then(runOutsidePromise, runOutsidePromise);
+  };
+}
+
+/** Jest is known by its modules, since tools such as react-scripts and Nx call it in their own process. */
+function watchModules() {
+  const load = Module._load;
+  Module._load = function (request, parent) {
+    const exports = load.apply(this, arguments);
+    if (request !== "@jest/core" && request !== "jest-config" && request !== "@jest/test-result") return exports;
+    return attach("./jest.cjs", { request, parent, exports }) || exports;
+  };
+}
+
+if (!watch.isOutermost()) {
+  if (!WORKER.test(process.argv[1])) watch.attempt(() => require("./coverage/v8.cjs").measureProcess());
+} else if (process.execArgv.includes("--test")) {
+  attach("./node-test.cjs");
+} else {
+  process.env.PATH = watch.withShimsFirst(process.env.PATH);
+  watchScript();
+  watchModules();
+}

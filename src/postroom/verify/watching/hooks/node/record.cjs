@@ -1,0 +1,96 @@
+// The record of one run of a test runner, as JSON lines. All hooks report through it.
+"use strict";
+
+const { appendFileSync, mkdirSync } = require("fs");
+const path = require("path");
+const { inspect } = require("util");
+const watch = require("./watch.cjs");
+
+const MAX_TEXT = 20000;
+
+class Record {
+  /** Opens the record, and makes this process the outermost runner. */
+  constructor(runner) {
+    const folder = path.join(watch.FOLDER, "records");
+    mkdirSync(folder, { recursive: true });
+    this.path = path.join(folder, `${Date.now()}-${watch.uniqueName()}.jsonl`);
+    this.lines = [];
+    this.hasFailedTest = false;
+    this.isWhole = false;
+    this.hidesFailure = false;
+    this.isBroken = false;
+    this.write({ event: "start", runner, folder: process.cwd() });
+    this.flush();
+    watch.claim();
+    process.on("exit", () => this.close());
+  }
+
+  /** Adds a result. `error` and `failedAttempt` are anything that was thrown, or text. */
+  add({ file, name, outcome, error, failedAttempt }) {
+    const line = { event: "test", file: file ? watch.realPath(file) : "", name, outcome };
+    if (outcome !== "passed" && outcome !== "skipped") {
+      Object.assign(line, describe(error));
+      this.hasFailedTest = true;
+    }
+    if (outcome === "passed" && failedAttempt) {
+      const { reason, trace } = describe(failedAttempt);
+      line.failed_attempt = trace || reason;
+    }
+    this.write(line);
+  }
+
+  /**
+   * Notes that the runner has ended its run, and returns whether it must report success in spite of failures.
+   * `failsOnlyByTests` says that the runner is about to fail, and that the recorded tests are the only reason.
+   */
+  finish({ isWhole, failsOnlyByTests }) {
+    const { select, keeps_going: keepsGoing } = watch.request();
+    this.isWhole = isWhole;
+    process.on("uncaughtExceptionMonitor", (error) => {
+      this.guard(() => this.add({ name: "Unhandled error", outcome: "error", error }));
+    });
+    if (this.isBroken) return false;
+    this.hidesFailure = Boolean(!select && keepsGoing && isWhole && failsOnlyByTests && this.hasFailedTest);
+    return this.hidesFailure || Boolean(select);
+  }
+
+  /** Returns the result of `action`. If that throws, the runner goes on, and the record gets no end. */
+  guard(action) {
+    try {
+      return action();
+    } catch (error) {
+      this.isBroken = true;
+      return undefined;
+    }
+  }
+
+  close() {
+    if (watch.isMeasuring()) watch.attempt(() => require("./coverage/lcov.cjs").write());
+    if (!this.isBroken) {
+      this.write({ event: "end", is_whole: this.isWhole, hides_failure: this.hidesFailure });
+      if (watch.request().select) process.exitCode = 0;
+    }
+    watch.attempt(() => this.flush());
+  }
+
+  /** Lines wait in memory, since Mocha's tests share this process, and may have mocked the file system. */
+  write(line) {
+    this.lines.push(`${JSON.stringify(line)}\n`);
+  }
+
+  flush() {
+    appendFileSync(this.path, this.lines.splice(0).join(""));
+  }
+}
+
+function describe(error) {
+  if (typeof error === "string") return { reason: "", trace: error.slice(0, MAX_TEXT) };
+  const reason = typeof error?.message === "string" ? error.message : inspect(error);
+  const trace = typeof error?.stack === "string" ? error.stack : "";
+  return { reason: reason.slice(0, MAX_TEXT), trace: trace.slice(0, MAX_TEXT) };
+}
+
+/** The `failedAttempt` of a test whose runner does not keep the message. */
+const REPEATED = "It failed, and passed when the test runner repeated it.";
+
+module.exports = { REPEATED, Record };

@@ -1,0 +1,86 @@
+// The folder that Postroom has made for one command: its request, and the right to be recorded.
+"use strict";
+
+const { readFileSync, realpathSync } = require("fs");
+const path = require("path");
+
+const FOLDER = path.dirname(__dirname);
+const BIN = path.join(FOLDER, "bin");
+const PRELOAD_OPTION = `--require "${path.join(__dirname, "preload.cjs")}"`;
+
+let cachedRequest;
+
+/** Returns `root`, `select`, `keeps_going` and `measure`. */
+function request() {
+  cachedRequest = cachedRequest || JSON.parse(readFileSync(path.join(FOLDER, "request.json"), "utf8"));
+  return cachedRequest;
+}
+
+function isMeasuring() {
+  return request().measure.length > 0;
+}
+
+function isSelected(file) {
+  return !request().select || request().select.includes(realPath(file));
+}
+
+function ignoresBail() {
+  return Boolean(request().select || request().keeps_going);
+}
+
+function pathEntries() {
+  return (process.env.PATH || "").split(path.delimiter);
+}
+
+/** Whether no test runner has started this process. */
+function isOutermost() {
+  return pathEntries().includes(BIN);
+}
+
+/** Returns a PATH on which Postroom's `node` is found, which restores the preload if a script replaces NODE_OPTIONS. */
+function withShimsFirst(searchPath) {
+  const entries = searchPath.split(path.delimiter);
+  return entries.includes(BIN) ? [BIN, ...entries.filter((entry) => entry !== BIN)].join(path.delimiter) : searchPath;
+}
+
+/** Hides the hooks from the runners that tests start. The preload stays if it has to measure their processes. */
+function claim() {
+  const entries = pathEntries().filter((entry) => entry !== BIN);
+  process.env.PATH = entries.join(path.delimiter);
+  if (isMeasuring() || !process.env.NODE_OPTIONS) return;
+  const options = process.env.NODE_OPTIONS.split(PRELOAD_OPTION).join("").trim();
+  if (options) process.env.NODE_OPTIONS = options;
+  else delete process.env.NODE_OPTIONS;
+}
+
+function realPath(file) {
+  return attempt(() => realpathSync(file)) || path.resolve(file);
+}
+
+/** Returns a name that no other process uses. Tests may have replaced `Math.random` by then. */
+function uniqueName() {
+  return require("crypto").randomBytes(8).toString("hex");
+}
+
+/** Returns the result of `action`, or undefined if it throws. A hook's error must not reach the runner. */
+function attempt(action) {
+  try {
+    return action();
+  } catch (error) {
+    return undefined;
+  }
+}
+
+module.exports = {
+  FOLDER,
+  attempt,
+  claim,
+  ignoresBail,
+  isMeasuring,
+  isOutermost,
+  isSelected,
+  realPath,
+  request,
+  uniqueName,
+  withShimsFirst,
+};
