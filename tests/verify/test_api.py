@@ -7,7 +7,7 @@ import psutil
 import pytest
 
 from issues.feedback.waiting import wait_for
-from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Log
 from postroom.verify import alongside
 from postroom.verify.api import verify
@@ -106,6 +106,24 @@ def test_the_merge_fails_although_both_sides_pass(shop):
         f"at {sh(shop, 'git rev-parse fix'):.7}, as if merged into main at {sh(shop, 'git rev-parse main'):.7}"
         in report.to_text()
     )
+
+
+def test_the_large_files_of_a_merge_are_fetched_with_the_forges_token(shop, tmp_path):
+    require("git-lfs")
+    sh(shop, "git switch main; git lfs install --local --skip-repo; commit .gitattributes '*.png filter=lfs -text'")
+    sh(shop, "commit icon.png pixels")
+    sh(tmp_path, "GIT_LFS_SKIP_SMUDGE=1 git clone -q shop clone; cd clone; git lfs install --local --skip-repo")
+    sh(tmp_path / "clone", f"git config lfs.url file://{tmp_path}/locked")
+    token = {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": "lfs.url", "GIT_CONFIG_VALUE_0": f"file://{shop}/.git"}
+    report = verify(
+        config_of(tmp_path / "clone"),
+        base="main",
+        head="origin/fix",
+        merge=True,
+        recipe=Recipe.of(Project(check="grep pixels icon.png")),
+        environment=Environment(variables=dict(os.environ), secrets={}, fetch_variables=token),
+    )
+    assert report.has_passed
 
 
 def test_beside_a_slow_check_the_other_trees_run_in_a_second_workspace(shop, monkeypatch):

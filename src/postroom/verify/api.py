@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.git import partial, places
+from postroom.git import lfs, partial, places
 from postroom.git.copies import check_copy_paths
 from postroom.git.files import locked
 from postroom.git.merging import merge_commit
@@ -63,6 +63,8 @@ def verify(
     if merge and fork.commit != commit:
         checked = merge_commit(git, base_commit, commit)
         fork = Base(base_commit, base)
+        if git.has_credentials:
+            lfs.download(git, base, [checked])
 
     recipe = recipe or Recipe.of(Project.read(git, base_commit), base=base_commit)
     if not recipe.checks:
