@@ -24,11 +24,10 @@ from postroom.sandbox.config import Environment
 from postroom.sandbox.isolation import Unavailable
 from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
-from postroom.verify.api import build_verifier
-from postroom.verify.assessment import Assessment
+from postroom.verify.api import build_verifier, require_isolation
 from postroom.verify.base_health import check_base, find_breakage
+from postroom.verify.change_check import CleanCheckout, check_change, try_merge
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.merge import prepare_merge
 from postroom.verify.model import Verification
 from postroom.verify.preview import pairs
 from postroom.verify.project import BrokenProject
@@ -111,23 +110,20 @@ class Recheck(RecheckJob):
         if not verifier.recipe.checks:
             raise BrokenProject("there is no check any more")
         tip = Base(request.tip, request.base_name)
-        merge = prepare_merge(git, verifier.shell, request.commit, tip, revision=self.config.base)
+        merge = try_merge(git, verifier.shell, request.commit, tip, revision=self.config.base)
         if isinstance(merge, Finding):
             return RecheckResult(findings=[merge], problem=merge.reason)
-        verifier.warm_caches(tip.commit)
-        verification = verifier.verify_change(merge.commit, keep_edits=False)
-        assess = partial(Assessment, verifier, merge.commit, base=tip, compare=self.compare, merge_of=request.commit)
-        assessment = assess(verification)
-        if self.waits_for_broken_base and find_breakage(verification):
+        check = partial(check_change, CleanCheckout(verifier), merge, compare=self.compare, is_background=True)
+        checked = check()
+        if self.waits_for_broken_base and find_breakage(checked.verification):
             breakage = find_breakage(verifier.run(tip.commit))
             if breakage:
                 raise Unavailable(f"also on {tip.name}, {breakage}")
-        if not assessment.has_passed:  # a flaky test should notify nobody
-            verification = verifier.verify_change(merge.commit, keep_edits=False)
-            assessment = assess(verification)
-        if verification.failures:
-            _require_working_machine(verifier, verification, tip)
-        return RecheckResult(findings=assessment.evidence(), exit_code=verification.exit_code)
+        if not checked.assessment.has_passed:  # a flaky test should notify nobody
+            checked = check()
+        if checked.verification.failures:
+            _require_working_machine(verifier, checked.verification, tip)
+        return RecheckResult(findings=checked.assessment.evidence(), exit_code=checked.verification.exit_code)
 
     def _photograph(self, verifier: Verifier) -> RecheckResult:
         request = self.request
@@ -144,9 +140,7 @@ class Recheck(RecheckJob):
 
 def _require_working_machine(verifier: Verifier, verification: Verification, tip: Base) -> None:
     """Raise Unavailable if a check does not even start on the base, so that the change is not blamed."""
-    shell = replace(verifier.shell, area=verifier.workspace.area)
-    if obstacle := shell.isolation.find_obstacle(shell.look_up):
-        raise Unavailable(obstacle)
+    require_isolation(verifier)
     names = [name for name, result in verification.failures.items() if result.is_unmet or result.step == "setup"]
     if names:
         on_base = verifier.run(tip.commit, only=dict.fromkeys(names, ()))  # no stored result can tell that

@@ -25,7 +25,7 @@ FOLDER = "alongside"
 
 
 def check_with_evidence(
-    check: Callable[[Enclosure], Verification], verifier: Verifier, commit: str, base_of: Callable[[], Base]
+    check: Callable[[Enclosure], Verification], verifier: Verifier, commit: str, base: Base
 ) -> Verification:
     """Return the result of `check`, which checks `commit`. If it passes, wait for the evidence that is under way."""
     workspace = verifier.workspace
@@ -38,7 +38,7 @@ def check_with_evidence(
     def gather() -> None:
         started.set()
         with suppress(Interrupted, OSError):  # the assessment gets the same error, and reports it
-            _gather(_in_second_workspace(verifier, workspace, cancelled), commit, base_of())
+            _gather(_in_second_workspace(verifier, workspace, cancelled), commit, base)
 
     timer = threading.Timer(DELAY_S, gather)
 

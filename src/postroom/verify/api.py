@@ -6,10 +6,9 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.git import lfs, partial, places
+from postroom.git import partial, places
 from postroom.git.copies import check_copy_paths
 from postroom.git.files import locked
-from postroom.git.merging import merge_commit
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.config import Environment, SandboxConfig
@@ -19,8 +18,7 @@ from postroom.sandbox.model import Log
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
-from postroom.verify.alongside import check_with_evidence
-from postroom.verify.assessment import Assessment
+from postroom.verify.change_check import ChangeToCheck, CleanCheckout, check_change, merge_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE, BrokenProject, Project
@@ -59,12 +57,6 @@ def verify(
     if not fork.commit:
         raise GitError(f"{head} and {base} have no common ancestor")
     partial.complete(git, base=base_commit, tips=[commit, fork.commit])
-    checked = commit
-    if merge and fork.commit != commit:
-        checked = merge_commit(git, base_commit, commit)
-        fork = Base(base_commit, base)
-        if git.has_credentials:
-            lfs.download(git, base, [checked])
 
     recipe = recipe or Recipe.of(Project.read(git, base_commit), base=base_commit)
     if not recipe.checks:
@@ -77,19 +69,16 @@ def verify(
         verifier.shell.redactor.learn(secret_files.read(git, copied=[], commits=[commit], warnings=[]))
         for entry in recipe.entries:
             verifier.shell.require(needs_of(entry))
-        verifier.warm_caches(fork.commit)
-        verification = check_with_evidence(
-            lambda around: verifier.verify_change(checked, keep_edits=False, around=around),
-            verifier,
-            checked,
-            lambda: fork,
-        )
-        if verification.failures:
-            _require_isolation(verifier)
-        if verification.unmet:
-            raise Unavailable(verification.unmet.reason)
-        merge_of = commit if merge and fork.commit == base_commit else ""
-        return Assessment(verifier, checked, verification, base=fork, compare=True, merge_of=merge_of).report()
+        if merge and (fork.commit != commit or commit == base_commit):
+            change = merge_change(git, verifier.shell, commit, Base(base_commit, base), revision=base)
+        else:
+            change = ChangeToCheck(commit, fork)
+        checked = check_change(CleanCheckout(verifier), change)
+        if checked.verification.failures:
+            require_isolation(verifier)
+        if unmet := checked.verification.unmet:
+            raise Unavailable(unmet.reason)
+        return checked.assessment.report()
 
 
 @contextmanager
@@ -144,9 +133,9 @@ def lock_workspace(config: SandboxConfig, *, is_quarantined: bool) -> Iterator[P
         yield folder / ("foreign" if is_quarantined else "own")
 
 
-def _require_isolation(verifier: Verifier) -> None:
+def require_isolation(verifier: Verifier) -> None:
     """Raise Unavailable if no command can start, so that the change is not blamed for that."""
-    shell = verifier.shell
+    shell = replace(verifier.shell, area=verifier.workspace.area)
     if obstacle := shell.isolation.find_obstacle(shell.look_up):
         raise Unavailable(obstacle)
 

@@ -53,6 +53,7 @@ MOVED_MODULES = {
     "runners.verification": "verify",
     "forges.markup": "core.markup",
     "verify.evidence.target": "runners.supervision.target",
+    "verify.merge": "verify.change_check",
     "verify.in_place": "runners.supervision.in_place",
     "runners.lineup": "runners.variants",
     "runners.programs": "programs",

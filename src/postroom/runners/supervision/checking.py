@@ -2,26 +2,22 @@
 
 import threading
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
-from functools import partial
 
 from postroom.git.files import delete
 from postroom.runners.job import Job
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
-from postroom.runners.supervision.placement import Placement
+from postroom.runners.supervision.placement import RunPlacement
 from postroom.runners.supervision.state_machine import Verified
 from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Prepared, Workspace
 from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.model import Interrupted, Log
-from postroom.verify.alongside import check_with_evidence
-from postroom.verify.assessment import Assessment
+from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
-from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.merge import Merge
 from postroom.verify.model import Verification
 from postroom.verify.verifier import Verifier
 
@@ -90,22 +86,22 @@ class RunChecks:
     def __init__(
         self,
         job: Job,
-        placement: Placement,
+        placement: RunPlacement,
         journal: Journal,
         *,
         base_of: Callable[[str], Base],
-        merge_of: Callable[[str], Merge | Finding | None],
+        merge_of: Callable[[str], ChangeToCheck | Finding | None],
     ) -> None:
         self._job = job
         self._placement = placement
         self._journal = journal
         self._base_of = base_of
         self._merge_of = merge_of
-        self._merges: dict[str, Merge | Finding | None] = {}
+        self._merges: dict[str, ChangeToCheck | Finding | None] = {}
         self._verifier = placement.preferred
-        self._assessments: dict[str, Assessment] = {}
-        self._verifications: dict[str, Verification] = {}
-        self._passed: dict[str, Verification] = {}
+        self._checked: dict[str, CheckedChange] = {}
+        """By the author's commit, as are the other collections."""
+        self._passed: set[str] = set()
         self._evidence: dict[str, list[Finding]] = {}
 
     def run(self, commit: str, *, keep_edits: bool) -> Verification:
@@ -113,41 +109,45 @@ class RunChecks:
         merge = self._merge_of(commit)
         if merge != self._merges.get(commit):
             self._merges[commit] = merge
-            self._passed.pop(commit, None)
+            self._passed.discard(commit)
             self._evidence.pop(commit, None)
         if commit in self._passed:
-            return self._passed[commit]
-        self._assessments.pop(commit, None)
-        if not isinstance(merge, Merge) or merge.commit == commit:
-            return self._check(commit, lambda: self._base_of(commit), keep_edits=keep_edits)
-        self._journal.announce(f"checking the merge into {merge.tip.name} at {merge.tip.commit:.7}")
-        verification = self._check(merge.commit, lambda: merge.tip, keep_edits=False)
-        if keep_edits and verification.edits:  # the merge's files would bring the target's changes into the branch
+            return replace(self._checked[commit].verification, edits=[])
+        change = merge if isinstance(merge, ChangeToCheck) else ChangeToCheck(commit, self._base_of(commit))
+        is_merge = change.commit != commit
+        if is_merge:
+            self._journal.announce(f"checking the merge into {change.base.name} at {change.base.commit:.7}")
+        checked = check_change(
+            self._placement, change, compare=self._job.policy.evidence, keep_edits=keep_edits and not is_merge
+        )
+        self._checked[commit] = checked
+        verification = checked.verification
+        if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            return replace(verification, edits=self._placement.check(commit, keep_edits=True).edits)
+            return replace(verification, edits=self._placement.check(commit, nullcontext, keep_edits=True).edits)
         return verification
 
-    def judge(self, commit: str, verification: Verification) -> Verified:
-        """Record and return the verdict on a commit."""
+    def judge(self, commit: str) -> Verified:
+        """Record and return the verdict on a commit whose checks have run."""
+        checked = self._checked[commit]
         observations = self._journal.observations
-        observations.check_exit_code = verification.exit_code
-        observations.check_output = verification.output
+        observations.check_exit_code = checked.verification.exit_code
+        observations.check_output = checked.verification.output
         observations.phase = "evidence"
-        self._verifications[commit] = verification
-        assessment = self._assess(commit, verification)
+        assessment = checked.assessment
         self._journal.warn(assessment.base_refusals)
         observations.evidence = self._evidence.get(commit) or [*assessment.verdict(), *self._merge_caveats(commit)]
         is_inherited = not assessment.has_passed and self._is_inherited(commit)
-        needs_target = "" if is_inherited else self._find_need_for_target(commit, assessment)
+        needs_target = "" if is_inherited else self._find_need_for_target(commit)
         if assessment.has_passed:
-            self._passed[commit] = replace(verification, edits=[])
+            self._passed.add(commit)
             return Verified(needs_target=needs_target)
         objection = assessment.explain_failures()
-        if verification.is_clean:
+        if checked.verification.is_clean:
             objection += f"\n\n{self._explain_clean_checkout()}"
-        merge = self._merges.get(commit)
-        if isinstance(merge, Merge) and merge.commit != commit:
-            objection += f" That commit was first merged into {merge.tip.name} at {merge.tip.commit}."
+        change = checked.change
+        if change.commit != commit:
+            objection += f" That commit was first merged into {change.base.name} at {change.base.commit}."
         return Verified(
             objection=objection,
             base_failure=assessment.base_failure,
@@ -160,16 +160,7 @@ class RunChecks:
         """Record and return the whole evidence for a commit that has passed, or that has no check."""
         if commit not in self._evidence:
             self._journal.observations.phase = "evidence"
-            assessment = self._assess(commit, Verification({}))
-            assessment.evidence()  # checks the mixed trees
-            if assessment.has_setup_error:
-                clean_pass = self._placement.move_evidence(commit, self._passed[commit])
-                if clean_pass:
-                    del self._assessments[commit]
-                    self.judge(commit, clean_pass)
-                    return self.gather_evidence(commit)
-            findings = assessment.evidence(self._find_in_place_caveats(commit))
-            self._evidence[commit] = [*findings, *self._merge_caveats(commit)]
+            self._evidence[commit] = self._find_evidence(commit)
         self._journal.observations.evidence = self._evidence[commit]
         return self._evidence[commit]
 
@@ -181,16 +172,12 @@ class RunChecks:
         observations.phase = "evidence"
         job = self._job
         base = self._base_of(commit)
-        if job.start.publishes and not job.start.counterpart and job.config.sandbox and job.policy.clean_check:
+        if job.start.publishes and not job.start.counterpart and job.config.sandbox and self._placement.is_clean:
             paths = list(dict.fromkeys(map(self._journal.redactor.text, paths)))
             findings = [Finding("pages_pending", paths, len(paths), base=base.name, commit=base.commit)]
         else:
             findings = pairs.compare(self._verifier, commit, base, paths, job.files.screenshots)
         observations.evidence = [*observations.evidence, *findings]
-
-    def _check(self, commit: str, base_of: Callable[[], Base], *, keep_edits: bool) -> Verification:
-        check = partial(self._placement.check, commit, keep_edits=keep_edits)
-        return check_with_evidence(check, self._verifier, commit, base_of) if self._job.policy.evidence else check()
 
     def caused_by_agent(self, commit: str, findings: Sequence[Finding]) -> list[Finding]:
         """Return the findings that call for the agent's attention. Those about a person's own commits do not."""
@@ -199,7 +186,24 @@ class RunChecks:
         if not own_part:
             return advised
         kinds = {finding.kind for finding in advised}
-        return [finding for finding in own_part.evidence() if finding.kind in kinds]
+        return [finding for finding in own_part.assessment.evidence() if finding.kind in kinds]
+
+    def _find_evidence(self, commit: str) -> list[Finding]:
+        checked = self._checked.get(commit)
+        if not checked:
+            change = ChangeToCheck(commit, self._base_of(commit))
+            return CheckedChange(
+                change, self._verifier, Verification({}), self._job.policy.evidence
+            ).assessment.evidence()
+        checked.assessment.evidence()  # checks the mixed trees
+        if checked.assessment.has_setup_error:
+            better_pass = self._placement.move_evidence(commit, checked.verification)
+            if better_pass:
+                checked = replace(checked, verifier=self._placement.verifier_of(better_pass), verification=better_pass)
+                self._checked[commit] = checked
+                self.judge(commit)
+        findings = checked.assessment.evidence(self._placement.find_caveats(commit, checked.verification))
+        return [*findings, *self._merge_caveats(commit)]
 
     def _is_inherited(self, commit: str) -> bool:
         """Whether a person's commit fails as this one does, and making it pass is not known to be the task."""
@@ -211,28 +215,27 @@ class RunChecks:
         own_part = self._assess_own_part(commit)
         if not own_part:
             return False
-        return own_part.has_passed or (own_part.base_failure is not None and not own_part.has_new_failures)
+        assessment = own_part.assessment
+        return assessment.has_passed or (assessment.base_failure is not None and not assessment.has_new_failures)
 
-    def _assess_own_part(self, commit: str) -> Assessment | None:
+    def _assess_own_part(self, commit: str) -> CheckedChange | None:
         """Compare a judged commit with the person's commit that it builds on, if any, or their merges."""
         before = self._job.start.their_commit
-        verification = self._verifications.get(commit)
-        if not (before and verification and self._verifier.git.resolve(before)):
+        checked = self._checked.get(commit)
+        if not (before and checked and self._verifier.git.resolve(before)):
             return None
-        merge = self._merges.get(commit)
-        if isinstance(merge, Merge):
-            commit = merge.commit
+        if checked.change.merge_of:
             their_merge = self._merge_of(before)
-            if isinstance(their_merge, Merge):
+            if isinstance(their_merge, ChangeToCheck):
                 before = their_merge.commit
-        base = Base(before, "the author's last commit")
-        return Assessment(self._placement.verifier_of(verification), commit, verification, base=base, compare=True)
+        change = ChangeToCheck(checked.change.commit, Base(before, "the author's last commit"))
+        return replace(checked, change=change, compare=True)
 
     def _merge_caveats(self, commit: str) -> list[Finding]:
         merge = self._merges.get(commit)
         return [merge] if isinstance(merge, Finding) else []
 
-    def _find_need_for_target(self, commit: str, assessment: Assessment) -> str:
+    def _find_need_for_target(self, commit: str) -> str:
         """Return why this run's work cannot be finished without the target's newer commits, or an empty string."""
         merge = self._merges.get(commit)
         has_work = self._journal.observations.changed or self._job.start.has_unpublished_work
@@ -241,45 +244,23 @@ class RunChecks:
         if isinstance(merge, Finding):
             is_ours_to_resolve = merge.kind == "merge_conflict" and not self._job.start.counterpart
             return f"{merge.describe()}." if is_ours_to_resolve and not self._was_squashed(commit, merge.commit) else ""
+        assessment = self._checked[commit].assessment
         fails_as_target = assessment.base_failure is not None and not assessment.has_new_failures
         if merge.commit == commit or assessment.has_passed or fails_as_target:
             return ""
         verification = self._verifier.verify(commit, name="the branch alone")
         if verification.failures:
-            alone = Assessment(self._verifier, commit, verification, base=self._base_of(commit), compare=True)
+            alone = CheckedChange(ChangeToCheck(commit, self._base_of(commit)), self._verifier, verification).assessment
             if not alone.has_passed and alone.base_failure is None:  # the agent can see a failure of its own
                 return ""
-        return f"{merge.tip.name} has newer commits, and the check fails on their merge with your work."
+        return f"{merge.base.name} has newer commits, and the check fails on their merge with your work."
 
     def _was_squashed(self, commit: str, tip: str) -> bool:
         """Whether the target has taken a commit's published part under another id. Publishing then replays the rest."""
         git = self._verifier.git
         published = rewrites.discarded(git, commit, published=self._job.start.published, kept=[tip])
         merge = self._merge_of(published) if published else None
-        return isinstance(merge, Merge) and git.tree_of(merge.commit) == git.tree_of(merge.tip.commit)
-
-    def _find_in_place_caveats(self, commit: str) -> list[Finding]:
-        """Return the reasons for which a pass in the agent's workspace may not hold in a clone."""
-        if commit not in self._passed or self._passed[commit].is_clean:
-            return []
-        findings = [
-            Finding("clean_checkout_fails", check=name, output=TreeResult(result, None).output)
-            for name, result in self._placement.clean_failures.get(commit, {}).items()
-        ]
-        if paths := self._placement.ignored.find():
-            findings.append(Finding.about("ignored_files", paths))
-        return findings
-
-    def _assess(self, commit: str, verification: Verification) -> Assessment:
-        if commit not in self._assessments:
-            verifier = self._placement.verifier_of(verification)
-            assess = partial(Assessment, verifier, compare=self._job.policy.evidence)
-            merge = self._merges.get(commit)
-            if isinstance(merge, Merge):
-                self._assessments[commit] = assess(merge.commit, verification, base=merge.tip, merge_of=commit)
-            else:
-                self._assessments[commit] = assess(commit, verification, base=self._base_of(commit))
-        return self._assessments[commit]
+        return isinstance(merge, ChangeToCheck) and git.tree_of(merge.commit) == git.tree_of(merge.base.commit)
 
     def _explain_clean_checkout(self) -> str:
         text = "The check runs in a clean checkout of your commit, with only what setup installs."

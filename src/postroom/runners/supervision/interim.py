@@ -134,7 +134,8 @@ class InterimReports:
         base = self._run.prepared.base
         observations.base_commit = self._workspace.source.query("merge-base", base, commit) or base
         observations.changed = commit != self._run.prepared.commit
-        verified = self._checks.judge(commit, self._checks.run(commit, keep_edits=False))
+        self._checks.run(commit, keep_edits=False)
+        verified = self._checks.judge(commit)
         findings = []
         if verified.objection:
             advice = [verified.objection]

@@ -14,7 +14,7 @@ from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
-from postroom.runners.supervision.placement import Placement
+from postroom.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.runners.supervision.recipe_rules import describe_recipe
 from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed
 from postroom.runners.supervision.target import Target
@@ -56,7 +56,7 @@ class PreparedRun:
     workspace: InPlaceWorkspace
     verifier: Verifier
     """The one in the agent's workspace."""
-    placement: Placement
+    placement: RunPlacement
     target: Target
     checks: RunChecks
     lookahead: Lookahead | None
@@ -83,6 +83,7 @@ class Preparation:
         self._observations = journal.observations
         self._heartbeat = heartbeat
         self._git = workspace.fetcher
+        self._placement_class = RunPlacement if job.policy.clean_check else InPlacePlacement
         self._resources = ExitStack()
         self._merged_target: Target | None = None
 
@@ -117,7 +118,7 @@ class Preparation:
             return obstructed(obstacle)
         return self._prepare_commands(shell, lookup, recipe, prepared)
 
-    def recheck_base(self, placement: Placement) -> Verdict | None:
+    def recheck_base(self, placement: RunPlacement) -> Verdict | None:
         """Return a verdict if the base or the machine has broken since the base's result was stored."""
         config = self._job.config
         with suppress(OSError):  # then the failure counts as the change's
@@ -125,7 +126,7 @@ class Preparation:
             return self._check_base(placement, commit, trusts_store=False)
         return None
 
-    def _check_base(self, placement: Placement, commit: str, *, trusts_store: bool) -> Verdict | None:
+    def _check_base(self, placement: RunPlacement, commit: str, *, trusts_store: bool) -> Verdict | None:
         if not (self._job.needs_working_base and placement.in_place.recipe.checks):
             return None
         base = Base(commit, remotes.branch_name(self._git, self._job.config.base))
@@ -142,7 +143,7 @@ class Preparation:
             area=shell.area,
             commit=prepared.commit,
             warn=self._journal.warn,
-            has_checks=bool(recipe.checks) and not self._job.policy.clean_check,
+            has_checks=bool(recipe.checks) and not self._placement_class.is_clean,
         )
         placement = self._build_placement(workspace, shell, recipe, prepared)
         if verdict := self._check_base(placement, prepared.base, trusts_store=True):
@@ -218,16 +219,15 @@ class Preparation:
 
     def _build_placement(
         self, workspace: InPlaceWorkspace, shell: Shell, recipe: Recipe, prepared: Prepared
-    ) -> Placement:
+    ) -> RunPlacement:
         job = self._job
         results = Results(Path(job.config.data), is_shared=not job.start.has_foreign_code)
         in_place = Verifier(recipe=recipe, workspace=workspace, shell=shell, results=results)
-        return Placement(
+        return self._placement_class(
             in_place,
             lambda: self._open_check_workspace(in_place, prepared),
             prepared=prepared,
             ignored=IgnoredFiles(self._workspace, job.task.told),
-            clean_check=job.policy.clean_check,
         )
 
     def _open_check_workspace(self, in_place: Verifier, prepared: Prepared) -> Verifier:
@@ -288,7 +288,8 @@ class Preparation:
         rules = []
         if self._job.is_quarantined:
             rules.append(_QUARANTINE)
-        rules += describe_recipe(recipe, self._job.start, is_clean=self._job.policy.clean_check, is_set_up=is_set_up)
+        is_clean = self._placement_class.is_clean
+        rules += describe_recipe(recipe, self._job.start, is_clean=is_clean, is_set_up=is_set_up)
         rules.append(recipe.instructions)
         rules.append(self._program.local_instructions(shell.folder(recipe.directory)))
         return [rule.strip() for rule in rules if rule]
@@ -309,7 +310,7 @@ class Preparation:
         return "".join(f"\n{note}\n" for note in notes)
 
     def _build_run(
-        self, placement: Placement, workspace: InPlaceWorkspace, prepared: Prepared, *, rules: list[str], notes: str
+        self, placement: RunPlacement, workspace: InPlaceWorkspace, prepared: Prepared, *, rules: list[str], notes: str
     ) -> PreparedRun:
         task = self._job.task
         target = self._merged_target or Target(self._job, self._git, prepared, warn=self._journal.warn)

@@ -301,14 +301,14 @@ class Steps:
         unmet = verification.unmet
         if unmet and not (unmet.step == "service" and self._may_repair_services()):
             return obstructed(unmet.reason, output=unmet.command.tail)
-        if keep_edits and (verification.edits or not self.job.policy.clean_check):
+        if keep_edits and (verification.edits or not run.placement.is_clean):
             saved = self._save_for_checks("Apply the changes made by the check")
             if saved.commit != commit:
                 run.workspace.note_edits(commit, saved.commit)
                 return Edited(saved=saved)
         elif verification.edits:
             self._journal.warn([describe_unsaved("check", verification.edits)])
-        verified = run.checks.judge(commit, verification)
+        verified = run.checks.judge(commit)
         if verified.objection:
             self._restore_saved_commit()
         return replace(verified, was_seen=self._interim.has_seen_failure(commit))

@@ -8,8 +8,8 @@ from postroom.git.repository import GitError, Repository
 from postroom.runners.job import Job
 from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.shell import Shell
+from postroom.verify.change_check import ChangeToCheck, try_merge
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.merge import Merge, prepare_merge
 
 
 class Target:
@@ -31,7 +31,7 @@ class Target:
             self.revision = self._pin_base()
             self.last_tip = Base(prepared.base, self._base_name)
 
-    def merge(self, commit: str, shell: Shell) -> Merge | Finding | None:
+    def merge(self, commit: str, shell: Shell) -> ChangeToCheck | Finding | None:
         """Merge a commit into the target as it is now, or say why that fails. Return None if no merge is wanted."""
         if not self.last_tip:
             return None
@@ -44,7 +44,7 @@ class Target:
         self._warn(warnings)
         if self._git.contains(self.last_tip.commit, commit):
             return None
-        return prepare_merge(self._git, shell, commit, self.last_tip, revision=self.revision)
+        return try_merge(self._git, shell, commit, self.last_tip, revision=self.revision)
 
     @property
     def name(self) -> str:
