@@ -19,23 +19,23 @@ def trial(tmp_path):
 
 
 def test_a_check_gets_a_coverage_command_unless_that_is_turned_off(trial):
-    assert trial.run(setup="", check=UNITTEST).coverage == COVERAGE_PY
-    assert trial.run(setup="", check=UNITTEST, coverage="").coverage == ""
+    assert trial.run(setup="", check=UNITTEST).recipe.written.coverage == COVERAGE_PY
+    assert trial.run(setup="", check=UNITTEST, coverage="").recipe.written.coverage == ""
 
 
 def test_of_a_written_list_only_the_tests_get_one(trial):
     outcome = trial.run(checks=[{"command": UNITTEST}, {"command": "echo lint"}])
-    assert outcome.measured_checks == [{"command": UNITTEST, "coverage": COVERAGE_PY}, {"command": "echo lint"}]
+    assert outcome.settings["checks"] == [{"command": UNITTEST, "coverage": COVERAGE_PY}, {"command": "echo lint"}]
 
 
 def test_a_command_that_measures_nothing_is_left_out_and_named(trial):
     outcome = trial.run(setup="", check=f"mkdir built && cp *.py built && cd built && {UNITTEST}")
-    assert outcome.coverage == ""
+    assert not outcome.recipe.written.coverage
     assert "no source file was seen to run" in outcome.notes[-1]
 
 
 def test_the_users_own_command_is_kept_with_a_warning(trial):
     outcome = trial.run(setup="", check=UNITTEST, coverage="true {coverage}")
     assert outcome.verdict == "proved"
-    assert outcome.coverage == "true {coverage}"
+    assert outcome.recipe.written.coverage == "true {coverage}"
     assert "the coverage report is missing" in trial.warnings[-1]

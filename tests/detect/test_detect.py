@@ -18,8 +18,8 @@ def test_a_check_is_found_and_its_result_is_stored(trial):
     trial.commit(SHOP)
     outcome = trial.run()
     assert outcome.verdict == "proved"
-    assert outcome.check == "make test"
-    assert outcome.unchecked == []
+    assert outcome.settings["check"] == "make test"
+    assert not outcome.recipe.unchecked
     assert any(trial.folder.glob("data/results/*"))
 
 
@@ -57,8 +57,8 @@ def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(trial):
     assert result.verdict == "proved"
     assert result.tests == 1
     assert result.old_failures == ["test_printer"]
-    assert "{report}" in outcome.check
-    assert "{files}" in outcome.only
+    assert "{report}" in outcome.settings["check"]
+    assert "{files}" in outcome.settings["only"]
 
 
 def reporting(*files):
@@ -80,7 +80,7 @@ def reporting(*files):
 def test_an_only_that_does_not_work_is_named(trial, only, faults):
     settings = {"setup": "", "check": reporting("test_cart.py", "test_tax.py"), "only": f": {{files}}; {only}"}
     trial.commit(PYTHON | {"test_tax.py": CASE, ".postroom.toml": tomlkit.dumps(settings)})
-    assert trial.run().from_project == ["setup", "check"]
+    assert trial.run().is_check_fixed
     assert [warning.rpartition(": ")[2] for warning in trial.warnings] == faults
 
 
@@ -90,15 +90,15 @@ def test_a_part_that_fails_is_not_proved_by_another(trial):
     trial.commit(NODE | PYTHON | {"requirements.txt": "", "test_cart.py": f"import lost\n{CASE}"})
     outcome = trial.run()
     assert outcome.verdict == "partial"
-    assert outcome.unchecked == ["*.py"]
-    assert outcome.check == "npm test"
+    assert outcome.recipe.unchecked == ["*.py"]
+    assert outcome.settings["check"] == "npm test"
     [failed] = [result for result in outcome.results if not result.has_passed]
     assert "No module named 'lost'" in failed.output
 
 
 def test_a_check_of_the_users_gets_a_verdict_for_each_part(trial):
     trial.commit(NODE | PYTHON | {"requirements.txt": ""})
-    assert trial.run(setup="", check=IMPORT_CART).unchecked == ["*.js"]
+    assert trial.run(setup="", check=IMPORT_CART).recipe.unchecked == ["*.js"]
 
 
 def test_the_linter_of_a_part_without_tests_is_named(trial):
@@ -123,10 +123,10 @@ def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     trial.allows_ci = True
     outcome = trial.run()
     assert outcome.verdict == "proved"
-    assert [check["name"] for check in outcome.checks] == ["api tests", "web tests", "web mypy"]
+    assert [check["name"] for check in outcome.settings["checks"]] == ["api tests", "web tests", "web mypy"]
     assert {result.origin for result in outcome.results} == {WORKFLOW}
     assert [result.linters for result in outcome.results] == [[], ["mypy"]]
-    assert outcome.left_out == {
+    assert outcome.recipe.left_out == {
         "flake8": "it fails on the base: error: too long",
         "pylint": "it changes the files of the base",
     }
@@ -137,7 +137,7 @@ def test_tests_that_ci_starts_beside_the_code_are_not_tried(trial):
     trial.commit(PYTHON | workflow("mkdir apart", {"run": "shop-manage test", "working-directory": "apart"}))
     trial.allows_ci = True
     outcome = trial.run()
-    assert "unittest" in outcome.check
+    assert "unittest" in outcome.settings["check"]
     assert "shop-manage" not in str(outcome)
     assert not (trial.folder / "ran").exists()
 
@@ -148,7 +148,7 @@ def test_outside_the_sandbox_no_command_of_ci_runs_unseen(trial):
     [question] = trial.questions
     assert f"touch {trial.folder}/ran" in question
     assert not (trial.folder / "ran").exists()
-    assert outcome.check == "POSTROOM_OUTPUT={report} .venv/bin/python -m unittest -v"
+    assert outcome.settings["check"] == "POSTROOM_OUTPUT={report} .venv/bin/python -m unittest -v"
     assert "CI's commands are not used" in outcome.notes[0]
 
 
@@ -174,7 +174,7 @@ def test_a_stale_lock_file_is_named_with_its_error(trial, npm):
     }
     trial.commit(NODE | files)
     outcome = trial.run()
-    assert outcome.setup == "npm install --no-package-lock"
+    assert outcome.settings["setup"] == "npm install --no-package-lock"
     assert "Setup `npm ci` failed" in outcome.notes[0]
     assert "may install other versions" in outcome.notes[0]
 
@@ -185,7 +185,7 @@ def test_the_users_pre_commit_hook_becomes_a_check(trial):
     hook.parent.mkdir()
     hook.write_text("#!/bin/sh\n! git diff --cached | grep '^+.*breakpoint'\n")
     hook.chmod(0o755)
-    checks = trial.run().checks
+    checks = trial.run().settings["checks"]
     assert [check["name"] for check in checks] == ["tests", "pre-commit hook"]
 
     hook.unlink()
@@ -222,7 +222,7 @@ def test_one_shard_is_partly_proved_and_in_the_users_own_recipe_that_is_a_note(t
     assert guessed.verdict == "partial"
     assert "test_tax.py" in guessed.reason
 
-    written = trial.run(setup=guessed.setup, check=guessed.check)
+    written = trial.run(setup=guessed.settings.get("setup", ""), check=guessed.settings["check"])
     assert written.verdict == "proved"
     assert "test_tax.py" in written.gaps[0]
 
@@ -234,8 +234,8 @@ def test_a_linter_is_kept_only_if_it_can_fail_and_a_right_guess_runs_once(trial)
     trial.allows_ci = True
     outcome = trial.run()
     assert outcome.is_complete
-    assert [check["name"] for check in outcome.checks] == ["tests", "flake8"]
-    assert outcome.left_out == {"mypy || true": "it was not seen to fail on broken code"}
+    assert [check["name"] for check in outcome.settings["checks"]] == ["tests", "flake8"]
+    assert outcome.recipe.left_out == {"mypy || true": "it was not seen to fail on broken code"}
     assert trial.steps.count("setup") == 1
     assert trial.steps.count("check tests") == 1
 
@@ -248,7 +248,7 @@ def test_a_folder_without_tests_is_not_tried_and_is_named_as_unchecked(trial):
     trial.commit(under("api", PYTHON | {"requirements.txt": ""}) | theme)
     outcome = trial.run()
     assert outcome.is_complete
-    assert outcome.unchecked == ["theme"]
+    assert outcome.recipe.unchecked == ["theme"]
     assert trial.steps.count("setup") == 1
 
 
@@ -277,7 +277,7 @@ def test_vitest_reports_although_its_settings_name_another_file(trial):
     outcome = trial.run()
     assert outcome.is_complete
     assert outcome.results[0].old_failures == ["cart > tax"]
-    assert "vitest" in outcome.coverage
+    assert "vitest" in outcome.settings["coverage"]
 
 
 def test_linters_of_other_files_are_proved_and_a_script_that_ignores_their_result_is_not(trial):

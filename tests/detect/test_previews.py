@@ -36,5 +36,5 @@ def test_a_server_that_shows_its_start_page_is_proposed(propose, files, command,
 
 def test_a_server_with_an_error_page_is_only_named(propose):
     outcome = propose(DJANGO, problem="it answers HTTP 400")
-    assert outcome.preview is None
+    assert outcome.recipe.preview is None
     assert "gives no screenshots: it answers HTTP 400." in outcome.notes[0]

@@ -101,6 +101,18 @@ def test_a_detected_recipe_is_remembered_until_its_sources_change(shop, verify):
     assert "Looking for the checks" in verify("fix").stderr
 
 
+def test_a_recipe_that_release_0_6_has_remembered_is_used(shop, verify, tmp_path):
+    sh(shop, DETECTABLE)
+    verify()
+    [file] = (tmp_path / "data").glob("recipes/*/*.json")
+    commit, _ = json.loads(file.read_text())
+    stored = {"verdict": "proved", "setup": "", "check": "echo stored", "checks": [], "written": {}, "results": []}
+    file.write_text(json.dumps([commit, stored]))
+    result = verify()
+    assert "Looking for the checks" not in result.stderr
+    assert "echo stored" in result.stdout
+
+
 def test_a_remembered_recipe_that_fails_on_the_base_is_detected_again(shop, verify):
     sh(shop, DETECTABLE)
     verify()

@@ -4,8 +4,8 @@ import pytest
 
 from postroom.verify import provisional
 from postroom.verify.project import Project
-from postroom.verify.recipe import Origin
-from postroom.verify.recipe_sources import overrides_of, resolve_recipe
+from postroom.verify.recipe import Origin, Recipe
+from postroom.verify.recipe_sources import overrides_of, resolve_recipe, with_findings
 
 LINT = [{"command": "lint"}]
 CI_IDS = {"ci.yml": "0123456789ab"}
@@ -113,3 +113,21 @@ def test_flags_come_first_and_a_check_among_them_takes_nothing_from_the_runner(f
 )
 def test_an_empty_coverage_command_turns_measuring_off(in_file, runner, measures_lines):
     assert resolve_recipe(Project.of(in_file), runner).measures_lines == measures_lines
+
+
+@pytest.mark.parametrize(
+    ("findings", "overrides"),
+    [
+        ({"setup": "install", "check": "theirs"}, {"ci": False}),
+        ({"unchecked": ["web"]}, {"ci": False, "unchecked": ["web"]}),
+        ({"check": "found", "left_out": {"e2e": "slow"}}, {"ci": False, "check": "found", "left_out": {"e2e": "slow"}}),
+    ],
+)
+def test_a_recipe_with_a_trials_findings_is_what_a_runner_with_them_gets(findings, overrides):
+    in_file = Project.of(IN_FILE)
+    recipe = with_findings(resolve_recipe(in_file, {"ci": False}), **findings)
+    assert overrides_of(recipe) == overrides
+    assert recipe == resolve_recipe(in_file, overrides)
+    copy = Recipe.from_json(recipe.as_json())
+    assert copy == recipe
+    assert copy.origins == recipe.origins

@@ -17,7 +17,7 @@ from postroom.onboarding import boundary, proof, startup, summary, tools
 from postroom.onboarding.course import connect_repository
 from postroom.onboarding.plan import KINDS
 from postroom.onboarding.runner_course import Connected, Options
-from postroom.onboarding.workplace import recipe_of
+from postroom.onboarding.sharing import recipe_of
 
 _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 

@@ -14,7 +14,7 @@ from postroom.core.settings import Runner, Settings
 from postroom.core.untrusted import UntrustedFolder
 from postroom.errors import Invalid, NotFound
 from postroom.onboarding import document, proof, summary
-from postroom.onboarding.workplace import recipe_of
+from postroom.onboarding.sharing import recipe_of
 from postroom.programs.acp.rules import rules_for
 from postroom.runners.environment import Secrets
 from postroom.runners.variants import name_of, program_of, variants

@@ -8,8 +8,6 @@ from postroom.detect.amendment import Amendment
 from postroom.detect.model import TrialOutcome
 from postroom.detect.steps import TrialSteps
 from postroom.verify.ci_record import CI_PATHS, CiProof, CiProofs, read_ids
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
 
 
 def compare_with_ci(steps: TrialSteps, outcome: TrialOutcome) -> TrialOutcome:
@@ -23,10 +21,10 @@ def compare_with_ci(steps: TrialSteps, outcome: TrialOutcome) -> TrialOutcome:
         return replace(outcome, ci_ids=ids)
 
     former = ci_history.read_recorded(steps.root, steps.git, recorded)
-    project = Project.of(steps.project.recipe_settings | outcome.settings)
+    project = outcome.recipe.written
     toolbox = cache(steps.toolbox)
     amendment = Amendment(
-        recipe=Recipe.of(project),
+        recipe=outcome.recipe,
         old=former.checks,
         new=present.checks,
         root=steps.root,

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from postroom.core.checks import MAX_CHECKS, Check, as_table
+from postroom.core.checks import MAX_CHECKS, Check
 from postroom.detect import hook, reporting
 from postroom.detect.choice import Choice
 from postroom.detect.combination import NamedCheck, name_checks
@@ -14,6 +14,7 @@ from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
 from postroom.detect.remedies import find_error
 from postroom.verify.recipe import Recipe, setup_of
+from postroom.verify.recipe_sources import with_findings
 
 
 class Guess:
@@ -86,10 +87,11 @@ class Guess:
 
     def _keep_progress(self) -> None:
         tried = [choice for choice in self._choices if choice.attempts]
-        checks = [as_table(choice.best.check) for choice in tried]
+        checks = [choice.best.check for choice in tried]
+        recipe = with_findings(self._steps.recipe, setup=None, check=None, only=None, checks=checks)
         results = [choice.result for choice in tried]
         self._steps.progress.keep(
-            TrialOutcome(verdict="partial", reason="the search has not ended", checks=checks, results=results)
+            TrialOutcome(verdict="partial", reason="the search has not ended", recipe=recipe, results=results)
         )
 
     def _drop(self, entry: NamedCheck, reason: str) -> None:

@@ -3,12 +3,12 @@
 import json
 from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, Self, get_args
 
 from postroom.sandbox.config import SandboxConfig
-from postroom.verify.project import COMMAND_SETTINGS
+from postroom.verify.recipe import Origin, Recipe
 
 TrialVerdict = Literal["proved", "unproved", "partial", "red", "unsound", "blind", "no_setup", "no_check", "impossible"]
 """Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that.
@@ -104,20 +104,12 @@ def best_of(results: Iterable[PartResult]) -> PartResult:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialOutcome:
-    """What a trial has found for the whole project, and the settings that follow from it."""
+    """What a trial has found for the whole project, and the recipe that follows from it."""
 
     verdict: TrialVerdict
     reason: str = ""
-    setup: str = ""
-    check: str = ""
-    only: str = ""
-    coverage: str = ""
-    checks: list[dict[str, Any]] = field(default_factory=list)
-    """If the search has found more than the settings above can say: the setting that replaces them."""
-    measured_checks: list[dict[str, Any]] = field(default_factory=list)
-    """The runner's own `checks`, if some of them have gained a `coverage`."""
-    unchecked: list[str] = field(default_factory=list)
-    left_out: dict[str, str] = field(default_factory=dict)
+    recipe: Recipe = field(default_factory=lambda: Recipe([]))
+    """What the user has written, with what the trial has found. Empty if the trial was impossible."""
     gaps: list[str] = field(default_factory=list)
     """What the strict proof misses, as sentences. A recipe that the user has written keeps its verdict."""
     ci_ids: dict[str, str] = field(default_factory=dict)
@@ -130,25 +122,24 @@ class TrialOutcome:
     """The versions that the project names, and that cannot be had."""
     preview_gap: str = ""
     """Why pull requests would lack useful screenshots, as a clause."""
-    written: dict[str, Any] = field(default_factory=dict)
-    """The settings that the user has written, in the runner or in `.postroom.toml`."""
     is_from_agent: bool = False
     caveats: list[str] = field(default_factory=list)
     """What the agent has said about its recipe."""
-    preview: dict[str, Any] | None = None
-    """One that the search has proposed and proved."""
     results: list[PartResult] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     """Sentences that the user should read, such as what was not understood in a workflow."""
-    from_project: list[str] = field(default_factory=list)
-    """The settings that `.postroom.toml` has supplied."""
+    is_check_fixed: bool = False
+    """Whether the check is in `.postroom.toml`, or is a list that the user has written."""
     reached: list[str] = field(default_factory=list)
     refused: list[str] = field(default_factory=list)
 
     @classmethod
     def from_json(cls, values: dict[str, Any]) -> Self:
         results = [PartResult(**result) for result in values["results"]]
-        return cls(**values | {"results": results})
+        return cls(**values | {"results": results, "recipe": Recipe.from_json(values["recipe"])})
+
+    def as_json(self) -> dict[str, Any]:
+        return vars(self) | {"results": [asdict(result) for result in self.results], "recipe": self.recipe.as_json()}
 
     @property
     def has_passed(self) -> bool:
@@ -174,8 +165,12 @@ class TrialOutcome:
 
     @property
     def settings(self) -> dict[str, Any]:
-        """The recipe, as far as the trial has supplied it."""
-        return {name: value for name, value in vars(self).items() if name in COMMAND_SETTINGS and value}
+        """The recipe's commands and whatever else the trial has supplied, as a person would write them."""
+        settings = {}
+        for name, value in self.recipe.written.recipe_settings.items():
+            if value and (name in ("setup", "check", "only") or self.recipe.origins[name] == Origin.TRIAL):
+                settings[name] = value
+        return settings
 
 
 class FailedTrial:

@@ -1,22 +1,15 @@
 """Turn a recipe and its proof into the outcome of a trial."""
 
 from dataclasses import replace
-from typing import NamedTuple
 
-from postroom.core.checks import Check, as_table
+from postroom.core.checks import Check
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict, best_of
 from postroom.detect.proof.base import recipe_of
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.remedies import find_remedy
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
-
-
-class Candidate(NamedTuple):
-    """A recipe that was tried."""
-
-    project: Project
-    outcome: TrialOutcome
+from postroom.verify.recipe_sources import with_findings
 
 
 def with_checks(project: Project, checks: list[Check]) -> Project:
@@ -31,8 +24,11 @@ def with_checks(project: Project, checks: list[Check]) -> Project:
 
 def conclude(
     prover: Prover, project: Project, proof: Proof, *, is_written: bool = False, has_dropped_failures: bool = False
-) -> Candidate:
-    """The gaps of a recipe that the user has written do not lower its verdict."""
+) -> TrialOutcome:
+    """Return the outcome for the settings that were tried.
+
+    The gaps of a recipe that the user has written do not lower its verdict.
+    """
     results = [replace(result, remedy=result.remedy or find_remedy(result)) for result in proof.results]
     verdict = _overall_verdict(results, has_gaps=bool(proof.gaps), has_dropped_failures=has_dropped_failures)
     if verdict == "proved" and proof.gaps and not is_written:
@@ -48,20 +44,17 @@ def conclude(
         for part in prover.survey.parts:
             if any(result.name == part.name for result in unproved):
                 unchecked.update(part.patterns)
-    outcome = TrialOutcome(
-        verdict=verdict,
-        reason="; ".join(reasons),
-        setup=project.setup or "",
-        check=project.check or "",
-        only=project.only or "",
-        checks=[] if prover.steps.project.checks else [as_table(check) for check in project.checks or ()],
-        unchecked=sorted(unchecked),
-        left_out={} if is_written else project.left_out or {},
-        results=results,
-        gaps=proof.gaps,
-        notes=proof.notes,
+    recipe = prover.steps.recipe
+    if project.all_checks:
+        commands = {name: getattr(project, name) for name in ("setup", "check", "only", "checks")}
+        recipe = with_findings(recipe, **commands)
+    if unchecked:
+        recipe = with_findings(recipe, unchecked=sorted(unchecked))
+    if project.left_out and not is_written:
+        recipe = with_findings(recipe, left_out=project.left_out)
+    return TrialOutcome(
+        verdict=verdict, reason="; ".join(reasons), recipe=recipe, results=results, gaps=proof.gaps, notes=proof.notes
     )
-    return Candidate(project, outcome)
 
 
 def _overall_verdict(results: list[PartResult], *, has_gaps: bool, has_dropped_failures: bool) -> TrialVerdict:

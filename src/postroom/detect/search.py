@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from postroom.core.checks import Check, as_table
+from postroom.core.checks import Check
 from postroom.core.preview import parse_preview
 from postroom.detect import ci, coverage, hook, previews, reporting
 from postroom.detect.agent.loop import AgentLoop
@@ -12,14 +12,14 @@ from postroom.detect.ci.model import Notes
 from postroom.detect.ci.roles import examine
 from postroom.detect.guess import Guess
 from postroom.detect.model import Commands, PartResult, TrialOutcome
-from postroom.detect.outcomes import Candidate, conclude, with_checks
+from postroom.detect.outcomes import conclude, with_checks
 from postroom.detect.parts import ProjectPart, folder_of
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
-from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import with_findings
 
 MAX_PARTS = 12
 
@@ -32,18 +32,17 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.commands]
     if request.search == "none" or len(fixed) == len(Commands._fields) or project.check == "":
-        candidate = trial.prove_written()
+        outcome = trial.prove_written()
     elif fixed:
-        candidate = trial.complete(is_plain=bool(from_project))
+        outcome = trial.complete(is_plain=bool(from_project))
     else:
-        candidate = trial.find()
+        outcome = trial.find()
     may_ask = bool(request.budget) and "check" not in fixed
-    outcome = trial.go_on_with_agent(candidate, failed) if may_ask else trial.finish(candidate)
+    outcome = trial.go_on_with_agent(outcome, failed) if may_ask else trial.finish(outcome)
     return replace(
         outcome,
         notes=list(dict.fromkeys([*steps.notes, *outcome.notes])),
-        from_project=from_project,
-        written=project.recipe_settings,
+        is_check_fixed="check" in from_project,
         reached=sorted(steps.isolation.contacts.reached),
         refused=sorted(steps.progress.refused),
     )
@@ -63,7 +62,7 @@ class _Trial:
         """What the rules cannot take from CI."""
         steps.notes += self._survey.ci_notes.sentences
 
-    def prove_written(self) -> Candidate:
+    def prove_written(self) -> TrialOutcome:
         project = self._project
         if project.check and not project.checks:
             [check] = reporting.add_reports(self._prover, Recipe.of(project)).checks
@@ -73,14 +72,14 @@ class _Trial:
             self._steps.progress.report("warning", fault)
         return conclude(self._prover, project, self._prover.prove(recipe), is_written=True)
 
-    def find(self) -> Candidate:
+    def find(self) -> TrialOutcome:
         """Search for the commands of each part."""
         proposer = self._proposer()
         if len(self._parts) > MAX_PARTS:
             self._steps.notes.append(f"Postroom tries only the {MAX_PARTS} largest of {len(self._parts)} subprojects.")
         return self._guess(proposer, self._approved_options(proposer, self._parts[:MAX_PARTS]), own_hook=self._hook)
 
-    def complete(self, *, is_plain: bool) -> Candidate:
+    def complete(self, *, is_plain: bool) -> TrialOutcome:
         """Search for the one of setup and check that the user has left open.
 
         If the other is in `.postroom.toml`, it cannot become part of a list, so the result `is_plain`.
@@ -101,11 +100,11 @@ class _Trial:
         options.further = []
         return self._guess(proposer, [options]) if options.tests else self.prove_written()
 
-    def go_on_with_agent(self, guessed: Candidate, known: TrialOutcome | None) -> TrialOutcome:
+    def go_on_with_agent(self, guessed: TrialOutcome, known: TrialOutcome | None) -> TrialOutcome:
         """Offer the agent if the guess falls short, and return the better outcome."""
         progress = self._steps.progress
-        is_complete = guessed.outcome.is_complete
-        outcome = self.finish(guessed) if is_complete else guessed.outcome
+        is_complete = guessed.is_complete
+        outcome = self.finish(guessed) if is_complete else guessed
         if is_complete and not outcome.preview_gap:
             return outcome
         progress.keep(outcome)
@@ -117,37 +116,30 @@ class _Trial:
             return replace(outcome if is_complete else self.finish(guessed), caveats=loop.caveats)
         return outcome if is_complete else self.finish(guessed)
 
-    def finish(self, candidate: Candidate) -> TrialOutcome:
+    def finish(self, outcome: TrialOutcome) -> TrialOutcome:
         """Add the coverage and the preview, as far as they work."""
-        project, outcome = candidate
         steps = self._steps
         steps.progress.keep(outcome)
-        recipe = Recipe.of(project)
+        recipe = outcome.recipe
         earlier_notes = steps.notes
         steps.notes = list(outcome.notes)
         if self._hook and not hook.is_among(recipe.checks):
             steps.notes.append(hook.UNUSED)
         if outcome.has_passed:
-            outcome = self._with_coverage(project, outcome)
+            measured = coverage.add_coverage(self._prover, recipe.written)
+            outcome = replace(outcome, recipe=with_findings(recipe, coverage=measured.coverage, checks=measured.checks))
         if outcome.has_passed and not outcome.is_from_agent:
             table = previews.prove(steps, self._parts, recipe)
-            preview = parse_preview(table) if table else recipe.preview
-            outcome = replace(outcome, preview=table, preview_gap=previews.falls_short(steps, preview))
+            if table:
+                outcome = replace(outcome, recipe=with_findings(outcome.recipe, preview=parse_preview(table)))
+            outcome = replace(outcome, preview_gap=previews.falls_short(steps, outcome.recipe.preview))
         outcome = replace(outcome, notes=steps.notes)  # they hold only for this recipe
         steps.notes = earlier_notes
         return outcome
 
-    def _with_coverage(self, project: Project, outcome: TrialOutcome) -> TrialOutcome:
-        measured = coverage.add_coverage(self._prover, project)
-        outcome = replace(outcome, coverage=measured.coverage or "")
-        if measured.checks == project.checks:
-            return outcome
-        tables = [as_table(check) for check in measured.checks or ()]
-        return replace(outcome, checks=tables) if outcome.checks else replace(outcome, measured_checks=tables)
-
     def _guess(
         self, proposer: CheckProposer, all_options: list[Options], *, own_hook: Check | None = None
-    ) -> Candidate:
+    ) -> TrialOutcome:
         steps = self._steps
         missing = list(dict.fromkeys(problem for options in all_options for problem in options.missing))
         for problem in missing:
@@ -172,8 +164,8 @@ class _Trial:
         changes = [note for choice in choices for note in choice.notes]
         proof.notes = [*self._rule_notes.sentences, *changes, *guess.notes, *proof.notes]
         is_written = self._project.check is not None
-        candidate = conclude(self._prover, project, proof, is_written=is_written, has_dropped_failures=passes_together)
-        return candidate._replace(outcome=replace(candidate.outcome, missing=missing))
+        outcome = conclude(self._prover, project, proof, is_written=is_written, has_dropped_failures=passes_together)
+        return replace(outcome, missing=missing)
 
     def _proposer(self) -> CheckProposer:
         steps = self._steps

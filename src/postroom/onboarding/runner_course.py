@@ -7,12 +7,12 @@ from functools import cached_property
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, Commands, TrialOutcome
 from postroom.errors import Conflict
-from postroom.onboarding import accounts, programs, proof, summary, tools
+from postroom.onboarding import accounts, boundary, programs, proof, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
+from postroom.onboarding.recipe_planner import RecipePlanner
 from postroom.onboarding.runner_plan import RunnerPlan
-from postroom.onboarding.sharing import Sharing
-from postroom.onboarding.workplace import Workplace, recipe_of
+from postroom.onboarding.sharing import Sharing, recipe_of
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.variants import name_of, variants
 
@@ -49,6 +49,12 @@ class Options:
     tracker_url: str | None = None
     tracker_token_file: str | None = None
 
+    @property
+    def commands(self) -> dict[str, str]:
+        """Those of `--setup` and `--check` that were given."""
+        flags = {"setup": self.setup, "check": self.check}
+        return {name: command for name, command in flags.items() if command is not None}
+
 
 @dataclass(frozen=True, kw_only=True)
 class Connected:
@@ -78,13 +84,12 @@ class RunnerCourse:
         return "runner" in self.plan.tables and not self.options.no_trial
 
     @property
-    def _workplace(self) -> Workplace:
+    def _recipe_planner(self) -> RecipePlanner:
         options = self.options
-        return Workplace(
+        return RecipePlanner(
             plan=self.plan,
             settings=self.settings,
-            setup=options.setup,
-            check=options.check,
+            flags=options.commands,
             dialog=self.dialog,
             ask_agent=options.ask_agent,
             budget=Budget(options.agent_usd, options.agent_minutes),
@@ -100,12 +105,11 @@ class RunnerCourse:
 
     @cached_property
     def _sharing(self) -> Sharing:
-        flags = {"setup": self.options.setup, "check": self.options.check}
         return Sharing(
             plan=self.plan,
             settings=self.settings,
             dialog=self.dialog,
-            flags={name: command for name, command in flags.items() if command is not None},
+            flags=self.options.commands,
             is_wanted=self.options.write_recipe,
         )
 
@@ -121,13 +125,14 @@ class RunnerCourse:
         if "runner" in plan.tables:
             programs.offer_fallbacks(plan, options.fallback, data=data, dialog=self.dialog)
             programs.protect_subscriptions(plan, data=data, dialog=self.dialog)
-            self._workplace.propose(options.sandbox)
+            self._plan_sandbox()
+            self._recipe_planner.propose()
             if options.install_tools is not None:
                 plan.set_runner(install_tools=options.install_tools)
             elif self._offers_downloads:
                 plan.set_runner(install_tools=True)
             if options.no_trial:
-                self._workplace.add_report()
+                self._recipe_planner.add_report()
 
     def agree(self, title: str, *, before: Rows = (), what: tuple[str, str], after: Rows = ()) -> None:
         """Say `what` Postroom will do, and what the agent may do; raise Conflict unless the user agrees."""
@@ -166,7 +171,7 @@ class RunnerCourse:
         plan = self.plan
         outcome = None
         if self.is_tried:
-            outcome = self._workplace.prove(fetch_variables, token=token)
+            outcome = self._recipe_planner.prove(fetch_variables, token=token)
             notes += self._settle_tools()
         elif self.options.strict:
             outcome = proof.prove_again(plan.planned_runner, self.settings, self.dialog)
@@ -182,6 +187,17 @@ class RunnerCourse:
         notes.append(self._sharing.write())
         if self.is_tried and outcome:
             proof.record(self.plan.planned_runner, outcome, self.settings)
+
+    def _plan_sandbox(self) -> None:
+        """Decide about the sandbox, unless the settings have done so and no flag says otherwise."""
+        wanted = self.options.sandbox
+        runner = self.plan.planned_runner
+        if wanted is None and (runner.wrapper or "sandbox" in runner.model_fields_set):
+            return
+        if boundary.choose_sandbox(wanted, runner=runner, data=self.settings.data, dialog=self.dialog):
+            self.plan.set_runner(sandbox=True, wrapper=None)
+        else:
+            self.plan.set_runner(sandbox=wanted)
 
     def _settle_tools(self) -> list[str]:
         """Keep `install_tools` only if the recipe needs it. Return notes on the tools that the trial has dropped."""

@@ -15,6 +15,7 @@ from postroom.runners.environment import Secrets
 from postroom.runners.variants import commands_of
 from postroom.verify import provisional
 from postroom.verify.project import FILE, Project
+from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import resolve_recipe
 
 COMMAND = "postroom init --update --write-recipe"
@@ -27,9 +28,9 @@ def read_project(runner: Runner) -> Project:
     return Project()
 
 
-def project_of(runner: Runner) -> Project:
-    """Return the settings that a run would use."""
-    return resolve_recipe(read_project(runner), commands_of(runner)).written
+def recipe_of(runner: Runner) -> Recipe:
+    """Return the recipe that a run would use."""
+    return resolve_recipe(read_project(runner), commands_of(runner))
 
 
 @dataclass(kw_only=True)
@@ -49,7 +50,7 @@ class Sharing:
         """Complete the plan, once its commands are final. Return a note, if any."""
         runner = self.plan.planned_runner
         in_file = read_project(runner)
-        project = project_of(runner)
+        project = recipe_of(runner).written
         own = Project.of_runner(commands_of(runner))
         recipe = project.recipe_settings
         by_hand = self._written_by_hand()

@@ -92,7 +92,7 @@ def name_problems(outcome: TrialOutcome) -> str:
 
 def advise(outcome: TrialOutcome) -> str:
     """Return the command that follows the remedy."""
-    may_ask_agent = not (outcome.is_from_agent or outcome.caveats or "check" in outcome.from_project)
+    may_ask_agent = not (outcome.is_from_agent or outcome.caveats or outcome.is_check_fixed)
     if may_ask_agent and outcome.verdict != "impossible":
         return "postroom init --update --ask-agent  # asks your agent, which uses its model; or use --setup and --check"
     if outcome.verdict == "no_check":

@@ -55,7 +55,7 @@ def run_trial(
     assert process.stdin
     assert process.stdout
     try:
-        arguments = [asdict(request), asdict(environment), asdict(agent), asdict(failed) if failed else None]
+        arguments = [asdict(request), asdict(environment), asdict(agent), failed.as_json() if failed else None]
         print(json.dumps(arguments), file=process.stdin, flush=True)
         for kind, content in map(json.loads, process.stdout):
             if kind == "outcome":
@@ -93,10 +93,10 @@ class _Caller(child_process.Parent):
         return self._agrees("question", commands)
 
     def offer_agent(self, outcome: TrialOutcome) -> bool:
-        return self._agrees("offer", asdict(outcome))
+        return self._agrees("offer", outcome.as_json())
 
     def keep(self, outcome: TrialOutcome) -> None:
-        self.report("so_far", asdict(outcome))
+        self.report("so_far", outcome.as_json())
 
     def _agrees(self, kind: str, content: Any) -> bool:
         self.report(kind, content)
@@ -143,7 +143,7 @@ def main() -> None:
         for folder in new_folders:
             folder.rmdir()
     if outcome:
-        caller.report("outcome", asdict(outcome))
+        caller.report("outcome", outcome.as_json())
 
 
 @contextmanager

@@ -5,10 +5,10 @@ import re
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, fields, replace
 from functools import cached_property
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from postroom.core.files import write_atomically
 from postroom.detect.model import TrialOutcome, TrialRequest
@@ -20,9 +20,9 @@ from postroom.standalone.model import CannotCheck
 from postroom.verify.api import lock_workspace
 from postroom.verify.ci_record import CI_PATHS, CiProofs
 from postroom.verify.evidence.model import Base
-from postroom.verify.project import COMMAND_SETTINGS, FILE
+from postroom.verify.project import COMMAND_SETTINGS, FILE, Project
 from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import overrides_of, read_recipe
+from postroom.verify.recipe_sources import overrides_of, with_findings
 from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
 from postroom.verify.setups import is_manifest
 
@@ -75,11 +75,7 @@ class RecipeChooser:
         commit, outcome = remembered or (self.base.commit, self._run_trial(searches=searches))
         if searches:
             self._require_check(outcome)
-            kept = {name: value for name, value in overrides_of(self.recipe).items() if name not in ("setup", "check")}
-            found = {name: value for name, value in vars(outcome).items() if name in COMMAND_SETTINGS and value}
-            recipe = read_recipe(self.git, self.base.commit, kept | found | {"ci": True})
-        elif outcome.unchecked:
-            recipe = replace(recipe, unchecked=outcome.unchecked)
+        recipe = replace(outcome.recipe, base=recipe.base)
         if not remembered and outcome.verdict != "no_setup":
             self._remember(outcome)
         if outcome.verdict != "proved":
@@ -144,6 +140,8 @@ class RecipeChooser:
         """Return the commit and the outcome of an earlier trial that still holds."""
         with suppress(OSError, ValueError, TypeError, KeyError):  # missing, or of another release
             commit, values = json.loads(self._file.read_text())
+            if "recipe" not in values:
+                values = self._upgrade(values)
             outcome = TrialOutcome.from_json(values)
             age_s = time.time() - self._file.stat().st_mtime
             if any(result.step for result in outcome.results):  # the base or the machine may have been repaired
@@ -154,8 +152,18 @@ class RecipeChooser:
                 return commit, outcome
         return None
 
+    def _upgrade(self, values: dict[str, Any]) -> dict[str, Any]:
+        """Convert an outcome that release 0.6 has stored, in which each setting is a field of its own."""
+        project = Project.of({name: values[name] for name in COMMAND_SETTINGS if values.get(name)})
+        findings = {name: value for name, value in vars(project).items() if value}
+        if project.checks:
+            findings |= {"setup": None, "check": None}
+        recipe = with_findings(self.recipe, **findings, ci=True)
+        kept = {field.name: values[field.name] for field in fields(TrialOutcome) if field.name in values}
+        return kept | {"recipe": recipe.as_json()}
+
     def _remember(self, outcome: TrialOutcome) -> None:
-        write_atomically(self._file, json.dumps([self.base.commit, asdict(outcome)]))
+        write_atomically(self._file, json.dumps([self.base.commit, outcome.as_json()]))
         for file in self.folder.iterdir():
             if file.stat().st_mtime < time.time() - KEEP_PASS_S:
                 file.unlink()

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from postroom.core.checks import Check, as_table, parse_checks, parse_table
+from postroom.core.checks import Check, Service, as_table, parse_checks, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
 from postroom.core.preview import Preview, parse_preview
 from postroom.git.repository import Git
@@ -82,6 +82,20 @@ class Project:
         values = parse_table(table, COMMAND_SETTINGS | {"instructions": str})
         parsers = {"checks": parse_checks, "preview": parse_preview}
         return cls(**values | {name: parse(values[name]) for name, parse in parsers.items() if name in values})
+
+    @classmethod
+    def from_json(cls, values: Mapping[str, Any]) -> Self:
+        """Undo `asdict`. Nothing is validated, since a trial also reports guesses that could not be written."""
+        project = cls(**values)
+        if values["checks"]:
+            checks = []
+            for check in values["checks"]:
+                services = [Service(**service) for service in check["services"]]
+                checks.append(Check(**check | {"services": services}))
+            project = replace(project, checks=checks)
+        if values["preview"]:
+            project = replace(project, preview=Preview(**values["preview"]))
+        return project
 
     @classmethod
     def of_runner(cls, written: Mapping[str, Any]) -> Self:

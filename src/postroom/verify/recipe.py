@@ -3,11 +3,11 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from posixpath import join
-from typing import Self
+from typing import Any, Self
 
 from postroom.core.checks import Check, find_typos, port_of
 from postroom.core.preview import Preview
@@ -27,6 +27,7 @@ _TEST = re.compile(
 class Origin(StrEnum):
     """Where a setting of a recipe comes from."""
 
+    TRIAL = "trial"
     FLAG = "flag"
     RUNNER = "runner"
     PROVISIONAL = "runner (provisional)"
@@ -86,6 +87,14 @@ class Recipe:
             instructions=project.instructions or "",
             written=project,
         )
+
+    @classmethod
+    def from_json(cls, values: Mapping[str, Any]) -> Self:
+        origins = {name: Origin(origin) for name, origin in values["origins"].items()}
+        return replace(cls.of(Project.from_json(values["settings"])), origins=origins)
+
+    def as_json(self) -> dict[str, Any]:
+        return {"settings": asdict(self.written), "origins": dict(self.origins)}
 
     @property
     def checks(self) -> list[Check]:

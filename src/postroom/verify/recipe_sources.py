@@ -40,6 +40,28 @@ def resolve_recipe(
     return replace(Recipe.of(project, base=base), origins=origins, overridden=_list_overridden(in_file, project))
 
 
+def with_findings(recipe: Recipe, **findings: Any) -> Recipe:
+    """Return a resolved recipe with the settings that a trial has found. An empty value removes a setting.
+
+    The result is what a run gets once the findings are in the runner, so a new check hides those of the file.
+    """
+    values = {name: getattr(recipe.written, name) for name in recipe.origins}
+    if any(findings.get(name) and findings[name] != values.get(name) for name in ("check", "checks")):
+        for name in _CHECK_SETTINGS:
+            if recipe.origins.get(name) == Origin.FILE:
+                del values[name]
+    origins = dict(recipe.origins)
+    for name, value in findings.items():
+        if value == values.get(name):
+            continue
+        if value:
+            values[name] = value
+            origins[name] = Origin.TRIAL
+        else:
+            values.pop(name, None)
+    return replace(Recipe.of(Project(**values), base=recipe.base), origins={name: origins[name] for name in values})
+
+
 def overrides_of(recipe: Recipe) -> dict[str, Any]:
     """Return the settings that a resolved recipe does not take from the base's file."""
     return {name: value for name, value in recipe.written.as_table().items() if recipe.origins[name] != Origin.FILE}

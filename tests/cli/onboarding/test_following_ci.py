@@ -9,7 +9,7 @@ import pytest
 from detect.projects import WORKFLOW
 from postroom.core.request import call
 from postroom.core.settings import Runner
-from postroom.onboarding.sharing import project_of
+from postroom.onboarding.sharing import recipe_of
 from postroom.runners import reproving
 from postroom.runners.gaps import find_gaps
 from postroom.verify.project import FILE
@@ -101,7 +101,7 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     output, runner = begin({}, "--update", "--write-recipe" if place == "file" else "--no-write-recipe")
     assert "Looking for checks" not in output
     assert "CI has changed" not in gaps(tmp_path)
-    check = project_of(Runner(**runner)).checks[0]
+    check = recipe_of(Runner(**runner)).written.checks[0]
     assert check.name == "ours"
     assert check.environment["MINE"] == "1"
     if place == "file":
@@ -126,7 +126,7 @@ def test_a_plain_check_in_the_file_becomes_a_list_without_repeating_its_setup(be
     git(file.parent, "checkout", FILE)
     change({FILE: text} | CHANGES["STRICT"])
     _, runner = begin({}, "--update")
-    project = project_of(Runner(**runner))
+    project = recipe_of(Runner(**runner)).written
     assert not project.setup
     assert project.checks[0].setup == "true"
     assert project.checks[0].environment == {"STRICT": "1"}

@@ -13,10 +13,20 @@ from postroom.forges.model import Location
 from postroom.onboarding import document, proof, summary
 from postroom.onboarding.credentials import Credential
 from postroom.onboarding.plan import Plan
-from postroom.onboarding.workplace import Workplace, recipe_of
+from postroom.onboarding.recipe_planner import RecipePlanner
+from postroom.onboarding.sharing import recipe_of
+from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import resolve_recipe, with_findings
 from standins.forges.driver import git
 
+
+def finding(**settings):
+    """Return a recipe with nothing but these settings."""
+    return Recipe.of(Project.of(settings))
+
+
+PREVIEW = {"command": "npm run dev", "port": 5173}
 BACKEND = {
     "name": "backend",
     "setup": '\nuv sync \\\n  --locked\necho """\'$HOME\'"',
@@ -29,9 +39,12 @@ FRONTEND = {"name": "frontend", "command": "npm test"}
 PASSED = PartResult(name="backend", verdict="proved", command="pytest", tests=412, uses=["redis"], linters=["mypy"])
 FAILED = PartResult(name="frontend", verdict="no_setup", reason="it needs Node 22", remedy="Install Node 22.")
 PARTIAL = TrialOutcome(
-    verdict="partial", reason=FAILED.reason, checks=[BACKEND], unchecked=["frontend"], results=[PASSED, FAILED]
+    verdict="partial",
+    reason=FAILED.reason,
+    recipe=finding(checks=[BACKEND], unchecked=["frontend"]),
+    results=[PASSED, FAILED],
 )
-WHOLE = TrialOutcome(verdict="proved", checks=[BACKEND, FRONTEND], preview={"command": "npm run dev", "port": 5173})
+WHOLE = TrialOutcome(verdict="proved", recipe=finding(checks=[BACKEND, FRONTEND], preview=PREVIEW))
 AS_WRITTEN = TrialOutcome(verdict="partial", results=[PASSED, PartResult(name="frontend", verdict="no_check")])
 
 
@@ -50,15 +63,21 @@ def update(file, monkeypatch):
 
     def run(*outcomes):
         left = list(outcomes)
-        monkeypatch.setattr(proof, "run_trial", lambda *_, **__: left.pop(0))
+
+        def run_trial(request, *_, **__):
+            outcome = left.pop(0)
+            findings = {name: value for name, value in vars(outcome.recipe.written).items() if value}
+            return replace(outcome, recipe=with_findings(resolve_recipe(Project(), request.commands), **findings))
+
+        monkeypatch.setattr(proof, "run_trial", run_trial)
         loaded = settings_loader.load({"data": file.parent}, {})
         location = Location(kind="github", url="https://github.com", repository="acme/shop")
         plan = Plan(file=file, data=file.parent, location=location)
         plan.offer_newer_settings()
-        workplace = Workplace(
-            plan=plan, settings=loaded, setup=None, check=None, dialog=MagicMock(), ask_agent=False, budget=Budget()
+        planner = RecipePlanner(
+            plan=plan, settings=loaded, flags={}, dialog=MagicMock(), ask_agent=False, budget=Budget()
         )
-        outcome = workplace.prove({}, token="token")
+        outcome = planner.prove({}, token="token")
         assert left == []
         plan.write(Credential(token="token", origin="gh", reference="gh"))
         proof.record(plan.planned_runner, outcome, loaded)
@@ -68,26 +87,28 @@ def update(file, monkeypatch):
 
 
 def test_a_part_is_searched_for_until_it_is_proved(update):
-    _, shown, runner = update(TrialOutcome(verdict="red", check="mine"), PARTIAL)
+    _, shown, runner = update(TrialOutcome(verdict="red"), PARTIAL)
     assert runner["checks"] == [BACKEND]
     assert runner["unchecked"] == ["frontend"]
     assert "check" not in runner
     assert "[[runner.checks]]" in shown
     assert '#   check = "mine"' in shown
 
-    outcome, _, runner = update(AS_WRITTEN, replace(PARTIAL, checks=[BACKEND | {"command": "other"}]))
+    outcome, _, runner = update(AS_WRITTEN, replace(PARTIAL, recipe=finding(checks=[BACKEND | {"command": "other"}])))
     assert outcome.verdict == "partial"
     assert outcome.results == [PASSED, FAILED]
     assert runner["checks"] == [BACKEND]
 
     _, _, runner = update(AS_WRITTEN, WHOLE)
-    assert runner["checks"] == WHOLE.checks
-    assert runner["preview"] == WHOLE.preview
+    assert runner["checks"] == [BACKEND, FRONTEND]
+    assert runner["preview"] == PREVIEW
     assert "unchecked" not in runner
     assert "Bash(npm *)" in runner["arguments"]
     assert update(TrialOutcome(verdict="proved"))[2] == runner
 
-    _, _, runner = update(TrialOutcome(verdict="red"), TrialOutcome(verdict="proved", check="make test"))
+    _, _, runner = update(
+        TrialOutcome(verdict="red"), TrialOutcome(verdict="proved", recipe=finding(check="make test"))
+    )
     assert runner["check"] == "make test"
     assert "checks" not in runner
 
@@ -100,7 +121,7 @@ def test_a_better_recipe_keeps_what_only_the_former_one_had_if_that_passes(updat
     found = {"name": "backend", "setup": "uv sync", "command": "pytest all"}
     outcome, _, runner = update(
         TrialOutcome(verdict="proved", gaps=["A test file is in no report."]),
-        TrialOutcome(verdict="proved", checks=[found]),
+        TrialOutcome(verdict="proved", recipe=finding(checks=[found])),
         TrialOutcome(verdict=verdict, reason="make fails"),
     )
     if verdict == "proved":
@@ -123,10 +144,9 @@ def test_the_summary_has_each_part_and_its_remedy(update, file):
 
 def test_a_report_is_adopted_and_old_failures_are_named(update):
     result = PartResult(name="", verdict="proved", old_failures=["test_printer"])
-    found = TrialOutcome(verdict="proved", check="mine {report}", only="mine {files} {report}", results=[result])
+    found = TrialOutcome(verdict="proved", recipe=finding(check="mine {report}"), results=[result])
     outcome, _, runner = update(found)
-    assert runner["check"] == found.check
-    assert runner["only"] == found.only
+    assert runner["check"] == "mine {report}"
     assert runner["clean_check"]
     assert ("", "already failing on the base, as pull requests will say: test_printer") in summary.describe_checks(
         outcome, Recipe([])
@@ -137,7 +157,7 @@ def test_settings_with_checks_stay_editable(file):
     document.store(file, {"runner": {"name": "shop", "checks": [BACKEND, FRONTEND]}})
     document.store(file, {"runner": {"name": "blog", "checks": [FRONTEND], "base": "main"}, "source": {"name": "blog"}})
     for name in ("shop", "blog"):
-        document.store(file, {"runner": {"name": name, "allow_hosts": ["pypi.org"], "preview": WHOLE.preview}})
+        document.store(file, {"runner": {"name": name, "allow_hosts": ["pypi.org"], "preview": PREVIEW}})
     shop, blog = tomllib.loads(file.read_text())["runner"]
     assert shop["checks"] == [BACKEND, FRONTEND]
     assert shop["allow_hosts"] == ["pypi.org"]

@@ -7,7 +7,7 @@ import pytest
 from cli.in_process import Keyboard
 from detect.projects import SHOP
 from postroom.core.settings import Runner
-from postroom.onboarding.workplace import recipe_of
+from postroom.onboarding.sharing import recipe_of
 from postroom.runners.gaps import find_gaps
 from postroom.verify.project import FILE
 from standins.forges.driver import git

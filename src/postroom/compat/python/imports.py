@@ -63,6 +63,7 @@ MOVED_MODULES = {
     "detect.ci.script": "verify.shell_syntax",
     "verify.testing.shell": "verify.shell_syntax",
     "detect.process": "onboarding.trial_process",
+    "onboarding.workplace": "onboarding.recipe_planner",
     "runners.supervision.course": "runners.supervision.state_machine",
     "runners.supervision.turn": "programs.turn",
     "sandbox.toolchains": "sandbox.mounts",
@@ -71,7 +72,7 @@ MOVED_MODULES = {
     "terminal": "agents.coordination",
     "webhooks": "sources",
 }
-"""The modules and packages of 0.3 to 0.5. The old name gives the same module object as the new one."""
+"""The modules and packages of 0.3 to 0.6. The old name gives the same module object as the new one."""
 
 REMOVED_MODULES = {
     # 0.1

@@ -13,7 +13,6 @@ from postroom.detect.agent.channel import Channel, Request
 from postroom.detect.agent.tool import RecipeTool
 from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget, TrialOutcome
-from postroom.detect.outcomes import Candidate
 from postroom.detect.proof.prover import Prover
 from postroom.sandbox.model import Interrupted
 from postroom.verify.project import FILE
@@ -49,7 +48,7 @@ class AgentLoop:
         """The agent's closing messages, of which an earlier one may name a workaround that is still there."""
         return list(dict.fromkeys(turn.message for turn in self._turns if turn.message))
 
-    def run(self) -> Candidate | None:
+    def run(self) -> TrialOutcome | None:
         """Return the agent's best recipe, if it works and is no worse than the guess."""
         with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
             channel = Channel(Path(folder).resolve()) if self._steps.request.config.sandbox else None
@@ -59,7 +58,7 @@ class AgentLoop:
         cost = f"cost ${spent.usd:.2f}" if has_cost else "reported no cost"
         self._steps.notes.append(f"The agent took {spent.minutes:.0f} min, and {cost}. {ending}".strip())
         last = self._tool.last
-        if last is not self._guessed and not (self._tool.best and self._tool.best.outcome is last):
+        if last is not self._guessed and last is not self._tool.best:
             self._steps.notes.append(f"The agent's last recipe is not used: {last.reason or last.preview_gap}")
         return self._tool.best
 

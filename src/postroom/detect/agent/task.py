@@ -76,7 +76,7 @@ def _list_facts(prover: Prover, guessed: TrialOutcome, known: TrialOutcome | Non
         facts.append(f"The maintainer has fixed the top-level `setup` to `{prover.steps.project.setup}`.")
     if known:
         facts.append("The maintainer's present recipe falls short. Keep what is right in it:")
-        facts += [f"```toml\n{render(known.written)}```", describe(known)]
+        facts += [f"```toml\n{render(known.recipe.written.recipe_settings)}```", describe(known)]
     if guessed.settings:
         facts += [
             f"Simple rules have guessed this recipe, which is in {FILE} now:",

@@ -3,16 +3,17 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from postroom.core.checks import Check, as_table
+from postroom.core.checks import Check
 from postroom.core.untrusted import UntrustedFolder
 from postroom.detect import previews, reporting
 from postroom.detect.agent import task
 from postroom.detect.model import TrialOutcome
-from postroom.detect.outcomes import Candidate, conclude
+from postroom.detect.outcomes import conclude
 from postroom.detect.proof.base import describe_failure
 from postroom.detect.proof.prover import Prover
 from postroom.verify.project import FILE, MAX_BYTES, Project
 from postroom.verify.recipe import Recipe, needs_of
+from postroom.verify.recipe_sources import with_findings
 from postroom.verify.results import digest
 
 
@@ -28,7 +29,7 @@ class RecipeTool:
         self._proved_content = self.read()
         self.last = guessed
         """The outcome of the latest proof."""
-        self.best: Candidate | None = None
+        self.best: TrialOutcome | None = None
 
     def read(self) -> bytes:
         return self._checkout.read(FILE, MAX_BYTES + 1) if self._checkout.is_file(FILE) else b""
@@ -59,24 +60,23 @@ class RecipeTool:
         self._steps.progress.report("part", "proof of the agent's recipe")
         self._prover.base.forget_failures()
         try:
-            candidate = self._prove(self._project())
+            outcome = self._prove(self._project())
         except (OSError, ValueError) as error:
             self.last = TrialOutcome(verdict="impossible", reason=f"{FILE}: {error}")
         else:
-            self.last = candidate.outcome
-            self._keep_if_best(candidate)
+            self.last = outcome
+            self._keep_if_best(outcome)
         self._proved_content = content
         return self.last
 
-    def _keep_if_best(self, candidate: Candidate) -> None:
-        outcome = candidate.outcome
-        rival = self.best.outcome if self.best else self._guessed
+    def _keep_if_best(self, outcome: TrialOutcome) -> None:
+        rival = self.best or self._guessed
         if outcome.rank <= rival.rank:
             self._steps.progress.keep(outcome)
             if outcome.has_passed:
-                self.best = candidate
+                self.best = outcome
 
-    def _prove(self, project: Project) -> Candidate:
+    def _prove(self, project: Project) -> TrialOutcome:
         recipe = reporting.add_reports(self._prover, Recipe.of(project))
         checks = recipe.checks
         if project.check:
@@ -86,11 +86,11 @@ class RecipeTool:
         recipe = Recipe.of(project)
         proof = self._prover.prove(recipe, needs_reports=True)
         proof.gaps += reporting.find_faults_in_only(self._prover, recipe) + recipe.typos
-        outcome = conclude(self._prover, project, proof).outcome
+        outcome = conclude(self._prover, project, proof)
         outcome = replace(outcome, is_from_agent=True, missing=self._guessed.missing)
         if outcome.has_passed and self._steps.isolation.has_services:
             outcome = self._with_preview(outcome, recipe)
-        return Candidate(project, outcome)
+        return outcome
 
     def _with_preview(self, outcome: TrialOutcome, recipe: Recipe) -> TrialOutcome:
         """Keep the preview only if it works."""
@@ -99,7 +99,7 @@ class RecipeTool:
             if trial.fault:
                 return replace(outcome, preview_gap=trial.fault)
             notes = [*outcome.notes, f"The preview works: {trial.seen}"]
-            outcome = replace(outcome, preview=as_table(recipe.preview), notes=notes)
+            outcome = replace(outcome, recipe=with_findings(outcome.recipe, preview=recipe.preview), notes=notes)
         return replace(outcome, preview_gap=previews.falls_short(self._steps, recipe.preview))
 
     def _try_preview(self, recipe: Recipe) -> previews.PreviewTrial:
