@@ -13,10 +13,10 @@ from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.forges.connect import TRACKERS
-from postroom.onboarding import boundary, proof, startup, summary, tools
-from postroom.onboarding.course import connect_repository
+from postroom.onboarding import proof, sandboxing, startup, summary, tools
+from postroom.onboarding.connect import Connected, connect_repository
+from postroom.onboarding.options import Options
 from postroom.onboarding.plan import KINDS
-from postroom.onboarding.runner_course import Connected, Options
 from postroom.onboarding.sharing import recipe_of
 
 _POSITIVE = click.FloatRange(0, 1440, min_open=True)
@@ -153,7 +153,7 @@ def _conclude(
     runner = connected.plan.planned_runner
     outcome = connected.outcome or proof.recall(runner, recipe_of(runner), settings)
     logins = [
-        f"{each}  # the sandbox cannot use your own login" for each in boundary.list_logins(runner, settings.data)
+        f"{each}  # the sandbox cannot use your own login" for each in sandboxing.list_logins(runner, settings.data)
     ]
     if outcome and (problems := summary.describe_problems(outcome, runner)):
         terminal.show(summary.name_problems(outcome), problems)

@@ -9,8 +9,8 @@ import click
 from postroom.cli.serve import load_settings
 from postroom.cli.terminal import Terminal
 from postroom.errors import PostroomError
+from postroom.onboarding.options import Options
 from postroom.onboarding.plan import KINDS
-from postroom.onboarding.runner_course import Options
 from postroom.rehearsal.course import Rehearsal
 
 _ENDINGS = (signal.SIGTERM, signal.SIGHUP)

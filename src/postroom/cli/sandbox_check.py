@@ -9,7 +9,7 @@ from tempfile import TemporaryDirectory
 
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
-from postroom.onboarding import boundary
+from postroom.onboarding import sandboxing
 from postroom.runners.variants import config_of
 from postroom.sandbox.boundary import Sandbox
 from postroom.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
@@ -53,7 +53,7 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
 
 
 def _advise(runner: Runner, data: Path) -> str:
-    remedies = boundary.list_logins(runner, data)
+    remedies = sandboxing.list_logins(runner, data)
     return (
         f"; unless the daemon has an API key, run {' and '.join(f'`{each}`' for each in remedies)}" if remedies else ""
     )

@@ -9,6 +9,7 @@ from postroom.runners.variants import find_account, find_unasked_key, name_of, v
 
 
 def variables_of(variant: Runner) -> dict[str, str]:
+    """Return the environment variables that a program's runs would get."""
     return Secrets().environment(variant.environment).variables
 
 
@@ -17,16 +18,24 @@ def account_of(variant: Runner, data: Path) -> Account:
 
 
 def describe(runner: Runner, data: Path) -> list[str]:
-    return [
-        f"{'Then ' * bool(position)}{name_of(each.program)} will use {account_of(each, data).description}."
-        for position, each in enumerate(variants(runner))
-    ]
+    """Return a sentence about the account of the runner's program, and one for each fallback."""
+    sentences: list[str] = []
+    for variant in variants(runner):
+        sentence = f"{name_of(variant.program)} will use {account_of(variant, data).description}."
+        if sentences:
+            sentence = f"Then {sentence}"
+        sentences.append(sentence)
+    return sentences
 
 
 def list_unasked_keys(runner: Runner, data: Path) -> list[tuple[str, Account]]:
     """Return the programs in which an exported key would replace a subscription, each with that key's account."""
-    accounts = [(each, account_of(each, data)) for each in variants(runner)]
-    return [(name_of(each.program), account) for each, account in accounts if find_unasked_key(each, account)]
+    keys = []
+    for variant in variants(runner):
+        account = account_of(variant, data)
+        if find_unasked_key(variant, account):
+            keys.append((name_of(variant.program), account))
+    return keys
 
 
 def describe_replacement(program: str, account: Account) -> str:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from postroom.core.settings import Runner
 from postroom.detect.model import Budget, TrialOutcome
-from postroom.onboarding import boundary, summary
+from postroom.onboarding import sandboxing, summary
 from postroom.onboarding.dialog import Dialog
 from postroom.runners.variants import name_of, variants
 from postroom.verify.project_file import render
@@ -20,15 +20,18 @@ def offer(
     dialog.say()
     dialog.show("The checks are proved" if outcome.is_complete else summary.name_problems(outcome), rows)
     dialog.say()
-    if runner.sandbox and boundary.needs_login(variants(runner)[0], data):
+    if runner.sandbox and sandboxing.needs_login(variants(runner)[0], data):
         dialog.say(
             "After `postroom runner login`, the agent can continue the search: postroom init --update --ask-agent"
         )
         return False
     program = name_of(runner.program)
-    place = "in the sandbox, and may reach any outside host" if runner.sandbox else "with all your rights"
     if runner.wrapper:
         place = "in your wrapper"
+    elif runner.sandbox:
+        place = "in the sandbox, and may reach any outside host"
+    else:
+        place = "with all your rights"
     dialog.say(
         f"{program} can try to find better commands. It stops after {budget.minutes:g} minutes, or when it has "
         f"reported a cost of ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are "
@@ -38,6 +41,7 @@ def offer(
 
 
 def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:
+    """Show the recipe that the agent has written, and its closing messages."""
     if outcome.is_from_agent:
         dialog.say()
         dialog.say("The agent's recipe:")

@@ -37,6 +37,7 @@ def _tests_same_folder(old: Check, new: Check) -> bool:
 
 
 def _merge(old: Check, new: Check) -> Check:
+    """Return the new check with what only the old one has."""
     services = {port_of(service): service for service in (*old.services, *new.services)}
     return replace(
         new,

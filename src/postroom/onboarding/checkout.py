@@ -12,6 +12,8 @@ from postroom.git.repository import Git, GitError, Repository
 
 @dataclass(frozen=True, kw_only=True)
 class Checkout:
+    """A user's clone, with one of its remotes."""
+
     root: Path
     remote: str
     """Empty if it has none."""
@@ -32,7 +34,8 @@ class Checkout:
         if remote and f"remote.{remote}.url" not in git.config:
             raise NotFound(f"{git.folder} has no git remote {remote}", hint="git remote --verbose")
         directory = _project_around(folder.resolve(), git.folder)
-        if not (remote := remote or default_remote(git)):
+        remote = remote or default_remote(git)
+        if not remote:
             return cls(root=git.folder, remote="", url="", base="HEAD", directory=directory)
         base = git.query("symbolic-ref", "--quiet", "--short", f"refs/remotes/{remote}/HEAD") or f"{remote}/main"
         url = git("remote", "get-url", "--", remote)
@@ -41,5 +44,7 @@ class Checkout:
 
 def _project_around(folder: Path, root: Path) -> str:
     """Return the nearest subfolder that can be tested by itself. In `src`, a person means the whole repository."""
-    inner = (each for each in (folder, *folder.parents) if root in each.parents)
-    return next((str(each.relative_to(root)) for each in inner if candidates.is_project(each, root=root)), "")
+    for candidate in (folder, *folder.parents):
+        if root in candidate.parents and candidates.is_project(candidate, root=root):
+            return str(candidate.relative_to(root))
+    return ""

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
+from postroom.core.files import expand_path
 from postroom.forges.errors import BadToken
 from postroom.forges.github_app import log_in
 from postroom.forges.model import Location
@@ -20,6 +21,8 @@ VARIABLES = {
 
 @dataclass(frozen=True, kw_only=True)
 class Credential:
+    """A token for a forge or a tracker."""
+
     token: str = field(repr=False)
     origin: str
     """Where it was found, for the user."""
@@ -33,6 +36,11 @@ def variables(location: Location) -> tuple[str, ...]:
     return ("GH_TOKEN", "GITHUB_TOKEN") if is_hosted_github else VARIABLES[location.kind]
 
 
+def file_reference(path: str) -> str:
+    """Return the token reference for a file that a flag names."""
+    return f"file:{expand_path(path).absolute()}"
+
+
 def resolve(reference: str, location: Location) -> Credential:
     """Read a token reference; raise ForgeError. Only an app's makes a request."""
     if is_app(reference):
@@ -42,13 +50,18 @@ def resolve(reference: str, location: Location) -> Credential:
     return Credential(token=read_token(reference, location.url), origin=origin, reference=reference)
 
 
-def find(location: Location, known: Sequence[str]) -> Credential | None:
-    """Look in the environment, then at the references of other sources on this forge, then ask `gh`."""
+def find(location: Location, known_references: Sequence[str]) -> Credential | None:
+    """Return a token from the environment, from another source on this forge, or from `gh`, in that order."""
     for name in variables(location):
         if os.environ.get(name, "").strip():
             return Credential(token=read_token(f"env:{name}", location.url), origin=f"${name}")
-    for reference in (*known, GH) if location.kind == "github" else known:
+    references = list(known_references)
+    if location.kind == "github":
+        references.append(GH)
+    for reference in references:
         with suppress(BadToken):
-            found = resolve(reference, location)
-            return replace(found, reference=pin_gh(found.token, location.url)) if reference == GH else found
+            credential = resolve(reference, location)
+            if reference == GH:
+                return replace(credential, reference=pin_gh(credential.token, location.url))
+            return credential
     return None

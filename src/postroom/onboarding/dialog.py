@@ -1,4 +1,4 @@
-"""How onboarding tells and asks. `cli/terminal.py` implements this."""
+"""The interface through which onboarding prints and asks. `cli/terminal.py` implements this."""
 
 import re
 from collections.abc import Sequence
@@ -18,6 +18,8 @@ def one_line(command: str) -> str:
 
 
 class Dialog(Protocol):
+    """A conversation with the user."""
+
     yes: bool
     """Whether the user has agreed in advance to what was asked for."""
     may_ask: bool
@@ -38,7 +40,7 @@ class Dialog(Protocol):
         """Return what the user types."""
 
     def waiting(self, activity: str) -> AbstractContextManager[None]:
-        """Enclose what may take a while."""
+        """Return a context manager for something that may take a while."""
 
     def progress(self, kind: str, text: str) -> None:
-        """Take the progress of a trial, while `waiting`."""
+        """Show the progress of a trial, while `waiting`."""

@@ -28,14 +28,13 @@ SUGGESTED = (
 def render(tables: Tables, *, before: Tables, new: bool) -> str:
     """Return tables as TOML, and as comments the values `before` that they replace or remove."""
     document = tomlkit.document()
-    for kind, values in tables.items():
-        _append(document, kind.partition(":")[0], values, new=new)
+    for key, values in tables.items():
+        _append(document, _kind_of(key), values, new=new)
     lines = tomlkit.dumps(document).strip().splitlines()
     for kind, values in before.items():
-        if old := {key: values[key] for key in tables.get(kind, {}) if key in values and key != "name"}:
-            _append(former := tomlkit.document(), kind, old, new=False)
-            lines += ["", f"# Instead of, in [[{kind}]]:"]
-            lines += [f"#   {each}" for each in tomlkit.dumps(former).splitlines()[1:] if each]
+        replaced = {name: values[name] for name in tables.get(kind, {}) if name in values and name != "name"}
+        if replaced:
+            lines += ["", *_render_as_comments(kind, replaced)]
     return "\n".join(lines)
 
 
@@ -43,16 +42,17 @@ def store(file: Path, tables: Tables) -> None:
     """Update the tables of these names, or append them, in one step."""
     document, expected = _read(file)
     for key, values in tables.items():
-        kind = key.partition(":")[0]
-        names = [each.get("name") for each in expected.setdefault(kind, [])]
+        kind = _kind_of(key)
+        existing = expected.setdefault(kind, [])
+        names = [table.get("name") for table in existing]
         if values["name"] in names:
             position = names.index(values["name"])
-            changes = {key: value for key, value in values.items() if expected[kind][position].get(key) != value}
+            changes = {name: value for name, value in values.items() if existing[position].get(name) != value}
             update(document[kind][position], changes)
-            expected[kind][position] = _present(expected[kind][position] | changes)
+            existing[position] = _without_removed(existing[position] | changes)
         else:
             _append(document, kind, values, new=True)
-            expected[kind].append(_present(values))
+            existing.append(_without_removed(values))
     _write(file, document, expected)
 
 
@@ -62,49 +62,75 @@ def remove(file: Path, names: Mapping[str, Collection[str]]) -> None:
     for kind in names.keys() & expected.keys():
         for position in reversed(range(len(expected[kind]))):
             if expected[kind][position]["name"] in names[kind]:
-                del document[kind][position], expected[kind][position]
+                del document[kind][position]
+                del expected[kind][position]
         if not expected[kind]:
             del document[kind]
-    for each in (document, expected):
-        drop_hosts(each, names.get("source", ()))
+    removed_sources = names.get("source", ())
+    drop_hosts(document, removed_sources)
+    drop_hosts(expected, removed_sources)
     _write(file, document, expected)
 
 
+def _kind_of(key: str) -> str:
+    return key.partition(":")[0]
+
+
+def _render_as_comments(kind: str, values: Mapping[str, Any]) -> list[str]:
+    document = tomlkit.document()
+    _append(document, kind, values, new=False)
+    _header, *lines = tomlkit.dumps(document).splitlines()
+    return [f"# Instead of, in [[{kind}]]:", *(f"#   {line}" for line in lines if line)]
+
+
 def _read(file: Path) -> tuple[Any, dict[str, Any]]:
+    """Return a file's content twice: as a document that keeps the comments, and as plain values."""
     text = read_text(file) if file.exists() else ""
     return tomlkit.parse(text), tomllib.loads(text)
 
 
 def _write(file: Path, document: tomlkit.TOMLDocument, expected: dict[str, Any]) -> None:
-    """TOML can spread a table over a file in ways that the editing library loses track of."""
+    """Write a document; raise Invalid unless it has the `expected` values.
+
+    TOML can spread a table over a file in ways that the editing library loses track of.
+    """
     text = tomlkit.dumps(document)
-    try:
-        found = tomllib.loads(text)
-    except ValueError:
-        found = {"": None}
-    if any(found.get(key, []) != expected.get(key, []) for key in found | expected):
+    if not _has_values(text, expected):
         hint = "put each table's subtables, such as [[runner.checks]], right below it"
         raise Invalid(f"{file} cannot be edited safely, so it was not changed", hint=hint)
     settings_loader.write(file, text)
 
 
-def _present(values: Mapping[str, Any]) -> dict[str, Any]:
+def _has_values(text: str, expected: dict[str, Any]) -> bool:
+    try:
+        actual = tomllib.loads(text)
+    except ValueError:
+        return False
+    return all(actual.get(key, []) == expected.get(key, []) for key in actual | expected)
+
+
+def _without_removed(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in values.items() if value is not None}
 
 
 def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any], *, new: bool) -> None:
+    """Add a table to a document. A `new` runner gets comments that suggest further settings."""
     if not document.get(kind):
         document.pop(kind, None)
         document[kind] = tomlkit.aot()
-    tables, present = document[kind], _present(values)
+    tables = document[kind]
+    settings = _without_removed(values)
     if not isinstance(tables, AoT):  # the user has written a list of inline tables
-        tables.append(inline(present))
+        tables.append(inline(settings))
         return
-    table, checks = tomlkit.table(), present.pop(SUBTABLES, None)
-    update(table, present)
-    for line in SUGGESTED if new and kind == "runner" else ():
-        table.add(tomlkit.comment(line))
+    checks = settings.pop(SUBTABLES, None)
+    table = tomlkit.table()
+    update(table, settings)
+    if new and kind == "runner":
+        for line in SUGGESTED:
+            table.add(tomlkit.comment(line))
     table.add(tomlkit.nl())
     update(table, {SUBTABLES: checks})
-    table.trivia.indent = "" if tomlkit.dumps(document).endswith("\n\n") or not tables else "\n"
+    needs_blank_line = len(tables) > 0 and not tomlkit.dumps(document).endswith("\n\n")
+    table.trivia.indent = "\n" if needs_blank_line else ""
     tables.append(table)

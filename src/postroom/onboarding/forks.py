@@ -1,8 +1,9 @@
-"""Which remote of a clone has the issues, and which gets the branches."""
+"""Decide which remote of a clone has the issues, and which gets the branches."""
 
 import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from postroom.errors import Conflict, PostroomError
@@ -18,6 +19,14 @@ from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.plan import Plan
 
 
+class _Choice(NamedTuple):
+    """The remote that has the issues."""
+
+    remote: str
+    fork: str
+    """The repository that gets the branches, if it is another one."""
+
+
 def choose(
     checkout: Checkout, plan: Plan, find_credential: Callable[[], Credential], *, is_named: bool, dialog: Dialog
 ) -> tuple[Checkout, Location]:
@@ -27,40 +36,81 @@ def choose(
     """
     clone = git.Repository(checkout.root)
     locations = asyncio.run(_locate_remotes(clone, checkout, plan.location))
-
-    def result(remote: str, fork: str) -> tuple[Checkout, Location]:
-        chosen = checkout if remote == checkout.remote else Checkout.find(checkout.root / checkout.directory, remote)
-        return chosen, locations[remote].model_copy(update={"fork": fork})
-
-    for remote in [checkout.remote] if is_named else locations:
-        for source in plan.neighbours:
-            is_ours = remote == checkout.remote or source.fork.lower() == plan.location.repository.lower()
-            if is_ours and source.polls(locations[remote].repository):
-                return result(remote, source.fork)
-    if len(locations) == 1:
+    choice = _find_in_settings(checkout, plan, locations, is_named=is_named)
+    if not choice and len(locations) > 1:
+        account, repositories = _query_forge(plan.location, locations, find_credential, dialog)
+        choice = _choose_among_forks(clone, checkout.remote, repositories, account, is_named=is_named, dialog=dialog)
+    if not choice:
         return checkout, plan.location
+    if choice.remote != checkout.remote:
+        checkout = Checkout.find(checkout.root / checkout.directory, choice.remote)
+    return checkout, locations[choice.remote].model_copy(update={"fork": choice.fork})
+
+
+def _find_in_settings(
+    checkout: Checkout, plan: Plan, locations: Mapping[str, Location], *, is_named: bool
+) -> _Choice | None:
+    """Return the choice that an existing source stands for."""
+    candidates = [checkout.remote] if is_named else list(locations)
+    for remote in candidates:
+        for source in plan.sources_on_forge:
+            is_for_clone = remote == checkout.remote or source.fork.lower() == plan.location.repository.lower()
+            if is_for_clone and source.polls(locations[remote].repository):
+                return _Choice(remote, source.fork)
+    return None
+
+
+def _query_forge(
+    location: Location, locations: Mapping[str, Location], find_credential: Callable[[], Credential], dialog: Dialog
+) -> tuple[str, dict[str, Repository]]:
+    """Return the token's account and the repositories by remote, once the user has agreed to the requests."""
     try:
         credential = find_credential()
-        question = f"Ask {plan.location.url} whether a remote is a fork, with the token from {credential.origin}?"
+        question = f"Ask {location.url} whether a remote is a fork, with the token from {credential.origin}?"
         if not (dialog.yes or dialog.confirm(question, default=True)):
             raise Conflict("not confirmed, so nothing was changed", hint="repeat the command with --yes")
         with dialog.waiting("asking the forge"):
-            account, found = asyncio.run(_ask_forge(locations, credential.token))
+            return asyncio.run(_fetch_repositories(locations, credential.token))
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
-    own = checkout.remote
-    parent = next((name for name in found if _is_fork(found[own], found[name]) and not is_named), own)
-    fork = own if parent != own else _own_fork(clone, found, parent=parent, account=account)
+
+
+def _choose_among_forks(
+    clone: git.Repository,
+    own_remote: str,
+    repositories: Mapping[str, Repository],
+    account: str,
+    *,
+    is_named: bool,
+    dialog: Dialog,
+) -> _Choice | None:
+    """Choose between a fork and its parent. Return None if the clone has no such pair of remotes."""
+    parents = [remote for remote in repositories if _is_fork(repositories[own_remote], repositories[remote])]
+    fork: str | None
+    if parents and not is_named:
+        parent = parents[0]
+        fork = own_remote
+    else:
+        parent = own_remote
+        fork = _find_own_fork(clone, repositories, parent=parent, account=account)
     if not fork:
-        return checkout, plan.location
-    dialog.say(f"{found[fork].name} ({fork}) is a fork of {found[parent].name} ({parent}).")
-    chosen = parent if is_named or _expects_parent(clone, found, parent=parent, fork=fork) else fork
-    if not (dialog.yes or is_named):
-        chosen = dialog.ask("Which remote has the issues?", default=chosen, choices=[parent, fork])
-    other = "" if is_named else f" For the issues of {fork if chosen == parent else parent}, use --remote."
-    dialog.say(f"Issues and pull requests are in {found[chosen].name}, and branches go to {found[fork].name}.{other}")
+        return None
+
+    fork_name = repositories[fork].name
+    dialog.say(f"{fork_name} ({fork}) is a fork of {repositories[parent].name} ({parent}).")
+    chosen = parent
+    if not is_named:
+        if not _expects_parent(clone, repositories, parent=parent, fork=fork):
+            chosen = fork
+        if not dialog.yes:
+            chosen = dialog.ask("Which remote has the issues?", default=chosen, choices=[parent, fork])
+    message = f"Issues and pull requests are in {repositories[chosen].name}, and branches go to {fork_name}."
+    if not is_named:
+        other = fork if chosen == parent else parent
+        message += f" For the issues of {other}, use --remote."
+    dialog.say(message)
     dialog.say()
-    return result(chosen, found[fork].name if chosen == parent else "")
+    return _Choice(chosen, fork_name if chosen == parent else "")
 
 
 def require_issues(forge: Forge, repository: Repository) -> None:
@@ -76,52 +126,71 @@ def require_issues(forge: Forge, repository: Repository) -> None:
 
 
 def trust(access: Access) -> dict[str, list[str]]:
-    """Return the settings with which the user is heard in a repository that only their fork lets them work on."""
+    """Return the settings that make the user a trusted author, if they can only push to their fork."""
     return {} if access.repository.can_push else {"trusted_authors": [access.account]}
 
 
 async def _locate_remotes(clone: git.Repository, checkout: Checkout, location: Location) -> dict[str, Location]:
     """Return the remotes on the checkout's forge, its own first, without a request."""
     hosts = {urlsplit(url).hostname for url in (location.url, parse_remote(checkout.url)[0])}
-    found = {checkout.remote: location}
+    locations = {checkout.remote: location}
     for remote in remotes.list_remotes(checkout.root):
         url = clone("remote", "get-url", "--", remote.name)
         with suppress(UnknownForge):
             if urlsplit(parse_remote(url)[0]).hostname in hosts:
                 other = await locate(url, kind=location.kind, url=location.url)
-                found |= {} if other in found.values() else {remote.name: other}
-    return found
+                if other not in locations.values():
+                    locations[remote.name] = other
+    return locations
 
 
-async def _ask_forge(locations: Mapping[str, Location], token: str) -> tuple[str, dict[str, Repository]]:
+async def _fetch_repositories(locations: Mapping[str, Location], token: str) -> tuple[str, dict[str, Repository]]:
     """Return the token's account, and the repositories by remote. Only the first has to exist."""
-    (name, first), *others = locations.items()
-    async with connect(first, token) as forge:
-        account, found = await forge.account(), {name: await forge.repository()}
-    for name, location in others:
+    own_remote, *other_remotes = locations
+    async with connect(locations[own_remote], token) as forge:
+        account = await forge.account()
+        repositories = {own_remote: await forge.repository()}
+    for remote in other_remotes:
         with suppress(Missing, Denied, Moved):
-            async with connect(location, token) as forge:
-                found[name] = await forge.repository()
-    return account, found
+            async with connect(locations[remote], token) as forge:
+                repositories[remote] = await forge.repository()
+    return account, repositories
 
 
 def _is_fork(repository: Repository, parent: Repository) -> bool:
     return repository.parent.lower() == parent.name.lower()
 
 
-def _own_fork(clone: git.Repository, found: Mapping[str, Repository], *, parent: str, account: str) -> str | None:
+def _find_own_fork(
+    clone: git.Repository, repositories: Mapping[str, Repository], *, parent: str, account: str
+) -> str | None:
     """Return the remote of the user's fork. A maintainer's clone also has remotes for other people's."""
-    forks = [name for name, each in found.items() if _is_fork(each, found[parent])]
-    writable = [name for name in forks if found[name].can_push]
-    pushed_to = (clone.config.get("remote.pushdefault"), remotes.default_remote(clone))
-    owned = [name for name in writable if found[name].name.lower().startswith(f"{account.lower()}/")]
-    needed = [] if found[parent].can_push else writable
-    return next((name for name in (*pushed_to, *owned, *needed) if name in writable), None)
+    writable = [
+        remote
+        for remote, repository in repositories.items()
+        if _is_fork(repository, repositories[parent]) and repository.can_push
+    ]
+    for remote in (clone.config.get("remote.pushdefault"), remotes.default_remote(clone)):
+        if remote in writable:
+            return remote
+    for remote in writable:
+        if repositories[remote].name.lower().startswith(f"{account.lower()}/"):
+            return remote
+    if writable and not repositories[parent].can_push:
+        return writable[0]
+    return None
 
 
-def _expects_parent(clone: git.Repository, found: Mapping[str, Repository], *, parent: str, fork: str) -> bool:
-    """Whether a user would look for the issues in the parent."""
-    if not (found[parent].has_issues and found[fork].has_issues):
-        return not found[fork].has_issues
-    upstreams = (remotes.find_upstream(clone, each) for each in ("HEAD", found[parent].default_branch))
-    return parent in (remotes.default_remote(clone), *(each[0] for each in upstreams if each))
+def _expects_parent(clone: git.Repository, repositories: Mapping[str, Repository], *, parent: str, fork: str) -> bool:
+    """Return whether a user would look for the issues in the parent."""
+    if not repositories[fork].has_issues:
+        return True
+    if not repositories[parent].has_issues:
+        return False
+    if remotes.default_remote(clone) == parent:
+        return True
+    for branch in ("HEAD", repositories[parent].default_branch):
+        upstream = remotes.find_upstream(clone, branch)
+        if upstream and upstream[0] == parent:
+            return True
+    return False

@@ -57,7 +57,7 @@ def suggest_limits(capacity: Capacity, *, at_once: int = 1) -> dict[str, float]:
 
 
 def find_unenforced(runner: Runner, data: Path) -> list[str]:
-    """Exceed a small value of each limit that the runner has. Return a sentence for each that stops nothing."""
+    """Return a sentence for each of the runner's limits that does not stop a command, tried with a small value."""
     config = config_of(runner, data.resolve(), private=[]).sandbox_config
     config = replace(config, command_limit_s=PROOF_TIMEOUT_S, memory_limit_gb=None, process_limit=None)
     trials = []
@@ -68,10 +68,10 @@ def find_unenforced(runner: Runner, data: Path) -> list[str]:
     if data.exists():
         (data / SHARED_SOCKET).parent.mkdir(exist_ok=True)  # a wrapper mounts it
     problems = []
-    for setting, small, script in trials:
+    for setting, limited, script in trials:
         with TemporaryDirectory() as scratch:
             home = Path(scratch).resolve()
-            isolation = isolation_for(small)(config=small, variables=variables_of(runner), home=home)
+            isolation = isolation_for(limited)(config=limited, variables=variables_of(runner), home=home)
             result = Shell(isolation=isolation, area=Area(home, [home]), redactor=Redactor({})).run(script)
         if result.is_over_limit:
             continue

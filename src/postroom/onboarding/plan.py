@@ -1,10 +1,9 @@
-"""What `init` writes into the settings: one source, queue and runner for each repository."""
+"""Plan what `init` writes into the settings: one source, queue and runner for each repository."""
 
 import asyncio
 import json
 import re
 from contextlib import suppress
-from itertools import chain, count
 from pathlib import Path
 
 from postroom.core import settings_loader
@@ -40,38 +39,48 @@ NEWER_FOR_SOURCE = {
     "push_to_pull_requests": True,
     "review_pull_requests": True,
 }
+"""The settings that `init` gives a new source, and that `--update` offers to an older one."""
 
 
 class Plan(RunnerPlan):
     """What the settings already have for a repository, and what is to be added."""
 
     def __init__(self, *, file: Path, data: Path, location: Location, team: Team | None = None) -> None:
+        settings = read_settings(file)
         self._team = team or Team()
-        known = read_settings(file)
-        self.location, self.data = location, data
-        self.neighbours = [source for source in known.sources.values() if source.base_url == location.url]
-        """The sources on the same forge."""
-        self.source = next((source for source in self.neighbours if source.polls(location.repository)), None)
-        name = free_name(location.repository, known)
-        queue, host = (self.source.queue, self.source.publish and self.source.name) if self.source else (name, name)
-        self.source_name = name
+        self.location = location
+        self.data = data
+        self.sources_on_forge = [source for source in settings.source if source.base_url == location.url]
+        self.source = next((source for source in self.sources_on_forge if source.polls(location.repository)), None)
+        """The source that the settings already have for the repository."""
         self.team_source = self._team.find_source(location)
         """The settings with which other machines poll the repository."""
         if self.team_source:
-            self._check_team_name(known, file)
-        if self.team_source and not self.source:
+            self._check_team_name(settings, file)
+
+        name = free_name(location.repository, settings)
+        self.source_name = name
+        """The name of a new source."""
+        if self.source:
+            queue = self.source.queue
+            publish_to = self.source.name if self.source.publish else ""
+        elif self.team_source:
             self.source_name = self.team_source["name"]
             queue = self.team_source.get("queue", "inbox")
-            host = self.source_name if self.team_source.get("publish") else ""
+            publish_to = self.source_name if self.team_source.get("publish") else ""
+        else:
+            queue = name
+            publish_to = name
         super().__init__(
             file=file,
             name=self._team.name_runner(name),
             queue=queue,
-            runner=next((runner for runner in known.runner if queue in runner.queues), None),
-            place={"serves": [location.repository]} | ({"publish_to": host} if host else {}),
+            runner=next((runner for runner in settings.runner if queue in runner.queues), None),
+            serves=[location.repository],
+            publish_to=publish_to,
         )
         self.label = self.source.trigger_label if self.source else self.team_source.get("trigger_label", LABEL)
-        self.notifies = bool(known.notify)
+        self.has_notifications = bool(settings.notify)
         self.token_file = saved_tokens.file_for(data, self.source_name)
 
     def add_source(self, credential: Credential) -> None:
@@ -79,17 +88,16 @@ class Plan(RunnerPlan):
         if self.team_source:
             self.tables["source"] = {"name": self.source_name, **self.team_source, "token": token}
             return
-        self.tables["source"] = {
+        table: dict[str, object] = {
             "name": self.source_name,
             "provider": self.location.kind,
             "url": self.location.url,
             "repositories": [self.location.repository],
-            **({"fork": self.location.fork} if self.location.fork else {}),
-            "token": token,
-            "queue": self.queue,
-            **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
-            **self._newer_settings(),
         }
+        if self.location.fork:
+            table["fork"] = self.location.fork
+        table.update(token=token, queue=self.queue, require_label=True, poll=True, publish=True, replies=True)
+        self.tables["source"] = table | self._newer_settings()
 
     def adopt_team_recipe(self) -> None:
         """Give a new runner the team's setup and checks, if that has written any."""
@@ -109,13 +117,13 @@ class Plan(RunnerPlan):
             return ""
         return f"The team's source has other values for {', '.join(different)}. Each machine uses its own."
 
-    def _check_team_name(self, known: SettingsFile, file: Path) -> None:
+    def _check_team_name(self, settings: SettingsFile, file: Path) -> None:
         """Raise Invalid unless the source can have the team's name for it. With two names, all work is done twice."""
         name = self.team_source["name"]
         if self.source and self.source.name != name:
             hint = f"rename it in {file}, also in the runner's publish_to"
             raise Invalid(f"the source {self.source.name} is called {name} in the team", hint=hint)
-        if not self.source and name in known.sources:
+        if not self.source and name in settings.sources:
             hint = f"add {self.location.repository} to its repositories in {file}, or rename it"
             raise Invalid(f"the team polls this repository as {name}, and you have a source of that name", hint=hint)
 
@@ -147,10 +155,11 @@ async def fetch_variables(file: Path, runner: Runner) -> dict[str, str]:
     with suppress(OSError, ValueError, ForgeError, NotFound):  # the user's own credentials may still work
         upstream = find_upstream(Repository(runner.repository), runner.base)
         checkout = Checkout.find(runner.repository, upstream[0] if upstream else None)
-        for source in load_settings_file(file, resolve_secrets=False).sources.values():
+        for source in load_settings_file(file, resolve_secrets=False).source:
             if source.is_forge and source.token and source.queue in runner.queues:
                 location = await locate(checkout.url, kind=KINDS[source.provider], url=source.base_url)
-                async with connect(location, (await asyncio.to_thread(resolve, source.token, location)).token) as forge:
+                credential = await asyncio.to_thread(resolve, source.token, location)
+                async with connect(location, credential.token) as forge:
                     return forge.git_environment(instead_of=checkout.url)
     return {}
 
@@ -160,11 +169,23 @@ def name_for(repository: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", repository.lower())[-50:].strip("-") or "repository"
 
 
-def list_names(known: SettingsFile) -> set[str]:
-    taken = {name for source in known.sources.values() for name in (source.name, source.queue)}
-    return taken | {name for runner in known.runner for name in (runner.name, *runner.queues)}
+def list_names(settings: SettingsFile) -> set[str]:
+    """Return the names of all sources, runners and their queues."""
+    names: set[str] = set()
+    for source in settings.source:
+        names.update([source.name, source.queue])
+    for runner in settings.runner:
+        names.update([runner.name, *runner.queues])
+    return names
 
 
-def free_name(repository: str, known: SettingsFile) -> str:
-    name, taken = name_for(repository), list_names(known)
-    return next(each for each in chain([name], (f"{name}{number}" for number in count(2))) if each not in taken)
+def free_name(repository: str, settings: SettingsFile) -> str:
+    """Return the name for a repository, with a number if the settings use it already."""
+    stem = name_for(repository)
+    taken = list_names(settings)
+    name = stem
+    number = 1
+    while name in taken:
+        number += 1
+        name = f"{stem}{number}"
+    return name

@@ -1,10 +1,10 @@
-"""Plan a runner's further programs, and settle who pays for each."""
+"""Plan a runner's fallback programs, and which account each program uses."""
 
 import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.core.settings import Fallback
+from postroom.core.settings import Fallback, Runner
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.runner_plan import RunnerPlan, find_program
@@ -13,31 +13,50 @@ from postroom.runners.variants import name_of, variants
 
 
 def offer_fallbacks(plan: RunnerPlan, named: Sequence[str], *, data: Path, dialog: Dialog) -> None:
-    """Each program costs money or quota, so none is added without a flag or an answer."""
+    """Add the `named` fallbacks, or else offer the installed programs.
+
+    Each program costs money or quota, so none is added without a flag or an answer.
+    """
     runner = plan.planned_runner
-    present = [name_of(each.program) for each in variants(runner)]
-    added = [find_program([each], "--fallback") for each in dict.fromkeys(named) if name_of(each) not in present]
-    is_open = not named and "fallback" not in runner.model_fields_set
-    for name in (each for each in KNOWN if is_open and each not in present and shutil.which(each)):
-        outside = runner.model_copy(update={"fallback": [Fallback(program=name)], "sandbox": False})
-        if not (account := accounts.account_of(variants(outside)[1], data)).is_found:
-            continue
-        offer = f"{name} could take over when {present[0]} is at its limit. It would use {account.description}."
-        dialog.say(offer if dialog.may_ask else f"{offer} To add it: postroom init --update --fallback {name}")
-        if dialog.may_ask and dialog.confirm(f"Add {name} as a fallback?", default=False):
-            added.append(name)
+    present = [name_of(variant.program) for variant in variants(runner)]
+    added = [find_program([name], "--fallback") for name in dict.fromkeys(named) if name_of(name) not in present]
+    if not named and "fallback" not in runner.model_fields_set:
+        for name in KNOWN:
+            if name not in present and shutil.which(name) and _offer_fallback(runner, name, data, dialog):
+                added.append(name)
     if added:
-        before = [each.model_dump(exclude_unset=True) for each in runner.fallback]
-        plan.set_runner(fallback=[*before, *({"program": each} for each in added)])
+        tables = [fallback.model_dump(exclude_unset=True) for fallback in runner.fallback]
+        tables += [{"program": program} for program in added]
+        plan.set_runner(fallback=tables)
+
+
+def _offer_fallback(runner: Runner, name: str, data: Path, dialog: Dialog) -> bool:
+    """Return whether the user wants a program as a fallback. One without an account is not offered."""
+    unconfined = runner.model_copy(update={"fallback": [Fallback(program=name)], "sandbox": False})
+    account = accounts.account_of(variants(unconfined)[1], data)
+    if not account.is_found:
+        return False
+    offer = (
+        f"{name} could take over when {name_of(runner.program)} is at its limit. It would use {account.description}."
+    )
+    if not dialog.may_ask:
+        dialog.say(f"{offer} To add it: postroom init --update --fallback {name}")
+        return False
+    dialog.say(offer)
+    return dialog.confirm(f"Add {name} as a fallback?", default=False)
 
 
 def protect_subscriptions(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
-    """Write down whether an exported key may replace a subscription. Without an answer it may not."""
-    while keys := accounts.list_unasked_keys(plan.planned_runner, data):
+    """Plan whether an exported key may replace a subscription. Without an answer it may not."""
+    while True:
+        keys = accounts.list_unasked_keys(plan.planned_runner, data)  # withholding one key may reveal the next
+        if not keys:
+            return
         program, account = keys[0]
         dialog.say(f"{accounts.describe_replacement(program, account)}.")
-        is_wanted = dialog.may_ask and dialog.confirm(f"Let runs use {account.variable}?", default=False)
-        if not is_wanted:
+        if dialog.may_ask and dialog.confirm(f"Let runs use {account.variable}?", default=False):
+            value = f"env:{account.variable}"
+        else:
             dialog.say(f"The runner's `environment` will withhold {account.variable}.")
-        value = f"env:{account.variable}" if is_wanted else ""
+            value = ""
         plan.set_runner(environment=plan.planned_runner.environment | {account.variable: value})

@@ -20,8 +20,9 @@ from postroom.verify.project import FILE
 from postroom.verify.project_file import render
 from postroom.verify.recipe import Recipe
 
-SHOWN_LINES, LEAST_SHOWN_LINES = 20, 10
-"""Of the output of all failed parts, and of each."""
+SHOWN_LINES = 20
+"""How many lines of output the failed parts share."""
+MIN_LINES_PER_PART = 10
 
 
 def prove(
@@ -39,7 +40,7 @@ def prove(
     budget: Budget | None = None,
     is_agreed: bool = False,
 ) -> TrialOutcome:
-    """Of `setup`, `check` and `directory`, those that the runner does not set are open.
+    """Run a trial for a runner, and show its progress. A search may supply the commands that the runner lacks.
 
     With a `budget`, the agent is offered if the search falls short, or starts at once if that `is_agreed`.
     """
@@ -63,8 +64,11 @@ def prove(
         is_sandboxed=config.sandbox,
     )
     environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
-    task = {"none": "Trying the commands", "files": "Looking for checks"}
-    dialog.say(f"{task[search]} in a fresh checkout of {runner.base}{', inside the sandbox' * runner.sandbox}:")
+    task = "Trying the commands" if search == "none" else "Looking for checks"
+    place = f"in a fresh checkout of {runner.base}"
+    if runner.sandbox:
+        place += ", inside the sandbox"
+    dialog.say(f"{task} {place}:")
     so_far: list[TrialOutcome] = []
 
     def offer_agent(guessed: TrialOutcome) -> bool:
@@ -114,25 +118,30 @@ def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> TrialOutc
 
 
 def record(runner: Runner, outcome: TrialOutcome, settings: Settings) -> None:
+    """Remember a failed trial for `status`, or forget an earlier one."""
     FailedTrial(settings.data, runner.name).store(outcome, tried_commands(runner))
 
 
 def recall(runner: Runner, recipe: Recipe, settings: Settings) -> TrialOutcome | None:
     """Return what is known to be wrong without a new trial."""
-    failure, commands = FailedTrial(settings.data, runner.name), tried_commands(runner)
-    if reason := failure.reason(commands):
+    failure = FailedTrial(settings.data, runner.name)
+    commands = tried_commands(runner)
+    reason = failure.reason(commands)
+    if reason:
         return TrialOutcome(verdict="partial" if failure.is_partial(commands) else "red", reason=reason)
+    if recipe.checks:
+        return None
     missing = PartResult(name="", verdict="no_check", reason="neither the settings nor the repository name one")
-    return None if recipe.checks else TrialOutcome(verdict="no_check", reason=missing.reason, results=[missing])
+    return TrialOutcome(verdict="no_check", reason=missing.reason, results=[missing])
 
 
 def find_unused_file(runner: Runner) -> str:
     """Say why the clone's `.postroom.toml` has no effect, if it is ahead of the base's."""
     git = Git(runner.repository)
     with suppress(OSError):  # the trial names a missing base
-        if git.query("hash-object", "--", FILE) == git.query(
-            "rev-parse", "--verify", "--quiet", f"{runner.base}:{FILE}"
-        ):
+        in_clone = git.query("hash-object", "--", FILE)
+        on_base = git.query("rev-parse", "--verify", "--quiet", f"{runner.base}:{FILE}")
+        if in_clone == on_base:
             return ""
         if git("--no-optional-locks", "status", "--porcelain", "--ignored", "--", FILE):
             return f"Your {FILE} is not committed, so it has no effect. Postroom reads it from {runner.base}."
@@ -142,7 +151,7 @@ def find_unused_file(runner: Runner) -> str:
 
 
 def allow_ci_commands(dialog: Dialog, commands: str) -> bool:
-    """`--yes` was given before these commands were known, so it does not cover them."""
+    """Ask whether CI's commands may run. `--yes` was given before they were known, so it does not cover them."""
     if not dialog.may_ask:
         return False
     dialog.say("The project's CI has these commands. Without the sandbox, they would run with all your rights:")
@@ -151,9 +160,11 @@ def allow_ci_commands(dialog: Dialog, commands: str) -> bool:
 
 
 def _show_output(outcome: TrialOutcome, dialog: Dialog) -> None:
+    """Show the end of the output of each part that is not proved."""
     results = [result for result in outcome.results if result.output and result.verdict != "proved"]
-    for each in results:
-        lines = each.output.splitlines()[-max(SHOWN_LINES // len(results), LEAST_SHOWN_LINES) :]
+    for result in results:
+        line_count = max(SHOWN_LINES // len(results), MIN_LINES_PER_PART)
+        subject = f"The output of {result.name}" if result.name else "The output"
         dialog.say()
-        dialog.say(f"The output{f' of {each.name}' * bool(each.name)} ends with:")
-        dialog.quote("\n".join(lines))
+        dialog.say(f"{subject} ends with:")
+        dialog.quote("\n".join(result.output.splitlines()[-line_count:]))

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Self
 from urllib.parse import urlsplit
 
 from postroom.core.settings import Runner
@@ -28,74 +29,84 @@ from postroom.verify.ci_record import CiProofs
 
 @dataclass(frozen=True, kw_only=True)
 class Removal:
+    """The settings, files and branches that belong to one repository."""
+
     file: Path
     data: Path
     root: Path
-    known: SettingsFile
+    settings: SettingsFile
     sources: list[Source]
     runners: list[Runner]
     targets: list[str]
+    """The names of the notification targets."""
     names: list[str]
-    """Those under which files may be kept, also after their tables are gone."""
-    foreign: list[str]
+    """The names under which files may be kept, also after their tables are gone."""
+    custom_sources: list[str]
     """The sources that poll the repository, but are not as `init` writes them."""
 
     @classmethod
-    def find(cls, checkout: Checkout, *, file: Path, data: Path, is_named: bool) -> "Removal":
-        """`init` names a source like its queue, and gives it one repository. `is_named` means by `--remote`."""
-        known = read_settings(file)
-        remotes = [each for each in list_remotes(checkout.root) if not is_named or each.name == checkout.remote]
-        here = [each for each in known.runner if each.repository.resolve() == checkout.root.resolve()]
-        polling = [each for each in known.source if _polls(each, remotes, here)]
-        sources = [each for each in polling if each.name == each.queue and len(each.repositories) == 1]
-        repositories = [*(each.repository for each in remotes), *(each.repositories[0] for each in sources)]
-        sources += [each for each in known.source if _is_tracker_of(each, {each.queue for each in sources})]
-        orphans = {each.name for each in here if each.queues == [each.name] and {*each.serves} & {*repositories}}
-        local = re.compile(rf"{name_for(checkout.root.name)}\d*")
-        orphans |= {each.name for each in here if each.queues == [each.name] and local.fullmatch(each.name)}
-        fed = {each.queue for each in known.source if each not in sources}
-        queues = ({each.queue for each in sources} | orphans) - fed
-        runners = [each for each in known.runner if {*each.queues} <= queues]
-        targets = [each.name for each in known.notify if each.name in queues and each.queues == (each.name,)]
-        unused = {name_for(each) for each in repositories} - list_names(known)
+    def find(cls, checkout: Checkout, *, file: Path, data: Path, is_named: bool) -> Self:
+        """Return what `init` has written for a clone or, if its remote `is_named`, for that remote.
+
+        `init` names a source like its queue, and gives it one repository.
+        """
+        settings = read_settings(file)
+        remotes = list_remotes(checkout.root)
+        if is_named:
+            remotes = [remote for remote in remotes if remote.name == checkout.remote]
+        root = checkout.root.resolve()
+        clone_runners = [runner for runner in settings.runner if runner.repository.resolve() == root]
+
+        polling = [source for source in settings.source if _polls(source, remotes, clone_runners)]
+        sources = [source for source in polling if source.name == source.queue and len(source.repositories) == 1]
+        repositories = {remote.repository for remote in remotes} | {source.repositories[0] for source in sources}
+        queues = {source.queue for source in sources}
+        sources += [source for source in settings.source if _is_tracker_of(source, queues)]
+        queues |= {runner.name for runner in clone_runners if _is_written_by_init(runner, checkout, repositories)}
+        queues -= {source.queue for source in settings.source if source not in sources}
+
+        runners = [runner for runner in settings.runner if queues.issuperset(runner.queues)]
+        targets = [target for target in settings.notify if target.name in queues and target.queues == (target.name,)]
+        unused_names = {name_for(repository) for repository in repositories} - list_names(settings)
         return cls(
             file=file,
             data=data,
             root=checkout.root,
-            known=known,
+            settings=settings,
             sources=sources,
             runners=runners,
-            targets=targets,
-            names=sorted({each.name for each in runners} | unused),
-            foreign=[each.name for each in polling if each not in sources],
+            targets=[target.name for target in targets],
+            names=sorted({runner.name for runner in runners} | unused_names),
+            custom_sources=[source.name for source in polling if source not in sources],
         )
 
     @property
     def queues(self) -> list[str]:
-        return sorted(
-            {*(each.queue for each in self.sources), *(name for each in self.runners for name in each.queues)}
-        )
+        queues = {source.queue for source in self.sources}
+        for runner in self.runners:
+            queues.update(runner.queues)
+        return sorted(queues)
 
     @property
     def leaves_others(self) -> bool:
-        return len(self.known.source) > len(self.sources) or len(self.known.runner) > len(self.runners)
+        """Whether other sources or runners stay in the settings."""
+        return bool(self._other_sources or self._other_runners)
 
     def describe(self) -> Rows:
         """List what would be removed."""
+        rows = []
         tables = [f"[[{kind}]] {name}" for kind, names in self._tables.items() for name in names]
-        rows = [("settings", f"{', '.join(tables)} in {self.file}")] * bool(tables)
-        rows += [("token", str(each)) for each in self._tokens]
+        if tables:
+            rows.append(("settings", f"{', '.join(tables)} in {self.file}"))
+        rows += [("token", str(file)) for file in self._removable_tokens]
         for name in self.names:
-            box, count = folders_of(self.data, name).home.parent, disk.usage(self.data, name).workspaces
-            count += len(disk.CheckFolder.find(self.data, name))
-            rows += [("sandbox", f"{box}, with its login, conversations and caches")] * box.exists()
-            rows += [("workspaces", f"{count} of {name}; changes in them are saved to a branch first")] * bool(count)
-            rows += [("trial", f"the record of {name}")] * FailedTrial(self.data, name).file.exists()
-        return rows + [
-            ("branches", f"in {folder}, which are pushed: {', '.join(found)}") for folder, found in self._list_pushed()
-        ]
+            rows += self._describe_files(name)
+        for clone, pushed in self._find_pushed_branches().items():
+            rows.append(("branches", f"in {clone}, which are pushed: {', '.join(pushed)}"))
+        return rows
 
     def refuse_if_running(self) -> None:
+        """Raise Conflict if one of the runners is at work."""
         for job in self._list_jobs():
             try:
                 with suppress(FileNotFoundError), locked(job.files.job, timeout_s=0):
@@ -105,19 +116,22 @@ class Removal:
                 raise Conflict(f"{job.config.runner} is at work on {job.title!r}", hint=hint) from None
 
     def remove_settings(self) -> None:
-        tokens = self._tokens
+        """Remove the tables, and the tokens that only they use."""
+        token_files = self._removable_tokens
         if any(self._tables.values()):
             document.remove(self.file, self._tables)
-        for each in tokens:
-            each.unlink(missing_ok=True)
+        for file in token_files:
+            file.unlink(missing_ok=True)
 
     def remove_files(self) -> list[str]:
-        """Return warnings. No daemon may start runs of these runners any more."""
+        """Remove the runners' files and pushed branches, and return warnings. No daemon may still start their runs."""
+        warnings = []
         for name in self.names:
             FailedTrial(self.data, name).file.unlink(missing_ok=True)
             CiProofs(self.data, "", name).file.unlink(missing_ok=True)
-        warnings = [warning for name in self.names for warning in disk.remove_runner(self.data, name)]
-        warnings += [each for folder, found in self._list_pushed() for each in branches.delete_pushed(folder, found)]
+            warnings += disk.remove_runner(self.data, name)
+        for clone, pushed in self._find_pushed_branches().items():
+            warnings += branches.delete_pushed(clone, pushed)
         if not self.leaves_others:  # their runs may be about to use an empty folder
             outside = places.outside(self.data)
             for folder in (*outside.glob("*/*"), *outside.glob("*")):
@@ -128,56 +142,97 @@ class Removal:
 
     def describe_rest(self) -> Rows:
         """List the work and the settings that stay."""
-        rows = [
-            ("unpushed", f"in {folder}, as far as that clone knows: {', '.join(names)}")
-            for folder in self._clones
-            if (names := branches.survey(folder, self._prefixes).unpushed)
-        ]
-        folders = [*(Path(each.workspace) for each in self._list_jobs()), *disk.list_kept(self.data)]
-        rows += [("unsaved", f"the files of an unfinished run, in {each}") for each in folders if each.exists()]
-        used = {each.token for each in self.sources} - {f"file:{each}" for each in self._own_tokens}
-        rows += [("token", f"{each}, which init has not saved") for each in sorted(used) if each]
-        rows += [("token", f"{each}, which another source uses") for each in self._own_tokens & self._others_tokens]
-        shared = [
-            each.name for each in self.known.runner if each not in self.runners and {*each.queues} & {*self.queues}
-        ]
-        rows += [("runner", f"{each}, which also has other work; edit {self.file}") for each in shared]
-        return rows + [
-            ("source", f"{each}, which differs from what init writes; edit {self.file}") for each in self.foreign
-        ]
+        return [*self._describe_kept_work(), *self._describe_kept_settings()]
 
-    def _list_pushed(self) -> list[tuple[Path, dict[str, str]]]:
-        """Return the branches to delete. A runner that stays or an unfinished run may need those of its clone."""
-        used = {each.repository.resolve() for each in self.known.runner if each not in self.runners}
-        used |= {Path(each.config.repository).resolve() for each in self._list_jobs()}
-        free = (each for each in self._clones if each not in used)
-        return [(each, found) for each in free if (found := branches.survey(each, self._prefixes).pushed)]
+    def _describe_files(self, name: str) -> Rows:
+        rows = []
+        sandbox_folder = folders_of(self.data, name).home.parent
+        if sandbox_folder.exists():
+            rows.append(("sandbox", f"{sandbox_folder}, with its login, conversations and caches"))
+        count = disk.usage(self.data, name).workspaces + len(disk.CheckFolder.find(self.data, name))
+        if count:
+            rows.append(("workspaces", f"{count} of {name}; changes in them are saved to a branch first"))
+        if FailedTrial(self.data, name).file.exists():
+            rows.append(("trial", f"the record of {name}"))
+        return rows
+
+    def _describe_kept_work(self) -> Rows:
+        rows = []
+        for clone in self._clones:
+            unpushed = branches.survey(clone, self._branch_prefixes).unpushed
+            if unpushed:
+                rows.append(("unpushed", f"in {clone}, as far as that clone knows: {', '.join(unpushed)}"))
+        workspaces = [Path(job.workspace) for job in self._list_jobs()]
+        for folder in (*workspaces, *disk.list_kept(self.data)):
+            if folder.exists():
+                rows.append(("unsaved", f"the files of an unfinished run, in {folder}"))
+        return rows
+
+    def _describe_kept_settings(self) -> Rows:
+        rows = []
+        references = {source.token for source in self.sources if source.token}
+        saved_references = {f"file:{file}" for file in self._own_tokens}
+        for reference in sorted(references - saved_references):
+            rows.append(("token", f"{reference}, which init has not saved"))
+        for file in self._own_tokens & self._other_tokens:
+            rows.append(("token", f"{file}, which another source uses"))
+        for runner in self._other_runners:
+            if set(runner.queues) & set(self.queues):
+                rows.append(("runner", f"{runner.name}, which also has other work; edit {self.file}"))
+        for name in self.custom_sources:
+            rows.append(("source", f"{name}, which differs from what init writes; edit {self.file}"))
+        return rows
+
+    def _find_pushed_branches(self) -> dict[Path, dict[str, str]]:
+        """Return the branches to delete, by clone. A runner that stays or an unfinished run may need its clone's."""
+        in_use = {runner.repository.resolve() for runner in self._other_runners}
+        in_use |= {Path(job.config.repository).resolve() for job in self._list_jobs()}
+        by_clone = {}
+        for clone in self._clones:
+            if clone in in_use:
+                continue
+            pushed = branches.survey(clone, self._branch_prefixes).pushed
+            if pushed:
+                by_clone[clone] = pushed
+        return by_clone
+
+    @property
+    def _other_sources(self) -> list[Source]:
+        return [source for source in self.settings.source if source not in self.sources]
+
+    @property
+    def _other_runners(self) -> list[Runner]:
+        return [runner for runner in self.settings.runner if runner not in self.runners]
 
     @property
     def _clones(self) -> list[Path]:
-        return sorted({self.root.resolve(), *(each.repository.resolve() for each in self.runners)})
+        return sorted({self.root.resolve(), *(runner.repository.resolve() for runner in self.runners)})
 
     @property
-    def _prefixes(self) -> set[str]:
-        return {"postroom/", *(each.branch.partition("{")[0] or "postroom/" for each in self.sources)}
+    def _branch_prefixes(self) -> set[str]:
+        return {"postroom/", *(source.branch.partition("{")[0] or "postroom/" for source in self.sources)}
 
     @property
     def _tables(self) -> dict[str, list[str]]:
-        sources, runners = [each.name for each in self.sources], [each.name for each in self.runners]
-        return {"source": sources, "runner": runners, "notify": self.targets}
+        return {
+            "source": [source.name for source in self.sources],
+            "runner": [runner.name for runner in self.runners],
+            "notify": self.targets,
+        }
 
     @property
     def _own_tokens(self) -> set[Path]:
-        left = {saved_tokens.file_for(self.data, name) for name in self.names}
-        return saved_tokens.list_files(self.sources, self.data) | {each for each in left if each.exists()}
+        """The token files that `init` has saved for the repository, also for a source that is gone."""
+        by_name = {saved_tokens.file_for(self.data, name) for name in self.names}
+        return saved_tokens.list_files(self.sources, self.data) | {file for file in by_name if file.exists()}
 
     @property
-    def _others_tokens(self) -> set[Path]:
-        return saved_tokens.list_files((each for each in self.known.source if each not in self.sources), self.data)
+    def _other_tokens(self) -> set[Path]:
+        return saved_tokens.list_files(self._other_sources, self.data)
 
     @property
-    def _tokens(self) -> list[Path]:
-        return sorted(each for each in self._own_tokens - self._others_tokens if each.exists())
+    def _removable_tokens(self) -> list[Path]:
+        return sorted(file for file in self._own_tokens - self._other_tokens if file.exists())
 
     def _list_jobs(self) -> list[Job]:
         """Return the runs that have not reported."""
@@ -185,20 +240,32 @@ class Removal:
         for file in sorted(self.data.glob("runs/*.json")):
             with suppress(FileNotFoundError):
                 jobs.append(Job.read(file))
-        return [each for each in jobs if each.config.runner in self.names]
+        return [job for job in jobs if job.config.runner in self.names]
+
+
+def _is_written_by_init(runner: Runner, checkout: Checkout, repositories: set[str]) -> bool:
+    """Return whether a clone's runner is one that `init` writes, even if it has no source."""
+    if runner.queues != [runner.name]:
+        return False
+    is_named_after_folder = re.fullmatch(rf"{name_for(checkout.root.name)}\d*", runner.name)
+    return bool(is_named_after_folder or repositories.intersection(runner.serves))
 
 
 def _is_tracker_of(source: Source, queues: Collection[str]) -> bool:
-    """Whether `init --tracker` has added a source to one of these queues."""
+    """Return whether `init --tracker` has added a source to one of these queues."""
     name = name_for(f"{source.queue}-{source.provider}")
     return bool(source.projects and source.queue in queues and re.fullmatch(rf"{name}\d*", source.name))
 
 
-def _polls(source: Source, remotes: Sequence[Remote], here: Sequence[Runner]) -> bool:
-    """A remote's host may be an SSH alias, and a forge's address may have a path."""
-    address, is_worked_here = urlsplit(source.base_url), any(source.queue in each.queues for each in here)
-    return any(
-        source.polls(each.repository.removeprefix(f"{address.path.strip('/')}/"))
-        and (is_worked_here or each.host == address.hostname)
-        for each in remotes
-    )
+def _polls(source: Source, remotes: Sequence[Remote], clone_runners: Sequence[Runner]) -> bool:
+    """Return whether a source polls one of a clone's remotes.
+
+    A remote's host may be an SSH alias, and a forge's address may have a path.
+    """
+    address = urlsplit(source.base_url)
+    feeds_clone = any(source.queue in runner.queues for runner in clone_runners)
+    for remote in remotes:
+        repository = remote.repository.removeprefix(f"{address.path.strip('/')}/")
+        if source.polls(repository) and (feeds_clone or remote.host == address.hostname):
+            return True
+    return False

@@ -1,4 +1,4 @@
-"""What `init` writes into a repository's runner."""
+"""Plan what `init` writes into a repository's runner."""
 
 import shutil
 from collections.abc import Mapping, Sequence
@@ -9,7 +9,6 @@ from postroom.core.settings import Runner
 from postroom.errors import NotFound
 from postroom.onboarding import document
 from postroom.onboarding.checkout import Checkout
-from postroom.onboarding.commands import Commands
 from postroom.onboarding.limits import Capacity, suggest_limits
 from postroom.programs import KNOWN, Program, program_for
 from postroom.runners.variants import commands_of, program_of, variants, written_settings
@@ -25,18 +24,33 @@ NEWER_FOR_RUNNER = {
     "check_merge": True,
     "pause_on_broken_base": True,
 }
+"""The settings that `init` gives a new runner, and that `--update` offers to an older one."""
 
 
 class RunnerPlan:
     """The runner that the settings already have, and what is to be added."""
 
-    def __init__(self, *, file: Path, name: str, queue: str, runner: Runner | None, place: dict[str, Any]) -> None:
-        self.file, self.name, self.queue, self.runner = file, name, queue, runner
+    def __init__(
+        self,
+        *,
+        file: Path,
+        name: str,
+        queue: str,
+        runner: Runner | None,
+        serves: Sequence[str] = (),
+        publish_to: str = "",
+    ) -> None:
+        self.file = file
+        self.name = name
+        self.queue = queue
+        self.runner = runner
+        self.serves = serves
+        """The repositories whose todos a new runner takes."""
+        self.publish_to = publish_to
+        """The source through which it publishes, if any."""
         self.has_runner = runner is not None
         self.has_team_recipe = False
         """Whether a new runner begins with the setup and checks of another machine."""
-        self.place = place
-        """The settings that connect a new runner with its forge."""
         self.tables: dict[str, dict[str, Any]] = {}
         """The new tables, or the changes to those that exist. A value of None removes a setting."""
         self._suggested: list[list[str]] = []
@@ -44,8 +58,9 @@ class RunnerPlan:
 
     def offer_newer_settings(self) -> None:
         """Add to existing tables the settings that `init` would write today. What the user has written stays."""
-        host = {key: value for key, value in self.place.items() if key == "publish_to"}
-        newer = NEWER_FOR_RUNNER | host
+        newer: dict[str, Any] = dict(NEWER_FOR_RUNNER)
+        if self.publish_to:
+            newer["publish_to"] = self.publish_to
         if self.runner and not self.runner.wrapper:  # a container engine's processes cannot be seen
             newer |= suggest_limits(Capacity.read(), at_once=self.runner.at_once)
         if written_settings(self.runner).get("clean_check") is False:
@@ -66,7 +81,7 @@ class RunnerPlan:
         return Runner(**{key: value for key, value in values.items() if value is not None})
 
     def set_runner(self, **values: Any) -> None:
-        """Plan settings of the runner, as far as they are changes."""
+        """Plan settings of the runner, as far as they are changes. None removes a setting."""
         before = written_settings(self.runner)
         table = self.tables["runner"] | values
         self.tables["runner"] = {
@@ -78,56 +93,69 @@ class RunnerPlan:
         self.set_runner(**{name: recipe.get(name) for name in RECIPE_SETTINGS})
 
     def set_permissions(self, recipe: Recipe) -> None:
-        """Allow what these commands need, unless the user has chosen the arguments."""
-        runner, before = self.planned_runner, self.runner
-        programs, (check, setup) = [program_of(each) for each in variants(runner)], _commands(recipe)
-        old = _commands(Recipe.of(Project.of_runner(commands_of(before) if before else {})))
-
-        def suggest(program: Program) -> list[str]:
-            is_chosen = (
-                before
-                and program.arguments
-                and not (program.is_suggested(program.arguments, *old) or program.arguments in self._suggested)
-            )
-            arguments = (
-                program.arguments if is_chosen else [] if runner.sandbox else program.suggest_arguments(check, setup)
-            )
-            self._suggested += [arguments] * (not is_chosen)
-            return arguments
-
-        self.set_runner(arguments=suggest(programs[0]) or None)
+        """Let the programs run a recipe's commands, unless the user has chosen their permissions."""
+        runner = self.planned_runner
+        programs = [program_of(variant) for variant in variants(runner)]
+        self.set_runner(arguments=self._choose_arguments(programs[0], recipe) or None)
         if runner.fallback:
-            entries = [
-                each.model_dump(exclude_unset=True, exclude={"arguments"})
-                | ({"arguments": arguments} if arguments else {})
-                for each, arguments in zip(runner.fallback, map(suggest, programs[1:]), strict=True)
-            ]
-            self.set_runner(fallback=entries)
-        if not (before and before.allow_tools) or before.allow_tools in [each.suggest_tools(*old) for each in programs]:
-            tools = [] if runner.sandbox else max((each.suggest_tools(check, setup) for each in programs), key=len)
-            self.set_runner(allow_tools=tools or None)
+            tables = []
+            for fallback, program in zip(runner.fallback, programs[1:], strict=True):
+                table = fallback.model_dump(exclude_unset=True, exclude={"arguments"})
+                arguments = self._choose_arguments(program, recipe)
+                if arguments:
+                    table["arguments"] = arguments
+                tables.append(table)
+            self.set_runner(fallback=tables)
+        if self._has_own_tools(programs):
+            return
+        tools: list[str] = []
+        if not runner.sandbox:
+            tools = max((program.suggest_tools(*_commands(recipe)) for program in programs), key=len)
+        self.set_runner(allow_tools=tools or None)
 
-    def add_runner(self, checkout: Checkout, *, program: str | None, commands: Commands) -> None:
-        """Without `program`, take the first known one that is installed."""
-        found = find_program([program] if program else list(KNOWN))
+    def _choose_arguments(self, program: Program, recipe: Recipe) -> list[str]:
+        if self._has_own_arguments(program):
+            return program.arguments
+        arguments = [] if self.planned_runner.sandbox else program.suggest_arguments(*_commands(recipe))
+        self._suggested.append(arguments)
+        return arguments
+
+    def _has_own_arguments(self, program: Program) -> bool:
+        """Return whether the user has written a program's arguments, rather than this or an earlier `init`."""
+        if not (self.runner and program.arguments) or program.arguments in self._suggested:
+            return False
+        return not program.is_suggested(program.arguments, *_written_commands(self.runner))
+
+    def _has_own_tools(self, programs: Sequence[Program]) -> bool:
+        """Return whether the user has written `allow_tools`, rather than an earlier `init`."""
+        if not (self.runner and self.runner.allow_tools):
+            return False
+        commands = _written_commands(self.runner)
+        return all(program.suggest_tools(*commands) != self.runner.allow_tools for program in programs)
+
+    def add_runner(self, checkout: Checkout, *, program: str | None) -> None:
+        """Plan a new runner, without a recipe so far. By default, it gets the first known program that is installed."""
+        executable = find_program([program] if program else list(KNOWN))
+        adapter = program_for(executable)
         table = {
             "name": self.name,
             "queues": [self.queue],
             "repository": str(checkout.root),
-            "base": checkout.remote and checkout.base,
-            "program": found,
-            "protocol": program_for(found).protocol == "acp" and "acp",  # so that it stays with `arguments`
-            "arguments": program_for(found).suggest_arguments(commands.check, commands.setup),
+            "base": checkout.base if checkout.remote else None,
+            "program": executable,
+            "protocol": "acp" if adapter.protocol == "acp" else None,  # so that it stays with `arguments`
+            "arguments": adapter.suggest_arguments("", ""),
             "directory": checkout.directory,
-            **self.place,
+            "serves": list(self.serves),
+            "publish_to": self.publish_to,
             **NEWER_FOR_RUNNER,
             **suggest_limits(Capacity.read()),
-            **commands._asdict(),
         }
         self.tables["runner"] = {key: value for key, value in table.items() if value}
 
     @property
     def changes(self) -> dict[str, dict[str, Any]]:
+        """The planned tables that have more than their name."""
         return {kind: table for kind, table in self.tables.items() if table.keys() - {"name"}}
 
     @property
@@ -137,12 +165,18 @@ class RunnerPlan:
 
 
 def _commands(recipe: Recipe) -> tuple[str, str]:
-    return recipe.summary, "; ".join(each.setup for each in recipe.setups)
+    """Return the commands of the checks and those of the setups, as a program's suggestions take them."""
+    return recipe.summary, "; ".join(entry.setup for entry in recipe.setups)
+
+
+def _written_commands(runner: Runner) -> tuple[str, str]:
+    return _commands(Recipe.of(Project.of_runner(commands_of(runner))))
 
 
 def find_program(names: Sequence[str], flag: str = "--program") -> str:
-    """Return the first of these that is installed."""
-    if not (found := next(filter(shutil.which, names), None)):
-        hint = f"install an agent program, or name one: postroom init {flag} PATH"
-        raise NotFound(f"there is no {' or '.join(names)} on the PATH", hint=hint)
-    return str(Path(found).absolute()) if "/" in found else found
+    """Return the first of these that is installed; raise NotFound."""
+    for name in names:
+        if shutil.which(name):
+            return str(Path(name).absolute()) if "/" in name else name
+    hint = f"install an agent program, or name one: postroom init {flag} PATH"
+    raise NotFound(f"there is no {' or '.join(names)} on the PATH", hint=hint)

@@ -46,42 +46,21 @@ class Sharing:
     """None if no flag says whether to write the file."""
     _file: RecipeFile | None = None
 
-    def settle(self, outcome: TrialOutcome | None, *, token: str) -> str:
-        """Complete the plan, once its commands are final. Return a note, if any."""
+    def decide(self, outcome: TrialOutcome | None, *, token: str) -> str:
+        """Plan where the recipe is kept, once its commands are final. Return a note, if any."""
         runner = self.plan.planned_runner
         in_file = read_project(runner)
         project = recipe_of(runner).written
-        own = Project.of_runner(commands_of(runner))
-        recipe = project.recipe_settings
-        by_hand = self._written_by_hand()
-        is_in_file = recipe == in_file.recipe_settings
-        if "check" in self.flags:
-            recipe.pop("from_ci", None)
-        elif outcome and outcome.has_passed and not outcome.is_behind_ci:
-            recipe["from_ci"] = outcome.ci_ids
-            if not outcome.ci_ids:
-                del recipe["from_ci"]
-        if project.check and not project.checks:
-            recipe.setdefault("setup", "")  # or a colleague's `init` would search for one
+        recipe = self._settings_to_share(project, outcome)
+        is_in_file = project.recipe_settings == in_file.recipe_settings
 
         note = ""
         if not project.all_checks or (outcome and not outcome.has_passed):
             if self.is_wanted:
                 note = f"{FILE} was not written, since there is no working check."
         elif self.is_wanted or (self.is_wanted is None and not is_in_file):
-            note = self._offer(recipe, in_file, by_hand=by_hand, token=token)
-
-        if is_in_file and not self._file and (self.is_wanted or not by_hand):
-            self.plan.set_recipe({})
-            self.plan.set_runner(provisional=None)
-        elif self._file or (own.names_check and not by_hand):
-            self._keep_copy(recipe, in_file)
-        elif own.names_check:
-            self.plan.set_runner(from_ci=recipe.get("from_ci"), provisional=None)
-        else:
-            for name, value in own.recipe_settings.items():
-                if name not in by_hand and value == in_file.recipe_settings.get(name):
-                    self.plan.set_runner(**{name: None})
+            note = self._offer(recipe, in_file, token=token)
+        self._plan_runner(recipe, in_file, is_in_file=is_in_file)
         return note
 
     def write(self) -> str:
@@ -91,22 +70,37 @@ class Sharing:
         except (OSError, ValueError) as error:
             return _describe_refusal(error)
 
-    def _offer(self, recipe: dict[str, Any], in_file: Project, *, by_hand: Mapping[str, Any], token: str) -> str:
+    def _settings_to_share(self, project: Project, outcome: TrialOutcome | None) -> dict[str, Any]:
+        """Return a recipe as the file would have it, with the CI that it was proved against."""
+        recipe = project.recipe_settings
+        if "check" in self.flags:
+            recipe.pop("from_ci", None)
+        elif outcome and outcome.has_passed and not outcome.is_behind_ci:
+            if outcome.ci_ids:
+                recipe["from_ci"] = outcome.ci_ids
+            else:
+                recipe.pop("from_ci", None)
+        if project.check and not project.checks:
+            recipe.setdefault("setup", "")  # or a colleague's `init` would search for one
+        return recipe
+
+    def _offer(self, recipe: dict[str, Any], in_file: Project, *, token: str) -> str:
+        """Prepare the file if the user wants it. Return a note, if any."""
         if recipe == in_file.recipe_settings:
             return ""
         if not (self.is_wanted or self.dialog.may_ask):
             return f"To share the recipe with colleagues in {FILE}: {COMMAND}"
-        is_pending = provisional.is_provisional(self._before)
+        is_pending = provisional.is_provisional(self._former_settings)
         file = RecipeFile(
             runner=self.plan.planned_runner,
             recipe=recipe,
             on_base=in_file.recipe_settings,
-            pending=Project.of_runner(self._before).recipe_settings if is_pending else recipe,
+            pending=Project.of_runner(self._former_settings).recipe_settings if is_pending else recipe,
         )
         secrets = Secrets.of(self.settings)
         secrets.learn({"token": token})
         try:
-            file.refuse_private(secrets, data=self.settings.data, by_hand=by_hand)
+            file.refuse_private(secrets, data=self.settings.data, by_hand=self._written_by_hand())
             text = file.render()
         except (OSError, ValueError) as error:
             return _describe_refusal(error)
@@ -120,23 +114,40 @@ class Sharing:
         self._file = file
         return ""
 
-    def _keep_copy(self, recipe: dict[str, Any], in_file: Project) -> None:
+    def _plan_runner(self, recipe: dict[str, Any], in_file: Project, *, is_in_file: bool) -> None:
+        """Leave in the runner what the base's file does not have yet, and what the user has written there."""
+        plan = self.plan
+        own = Project.of_runner(commands_of(plan.planned_runner))
+        by_hand = self._written_by_hand()
         if self._file:
-            self.plan.set_recipe(recipe)
+            plan.set_recipe(recipe)
+            self._mark_provisional(in_file)
+        elif is_in_file and (self.is_wanted or not by_hand):
+            plan.set_recipe({})
+            plan.set_runner(provisional=None)
+        elif own.names_check:
+            plan.set_runner(from_ci=recipe.get("from_ci"), provisional=None)
+            if not by_hand:
+                self._mark_provisional(in_file)
         else:
-            self.plan.set_runner(from_ci=recipe.get("from_ci"))
+            for name, value in own.recipe_settings.items():
+                if name not in by_hand and value == in_file.recipe_settings.get(name):
+                    plan.set_runner(**{name: None})
+
+    def _mark_provisional(self, in_file: Project) -> None:
         own = Project.of_runner(commands_of(self.plan.planned_runner))
         self.plan.set_runner(provisional=provisional.mark(own, in_file))
 
     @property
-    def _before(self) -> dict[str, Any]:
+    def _former_settings(self) -> dict[str, Any]:
+        """The runner's settings for setup and checks before this `init`."""
         return commands_of(self.plan.runner) if self.plan.runner else {}
 
     def _written_by_hand(self) -> dict[str, Any]:
         """Return the runner's settings that may override the file on purpose."""
-        if provisional.is_provisional(self._before):
+        if provisional.is_provisional(self._former_settings):
             return dict(self.flags)
-        return Project.of_runner(self._before).recipe_settings | dict(self.flags)
+        return Project.of_runner(self._former_settings).recipe_settings | dict(self.flags)
 
 
 def _describe_refusal(error: Exception) -> str:

@@ -29,10 +29,13 @@ def find_agent_obstacles(runner: Runner, data: Path) -> list[str]:
         if not shutil.which(variant.program, path=variables_of(variant).get("PATH")):
             continue  # which is reported elsewhere
         name = name_of(variant.program)
-        if failure := _try_command([variant.program, "--version"], variant, data):
+        failure = _try_command([variant.program, "--version"], variant, data)
+        if failure:
             place = " in the sandbox" if variant.sandbox else ""
             obstacles.append(f"{name} does not start{place} ({failure}). Install it again, or choose another program.")
-        elif not variant.sandbox and (probe := program.own_sandbox_probe()):
+            continue
+        probe = None if variant.sandbox else program.own_sandbox_probe()
+        if probe:
             failure = _try_command(probe, variant, data)
             if "bwrap:" in failure:  # an older release may not know the probe
                 obstacles.append(
@@ -79,4 +82,5 @@ def _try_command(command: list[str], runner: Runner, data: Path) -> str:
             return str(error)
     if not process.returncode:
         return ""
-    return " ".join((process.stderr or process.stdout).split())[-300:] or describe_exit(process.returncode)
+    output = " ".join((process.stderr or process.stdout).split())
+    return output[-300:] or describe_exit(process.returncode)

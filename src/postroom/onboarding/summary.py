@@ -1,9 +1,10 @@
-"""Word what a trial has found and what `init` has set up."""
+"""Describe what a trial has found and what `init` has set up."""
 
 import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
+from postroom.core.preview import Preview
 from postroom.core.settings import Runner
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict
 from postroom.onboarding import accounts
@@ -25,41 +26,47 @@ VERDICTS: dict[TrialVerdict, str] = {
 
 
 def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
-    """Without results, the recipe's checks are listed."""
-    rows = [row for each in outcome.results for row in _describe_result(each)] if outcome else []
-    if not rows:
-        rows = [("check", _shorten(each.command)) for each in recipe.checks]
-    rows = rows or [("check", "✗ not known" if outcome else "✗ none")]
+    """Return the rows about the trial's results or, without any, about the recipe's checks."""
+    rows: list[tuple[str, str]] = []
+    if outcome and outcome.results:
+        for result in outcome.results:
+            rows += _describe_result(result)
+    elif recipe.checks:
+        rows += [("check", _shorten(check.command)) for check in recipe.checks]
+    else:
+        rows.append(("check", "✗ not known" if outcome else "✗ none"))
     if outcome and outcome.is_complete:
         rows.append(("trial", "✓ proved: the checks run every test file and CI step, except any listed in the notes"))
     elif outcome and outcome.gaps:
         rows.append(("trial", "! partly proved: the checks leave out what is listed below"))
     if recipe.unchecked:
         rows.append(("unchecked", f"{', '.join(recipe.unchecked)} (a pull request will say if it changes these files)"))
-    if preview := recipe.preview:
-        place = f" in {preview.directory}" * bool(preview.directory)
-        rows.append(("preview", f"{_shorten(preview.command)}{place}, on port {preview.port}, for screenshots"))
-        if preview.prepare:
-            rows.append(("", f"after {_shorten(preview.prepare)}"))
-        if preview.login:
-            rows.append(("", f"with a login at {preview.login[0]}"))
+    if recipe.preview:
+        rows += _describe_preview(recipe.preview)
     if outcome and outcome.preview_gap:
         rows.append(("" if recipe.preview else "preview", f"! {outcome.preview_gap.splitlines()[0]}"))
     return rows
 
 
 def describe_runner(runner: Runner, data: Path) -> Rows:
-    hosts = ", ".join(["the agent's model", *runner.allow_hosts])
-    other = f"{runner.wrapper[0]}, your wrapper" if runner.wrapper else "off: the agent's code has all your rights"
-    return [
-        ("sandbox", f"on; it reaches only {hosts}" if runner.sandbox else other),
-        *[("allowed", describe_permissions(runner))] * (not runner.sandbox),
-        ("who pays", " ".join(accounts.describe(runner, data))),
-    ]
+    """Return the rows about a runner's isolation, permissions and accounts."""
+    if runner.sandbox:
+        hosts = ", ".join(["the agent's model", *runner.allow_hosts])
+        isolation = f"on; it reaches only {hosts}"
+    elif runner.wrapper:
+        isolation = f"{runner.wrapper[0]}, your wrapper"
+    else:
+        isolation = "off: the agent's code has all your rights"
+    rows = [("sandbox", isolation)]
+    if not runner.sandbox:
+        rows.append(("allowed", describe_permissions(runner)))
+    rows.append(("who pays", " ".join(accounts.describe(runner, data))))
+    return rows
 
 
 def describe_notes(notes: Sequence[str]) -> Rows:
-    return [("note", each) for each in dict.fromkeys(notes) if each]
+    """Return a row for each note, without repeats and empty ones."""
+    return [("note", note) for note in dict.fromkeys(notes) if note]
 
 
 def describe_problems(outcome: TrialOutcome, runner: Runner, *, with_remedies: bool = True) -> Rows:
@@ -80,6 +87,7 @@ def describe_problems(outcome: TrialOutcome, runner: Runner, *, with_remedies: b
 
 
 def name_problems(outcome: TrialOutcome) -> str:
+    """Return the title for the rows of `describe_problems`."""
     titles = {
         "proved": "The checks work, but note this",
         "unproved": "Not everything is proved",
@@ -97,39 +105,70 @@ def advise(outcome: TrialOutcome) -> str:
         return "postroom init --update --ask-agent  # asks your agent, which uses its model; or use --setup and --check"
     if outcome.verdict == "no_check":
         return "postroom init --update --check COMMAND"
-    return "postroom init --update  # once that is fixed" + ", or with --setup and --check" * (not outcome.has_passed)
+    if outcome.has_passed:
+        return "postroom init --update  # once that is fixed"
+    return "postroom init --update  # once that is fixed, or with --setup and --check"
 
 
 def is_proved(outcome: TrialOutcome) -> bool:
-    return {outcome.verdict, *(each.verdict for each in outcome.results)} == {"proved"}
+    """Return whether the project and each of its parts are proved."""
+    return outcome.verdict == "proved" and all(result.verdict == "proved" for result in outcome.results)
+
+
+def _describe_preview(preview: Preview) -> Rows:
+    command = _shorten(preview.command)
+    if preview.directory:
+        command += f" in {preview.directory}"
+    rows = [("preview", f"{command}, on port {preview.port}, for screenshots")]
+    if preview.prepare:
+        rows.append(("", f"after {_shorten(preview.prepare)}"))
+    if preview.login:
+        rows.append(("", f"with a login at {preview.login[0]}"))
+    return rows
 
 
 def _describe_result(result: PartResult) -> Rows:
-    verdict, command = VERDICTS.get(result.verdict, f"✗ {result.verdict}"), _shorten(result.command)
-    facts = [
-        result.tests and f"{result.tests:,} {'test' if result.tests == 1 else 'tests'}",
-        result.skipped and f"{result.skipped:,} skipped",
-        result.uses and f"with {', '.join(result.uses)}",
-        result.origin and f"from {result.origin}",
-    ]
-    shown, rest = result.old_failures[:SHOWN_TESTS], len(result.old_failures[SHOWN_TESTS:])
-    more = f" and {rest} more" if rest else ""
-    details = [
-        "; ".join(str(each) for each in facts if each),
-        f"it failed when Postroom broke each of these files: {', '.join(result.broken)}" if result.broken else "",
-        f"also passing: {'; '.join(map(_shorten, result.linters))}" * bool(result.linters),
-        f"already failing on the base, as pull requests will say: {', '.join(shown)}{more}" if shown else "",
-    ]
-    first = f"{verdict}: {command}" if command else verdict
-    return [(result.name or "check", first), *(("", each) for each in details if each)]
+    headline = VERDICTS.get(result.verdict, f"✗ {result.verdict}")
+    command = _shorten(result.command)
+    if command:
+        headline += f": {command}"
+    rows = [(result.name or "check", headline)]
+    facts = _list_facts(result)
+    if facts:
+        rows.append(("", "; ".join(facts)))
+    if result.broken:
+        rows.append(("", f"it failed when Postroom broke each of these files: {', '.join(result.broken)}"))
+    if result.linters:
+        linters = "; ".join(_shorten(linter) for linter in result.linters)
+        rows.append(("", f"also passing: {linters}"))
+    if result.old_failures:
+        names = ", ".join(result.old_failures[:SHOWN_TESTS])
+        if len(result.old_failures) > SHOWN_TESTS:
+            names += f" and {len(result.old_failures) - SHOWN_TESTS} more"
+        rows.append(("", f"already failing on the base, as pull requests will say: {names}"))
+    return rows
+
+
+def _list_facts(result: PartResult) -> list[str]:
+    facts = []
+    if result.tests:
+        noun = "test" if result.tests == 1 else "tests"
+        facts.append(f"{result.tests:,} {noun}")
+    if result.skipped:
+        facts.append(f"{result.skipped:,} skipped")
+    if result.uses:
+        facts.append(f"with {', '.join(result.uses)}")
+    if result.origin:
+        facts.append(f"from {result.origin}")
+    return facts
 
 
 def _shorten(command: str) -> str:
-    """The settings have the whole command."""
+    """Return a command in one line of limited length. The settings have all of it."""
     line = one_line(command)
     return line if len(line) <= MAX_COMMAND else f"{line[: MAX_COMMAND - 1]}…"
 
 
 def _sentence(clause: str) -> str:
-    """A clause may begin with the name of a file or a command, so its case stays."""
+    """End a clause with a period. Its case stays, since it may begin with the name of a file or a command."""
     return clause if clause.endswith(".") else f"{clause}."

@@ -35,11 +35,8 @@ class Team:
         """Return the settings with which the team polls a repository, or none."""
         for source in self.sources:
             url = source.get("url") or DEFAULT_URLS.get(source.get("provider", ""))
-            if (
-                source.get("poll")
-                and url == location.url
-                and has_name(source.get("repositories", []), location.repository)
-            ):
+            has_repository = has_name(source.get("repositories", []), location.repository)
+            if source.get("poll") and url == location.url and has_repository:
                 return source
         return {}
 
@@ -69,15 +66,19 @@ def read_team(url: str, *, own_machine: str) -> Team:
         sources = side.connection.execute(_SOURCES).fetchall()
     daemon_settings: dict[str, Any] = {}
     recipes: dict[str, dict[str, Any]] = {}
-    for _, _, stored in machines:  # the first machine comes last, and so decides
-        shared = json.loads(stored)
+    runner_names: set[str] = set()
+    machine_names = []
+    for name, runners, settings in machines:  # the first machine comes last, and so decides
+        shared = json.loads(settings)
         daemon_settings |= shared["daemon"]
         recipes |= shared["recipes"]
+        runner_names.update(runner["name"] for runner in json.loads(runners))
+        machine_names.append(name)
     return Team(
         settings=daemon_settings,
         recipes=recipes,
-        machines=sorted(name for name, _, _ in machines),
-        runners={runner["name"] for _, runners, _ in machines for runner in json.loads(runners)},
+        machines=sorted(machine_names),
+        runners=runner_names,
         sources=[json.loads(settings) for (settings,) in sources],
         own_machine=own_machine,
     )

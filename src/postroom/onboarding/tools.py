@@ -1,4 +1,4 @@
-"""Settle whether a runner may download tools, and say which ones it uses."""
+"""Decide whether a runner may download tools, and say which ones it uses."""
 
 from pathlib import Path
 
@@ -19,13 +19,19 @@ def describe_consent(data: Path) -> tuple[str, str]:
 
 
 def needs_downloads(runner: Runner, recipe: Recipe, data: Path) -> bool:
+    """Return whether one of the recipe's tools is missing, or comes from conda-forge."""
     return any(not tool or tool.prefix for tool in _find_tools(runner, recipe, data))
 
 
 def describe_downloads(runner: Runner, recipe: Recipe, data: Path) -> Rows:
-    prefixes = [tool.prefix for tool in _find_tools(runner, recipe, data) if tool and tool.prefix]
-    packages = {f"{name} {version}" for prefix in prefixes for name, version in prefix.versions.items()}
-    return [("tools", f"from conda-forge: {', '.join(sorted(packages))}")] if packages else []
+    """Return a row that lists the recipe's tools from conda-forge, if it has any."""
+    packages: set[str] = set()
+    for tool in _find_tools(runner, recipe, data):
+        if tool and tool.prefix:
+            packages.update(f"{name} {version}" for name, version in tool.prefix.versions.items())
+    if not packages:
+        return []
+    return [("tools", f"from conda-forge: {', '.join(sorted(packages))}")]
 
 
 def describe_dropped(before: Recipe, after: Recipe) -> list[str]:

@@ -1,4 +1,4 @@
-"""A trial is a process of its own, which cleans up however its caller ends. It reports in lines of JSON."""
+"""Run a trial in a process of its own, which cleans up however its caller ends. It reports in lines of JSON."""
 
 import json
 import os

@@ -15,7 +15,7 @@ from postroom.forges import http
 from postroom.forges.connect import connect
 from postroom.forges.errors import BadToken, ForgeError
 from postroom.onboarding.dialog import Dialog
-from postroom.onboarding.runner_course import Options
+from postroom.onboarding.options import Options
 from postroom.rehearsal.neighbours import require_safe_daemon
 from postroom.rehearsal.play import Play, Skipped
 from postroom.rehearsal.stage import open_stage

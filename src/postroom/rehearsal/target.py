@@ -13,11 +13,11 @@ from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.onboarding import credentials, forks
 from postroom.onboarding.checkout import Checkout
-from postroom.onboarding.course import find_forge
+from postroom.onboarding.connect import find_forge
 from postroom.onboarding.credentials import Credential
 from postroom.onboarding.dialog import Dialog
+from postroom.onboarding.options import Options
 from postroom.onboarding.plan import KINDS, NEWER_FOR_SOURCE, read_settings
-from postroom.onboarding.runner_course import Options
 from postroom.rehearsal.stage import PYTHON, TOKEN, Stage
 
 NAME = "rehearsal"
