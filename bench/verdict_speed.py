@@ -76,7 +76,7 @@ async def time_issue(data: Path, hosted, setups: list[str], *, work_s: float, li
         opened_at = time.time()
         [run, *_] = await boss.request("GET", "/v1/runs")
     kinds = {each["kind"] for each in run["evidence"]}
-    assert ("single_lines_not_run" if before == 2 else "lines_run") in kinds, run
+    assert ("single_lines_not_run" if before == 2 else "lines_on_import") in kinds, run
     assert run["rounds"] == 1, run
     assert {"check_passes", "fails_without_fix", "removed_lines"} <= kinds, run
     return Measurement(opened_at - float(run["summary"]), sum(each != run["workspace"] for each in setups))

@@ -51,7 +51,7 @@ def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
         r"is a script.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return sum\(prices\)\n", said, re.S
     )
     assert "in a clean checkout\n\n- ✅ `tests`: 2 tests pass\n- ✅ `test_empty_cart` fails without the fix" in said
-    assert re.search(r"⚠️ Tests cover . of 3 changed lines. Not run: `cart.py:", said)
+    assert re.search(r"⚠️ Tests cover 1 of 2 changed lines. Not run: `cart.py:", said)
     assert max(map(len, said.splitlines())) <= 80
     assert said.endswith(" postroom init\n")
     assert processes(short_path) == []

@@ -22,7 +22,8 @@ _NAMES_IN_FOLDER = ("lcov.info", "cobertura-coverage.xml", "cobertura.xml", "cov
 _CHUNK_BYTES = 1024 * 1024
 _MAX_DEPTH = 32
 _MAX_NAMES = 1000
-"""Of XML elements and attributes, and of Cobertura's source folders."""
+"""Of XML elements and attributes, and of Cobertura's source folders, and of a file's functions."""
+_BRANCH_COUNTS = re.compile(r"\((\d+)/(\d+)\)")
 _GO_BLOCK = re.compile(rb"(.+):(\d+)\.\d+,(\d+)\.\d+ \d+ (\d+)\r?\n")
 
 
@@ -82,22 +83,35 @@ class CoverageReader:
 
     def _read_lcov(self, file: BufferedReader) -> None:
         path = None
+        functions: dict[bytes, int] = {}
         for line in read_lines(file):
             if line.startswith(b"SF:"):
                 path = self.locate(os.fsdecode(line[3:].rstrip(b"\r\n")))
+                functions = {}
             elif line.startswith(b"DA:") and path in self._run:
                 number, count, *_ = line[3:].split(b",")
                 self.mark(path, int(number), int(number), has_run=float(count) != 0)
             elif line.startswith(b"BRDA:") and path in self._run:
                 number, *_, count = line[5:].strip().split(b",")
-                self._mark_branch(path, int(number), is_taken=count not in (b"0", b"-"))
+                self.mark_branch(path, int(number), is_taken=count not in (b"0", b"-"))
+            elif line.startswith((b"FN:", b"FNDA:")) and path in self._run and language_of(path) == "javascript":
+                self._read_function(path, line, functions)
             elif line.startswith(b"end_of_record"):
                 path = None
         if path is not None:
             raise BadReport("is cut off")
 
-    def _mark_branch(self, path: str, line: int, *, is_taken: bool) -> None:
-        if 0 < line < len(self._run[path]):
+    def _read_function(self, path: str, line: bytes, functions: dict[bytes, int]) -> None:
+        """Count a function as a branch on its first line. `functions` has that line for each name so far."""
+        kind, _, fields = line.strip().partition(b":")
+        number, *_, name = fields.split(b",")
+        if kind == b"FNDA":
+            self.mark_branch(path, functions.get(name, 0), is_taken=float(number) != 0)
+        elif len(functions) < _MAX_NAMES:
+            functions[name] = 0 if name in functions else int(number)
+
+    def mark_branch(self, path: str, line: int, *, is_taken: bool) -> None:
+        if 0 < line < len(self._run.get(path, b"")):
             self._is_taken[path].setdefault(line, set()).add(is_taken)
 
     def _read_go(self, file: BufferedReader) -> None:
@@ -166,6 +180,9 @@ class _CoberturaParser:
         elif tag == "line" and "method" not in self._open_tags:
             number = int(attributes["number"])
             self._reader.mark(self._path, number, number, has_run=float(attributes["hits"]) != 0)
+            if branches := _BRANCH_COUNTS.search(attributes.get("condition-coverage", "")):
+                self._reader.mark_branch(self._path, number, is_taken=int(branches[1]) > 0)
+                self._reader.mark_branch(self._path, number, is_taken=branches[1] == branches[2])
 
     def _text(self, text: str) -> None:
         if self._open_tags[-1] == "source":

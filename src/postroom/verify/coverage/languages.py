@@ -38,7 +38,7 @@ PYTHON = Grammar(
     load=tree_sitter_python.language,
     blocks=_words("module block"),
     clauses=_words("elif_clause else_clause except_clause finally_clause case_clause"),
-    functions=_words("function_definition"),
+    functions=_words("function_definition lambda"),
     no_code=_words("comment line_continuation future_import_statement global_statement nonlocal_statement"),
     crash=b'__import__("os")._exit(97);',
 )
@@ -47,7 +47,7 @@ GO = Grammar(
     load=tree_sitter_go.language,
     blocks=_words("statement_list"),
     clauses=_words("expression_case type_case communication_case default_case"),
-    functions=_words("function_declaration method_declaration"),
+    functions=_words("function_declaration method_declaration func_literal"),
     declarations=_words("function_declaration method_declaration"),
     no_code=_words("comment else package_clause import_declaration type_declaration"),
     crash=b'func() { panic("planted by Postroom") }();',

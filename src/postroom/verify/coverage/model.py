@@ -1,7 +1,7 @@
 """What is known about each changed line."""
 
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 
 class LineRange(NamedTuple):
@@ -9,6 +9,15 @@ class LineRange(NamedTuple):
 
     first: int
     last: int
+
+
+class Landmark(NamedTuple):
+    """Something that a reader should not overlook among lines that were not seen to run."""
+
+    line: int
+    kind: Literal["function", "raise"]
+    name: str
+    """That of a function whose body starts there, or the keyword that raises an exception."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,6 +34,9 @@ class FileLines:
     """Where a whole function, or five lines of code in a row, did not run. A gap may span lines without code."""
     reason: str = ""
     """Why lines are not measured, as a short clause."""
+    on_import: list[LineRange] = field(default_factory=list)
+    """Those of `run` that are outside of any function. Importing the file runs them, so they show no test."""
+    landmarks: list[Landmark] = field(default_factory=list)
 
 
 def count_lines(ranges: list[LineRange]) -> int:

@@ -9,7 +9,7 @@ from postroom.git.objects import read_blobs
 from postroom.git.repository import Git
 from postroom.verify.coverage.diff import FileDiff, read_diff
 from postroom.verify.coverage.languages import has_no_code, language_of
-from postroom.verify.coverage.model import FileLines, LineRange
+from postroom.verify.coverage.model import FileLines, Landmark, LineRange
 from postroom.verify.coverage.syntax import Crash, Outline, Statement, read_outline
 from postroom.verify.model import Measurement
 from postroom.verify.recipe import Recipe, is_test
@@ -66,8 +66,14 @@ class Source:
 
     @property
     def doubtful(self) -> list[Statement]:
-        """The remaining bodies whose condition has run. The branch that was not taken may be another on their line."""
-        return [statement for statement in self.remaining if statement.is_inline and self.hits.get(statement.start)]
+        """The remaining bodies and arms whose condition has run. The untaken branch may be another on their line."""
+        doubtful = []
+        for statement in self.remaining:
+            shares_line = statement.is_inline and self.hits.get(statement.start)
+            is_skipped_arm = statement.kind == "arm" and statement.parent and self.has_run.get(statement.parent)
+            if shares_line or is_skipped_arm:
+                doubtful.append(statement)
+        return doubtful
 
     def add_hits(self, measurement: Measurement) -> None:
         assert self.outline
@@ -85,6 +91,9 @@ class Source:
         is_loaded = self.is_loaded
         for statement in reversed(self.outline.statements):
             self.has_run[statement] = self._judge(statement, is_loaded=is_loaded)
+        for statement in self.outline.statements:
+            if statement.parent and self.has_run.get(statement.parent) is False and not statement.parent.is_inline:
+                self.has_run[statement] = False
 
     def account(self) -> FileLines:
         categories = {line: self._categorize(checked_line) for line, checked_line in self.lines.items()}
@@ -102,6 +111,8 @@ class Source:
             no_code=ranges("no_code"),
             gaps=self._find_gaps(categories),
             reason=reason if not_measured or self.change.is_binary else "",
+            on_import=_to_ranges(line for line in categories if categories[line] == "run" and self._is_on_import(line)),
+            landmarks=self._find_landmarks(categories),
         )
 
     def _judge(self, statement: Statement, *, is_loaded: bool) -> bool | None:
@@ -109,15 +120,64 @@ class Source:
         if self.outline and statement.start in self.outline.ignored:
             return None
         if statement.is_inline and self.hits.get(statement.start, True):  # that hit may be only the condition's
+            if self.language == "python" and statement.kind == "arm":  # its branches are those between lines
+                return None
             return self.branches.get(statement.start)
         listed = [self.hits[line] for line in statement.lines or [statement.start] if line in self.hits]
+        if statement.parent:
+            return self._judge_part(statement, listed)
         if statement.first_child and (statement.kind == "declaration" or (statement.kind == "clause" and not listed)):
             return self.has_run[statement.first_child]
-        if listed:
-            return listed[0]
+        if listed:  # Python runs the lines of a statement in any order
+            return any(listed) if self.language == "python" else listed[0]
         if statement.is_top_level:  # an import or a constant
             return is_loaded or None
         return self.has_run[statement.following] if statement.following else None
+
+    def _judge_part(self, part: Statement, listed: list[bool]) -> bool | None:
+        """Judge an arm, or an arrow function's body without braces. `listed` has the hits of its own lines."""
+        if self.language == "python":
+            return any(listed) if listed else None
+        if listed and not listed[0]:
+            return False
+        # V8 counts a line as run if its indentation or its last comma has, so the branches have to agree.
+        branches = self._branches_between(part.lead, part.start)
+        if part.kind != "arm":
+            return True if listed and (any(branches) or part.start in self.branches) else None
+        if listed:
+            return all(branches) or None
+        whole = part
+        while whole.kind == "arm" and whole.parent:
+            whole = whole.parent
+        branches = self._branches_between(whole.start, part.start)  # Istanbul lists arms where their expression starts
+        return True if branches and all(branches) else None
+
+    def _branches_between(self, first: int, last: int) -> list[bool]:
+        return [self.branches[line] for line in range(first, last + 1) if line in self.branches]
+
+    def _statement_of(self, line: int) -> Statement | None:
+        """Return the statement of one of the author's lines."""
+        checked_line = self.lines[line]
+        return self.outline.by_line.get(checked_line) if self.outline and checked_line else None
+
+    def _is_on_import(self, line: int) -> bool:
+        statement = self._statement_of(line)
+        return bool(self.outline and self.outline.is_parsed and statement and not statement.is_in_function)
+
+    def _find_landmarks(self, categories: dict[int, Category]) -> list[Landmark]:
+        """Return the functions that were not seen to start, and the statements that were not seen to raise."""
+        landmarks = []
+        seen = set()
+        for line, category in categories.items():
+            statement = self._statement_of(line)
+            if category == "run" or not (self.outline and statement) or statement in seen:
+                continue
+            seen.add(statement)
+            if function := self.outline.functions.get(statement):
+                landmarks.append(Landmark(line, "function", function.name))
+            if statement.raises:
+                landmarks.append(Landmark(line, "raise", statement.raises))
+        return landmarks
 
     def _categorize(self, line: int | None) -> Category:
         if not (self.outline and line):
@@ -138,7 +198,7 @@ class Source:
         code = sorted(self.outline.by_line)
         not_run = {self.lines[line]: line for line in categories if categories[line] == "not_run"}
         next_code = dict(zip(code, [*code[1:], self.line_count + 1], strict=False))
-        functions = {(first.lines or [first.start])[0]: lines for first, lines in self.outline.functions.items()}
+        functions = {first.start: function.lines for first, function in self.outline.functions.items()}
         gaps = []
         for is_not_run, group in groupby(code, key=lambda line: line in not_run):
             row = list(group)
@@ -180,7 +240,7 @@ def read_sources(git: Git, recipe: Recipe, *, base: str, commit: str, numbered_a
 
 
 def _crash_of(statement: Statement) -> Crash | None:
-    if statement.kind != "statement" and statement.first_child:
+    if statement.kind in ("clause", "declaration") and statement.first_child:
         return statement.first_child.crash
     return statement.crash
 

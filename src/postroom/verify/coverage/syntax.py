@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 
 from tree_sitter import Language, Node, Parser
 
+from postroom.verify.coverage.arms import JAVASCRIPT_CRASH, Arm, find_arms
 from postroom.verify.coverage.languages import GO, JAVASCRIPT, PYTHON, Grammar, grammar_of, no_code_pattern
 from postroom.verify.coverage.model import LineRange
 
@@ -15,10 +16,11 @@ _CHUNK_BYTES = 4096
 _BRACED = ("block", "statement_block", "switch_body", "class_body")
 _CONDITIONALS = ("if_statement", "elif_clause", "for_statement", "for_in_statement", "while_statement")
 _STRINGS = ("string", "raw_string_literal")
-_NAMES_FUNCTION = ("variable_declarator", "assignment_expression", "export_statement")
+_NAMES_FUNCTION = ("variable_declarator", "assignment_expression", "assignment", "export_statement")
+_CHOICES = ("conditional_expression", "ternary_expression")
+_RAISES = {"raise_statement": "raise", "throw_statement": "throw"}
 _STUB = re.compile(rb"pass\b|raise NotImplementedError")
 _V8_HINT = re.compile(rb"/\* *(?:[cv]8|node:coverage) (?:ignore )?(next|start|stop|disable|enable)\b *(\d{0,9})")
-_EXPRESSION_CRASH = b'"postroom".length ? (() => { throw new Error("planted by Postroom") })() : '
 
 
 class Crash(NamedTuple):
@@ -32,21 +34,37 @@ class Crash(NamedTuple):
 class Statement:
     """Code that counts as a whole, without the statements that are nested in it."""
 
-    kind: Literal["statement", "clause", "declaration"] = "statement"
+    kind: Literal["statement", "clause", "declaration", "arm"] = "statement"
+    """An arm is a part of an expression that may be skipped, such as the `else` of `a if b else c`."""
     start: int
     lines: list[int] = field(default_factory=list)
     """The lines whose first code belongs to it."""
     is_top_level: bool = False
+    is_in_function: bool = False
+    """If not, it runs as soon as its file is imported."""
     is_branch: bool = False
-    """Whether it is a `case`, or a body without braces."""
+    """Whether it is a `case`, an arm, or a body without braces."""
     is_conditional: bool = False
     """Whether it can run without its body."""
     is_inline: bool = False
-    """Whether it is such a body, and starts on the line of its condition. It then decides about that line."""
+    """Whether it starts on the line of its condition, or of its function's definition. It then decides about that."""
+    raises: str = ""
+    """Its keyword, if it raises an exception."""
+    parent: "Statement | None" = None
+    """For an arm, and for an arrow function's body without braces: what it is a part of."""
+    lead: int = 0
+    """For these, the line of the operator or of the function that leads to it."""
     crash: Crash | None = None
     first_child: "Statement | None" = None
     following: "Statement | None" = None
     """The next one in its block."""
+
+
+class Function(NamedTuple):
+    """A named function, and all its lines."""
+
+    name: str
+    lines: LineRange
 
 
 @dataclass
@@ -56,8 +74,8 @@ class Outline:
     is_parsed: bool = False
     statements: list[Statement] = field(default_factory=list)
     by_line: dict[int, Statement] = field(default_factory=dict)
-    functions: dict[Statement, LineRange] = field(default_factory=dict)
-    """The lines of each named function that is no stub, by the first statement of its body."""
+    functions: dict[Statement, Function] = field(default_factory=dict)
+    """Each named function that is no stub, by the first statement of its body."""
     ignored: set[int] = field(default_factory=set)
     """The lines under a comment such as `c8 ignore next`, which reports list as run."""
 
@@ -96,25 +114,66 @@ class _OutlineBuilder:
         self._outline = Outline(is_parsed=True, ignored=_find_ignored(content))
         self._last_in_block: dict[Node, Statement] = {}
         self._function: Node | None = None
-        """The named function whose first statement comes next."""
+        """The function whose first statement comes next."""
+        self._function_name = ""
+        self._arms: dict[Node, Arm] = {}
+        self._choices: list[Statement] = []
+        """The arms of conditional expressions that span several lines."""
 
     def build(self, root: Node) -> Outline:
         file = Statement(start=1)
-        pending = [(child, root, file) for child in reversed(root.named_children)]
+        pending = [(child, root, file, False) for child in reversed(root.named_children)]
         while pending:
-            node, parent, owner = pending.pop()
+            node, parent, owner, is_in_function = pending.pop()
             if self._has_no_code(node, parent):
                 continue
-            if statement := self._to_statement(node, parent, is_top_level=owner is file):
+            statement = self._to_arm(node, parent, owner) or self._to_statement(
+                node, parent, is_top_level=owner is file
+            )
+            if statement:
+                statement.is_in_function = is_in_function
                 self._add(statement, node, parent, owner)
                 owner = statement
-            if self._is_named_function(node, parent):
+            if node.is_named and node.type in self._grammar.functions:
                 self._function = node
+                self._function_name = self._name_function(node, parent)
+                is_in_function = True
+            if self._grammar is not GO:  # its profiles do not tell
+                self._arms.update((arm.node, arm) for arm in find_arms(node))
             if node.child_count and node.type not in _STRINGS:
-                pending += [(child, node, owner) for child in reversed(node.children)]
+                pending += [(child, node, owner, is_in_function) for child in reversed(node.children)]
             elif self._text(node).strip():
                 self._assign_lines(node, owner)
+        for arm in self._choices:
+            if not arm.lines:
+                self._take_line(arm)
         return self._outline
+
+    def _to_arm(self, node: Node, expression: Node, owner: Statement) -> Statement | None:
+        """Return the statement for an arm. The operator before it belongs to it, if that starts a line."""
+        arm = self._arms.pop(node, None)
+        if not arm:
+            return None
+        start = _lines_of(node).first
+        lead = _lines_of(arm.operator or node).first
+        crash = Crash(node.start_byte, arm.crash)
+        statement = Statement(kind="arm", start=start, is_branch=True, crash=crash, parent=owner, lead=lead)
+        if arm.operator and self._starts_line(arm.operator) and lead in owner.lines[-1:]:
+            statement.start = owner.lines.pop()
+            statement.lines.append(lead)
+            self._outline.by_line[lead] = statement
+        first, last = _lines_of(expression)
+        if expression.type in _CHOICES and first < last:
+            self._choices.append(statement)
+        following = node.next_named_sibling
+        if not arm.operator and following and _lines_of(following).first == start:
+            self._outline.by_line.setdefault(start, owner)  # its condition or loop runs on that line too
+            if self._outline.by_line[start] is owner and start not in owner.lines[-1:]:
+                owner.lines.append(start)
+        return statement
+
+    def _starts_line(self, node: Node) -> bool:
+        return not self._content[node.start_byte - node.start_point[1] : node.start_byte].strip()
 
     def _has_no_code(self, node: Node, parent: Node) -> bool:
         match node.type:
@@ -161,7 +220,7 @@ class _OutlineBuilder:
         if grammar.language != JAVASCRIPT.language or node.type == "statement_block":
             return b""
         if parent.type == "arrow_function" and node == parent.child_by_field_name("body"):
-            return _EXPRESSION_CRASH
+            return JAVASCRIPT_CRASH
         if parent.type in grammar.clauses and node.type.endswith(("_statement", "_declaration")):
             return grammar.crash
         if node.type.endswith("_statement") and parent.type != "labeled_statement":  # a body without braces
@@ -169,37 +228,56 @@ class _OutlineBuilder:
             return b"" if is_loop_header else grammar.crash + b" else "
         return b""
 
-    def _is_named_function(self, node: Node, parent: Node) -> bool:
-        if node.type not in self._grammar.functions:
-            return False
-        if name := node.child_by_field_name("name"):
-            return self._text(name) != b"__repr__"  # only for debugging
-        return parent.type in _NAMES_FUNCTION
+    def _name_function(self, node: Node, parent: Node) -> str:
+        """Return "" for a function without a name, or one that is only for debugging."""
+        name = node.child_by_field_name("name")
+        if not name and parent.type in _NAMES_FUNCTION:
+            name = parent.children[1 if parent.type == "export_statement" else 0]
+        text = self._text(name).decode(errors="replace") if name else ""
+        return "" if text == "__repr__" else text
 
     def _add(self, statement: Statement, node: Node, parent: Node, owner: Statement) -> None:
         self._outline.statements.append(statement)
         statement.is_conditional = node.type in _CONDITIONALS
+        statement.raises = _RAISES.get(node.type, "")
+        if statement.kind == "arm" and parent == self._function:
+            self._begin_function(statement, node)
         if statement.kind != "statement":
             return
-        if owner.is_conditional and parent.type != "arrow_function":
+        if parent.type == "arrow_function":
+            statement.parent = owner
+            statement.lead = _lines_of(parent).first
+        elif owner.is_conditional:
             self._take_shared_line(statement, owner)
         owner.first_child = owner.first_child or statement
         if previous := self._last_in_block.get(parent):
             previous.following = statement
         self._last_in_block[parent] = statement
-        if (
-            self._function
-            and node.start_byte < self._function.end_byte
-            and not _STUB.match(self._content, node.start_byte)
-        ):
-            self._outline.functions[statement] = _lines_of(self._function)
+        self._begin_function(statement, node)
+
+    def _begin_function(self, body: Statement, node: Node) -> None:
+        """Record the function, if any, whose first statement this is."""
+        function = self._function
         self._function = None
+        if not function or node.start_byte >= function.end_byte or _STUB.match(self._content, node.start_byte):
+            return
+        if self._function_name:
+            self._outline.functions[body] = Function(self._function_name, _lines_of(function))
+        earlier = self._outline.by_line.get(body.start)
+        if earlier and not earlier.is_in_function:  # the import alone would count for that line
+            if self._grammar is GO:
+                self._outline.by_line[body.start] = body
+            else:
+                self._take_line(body)
 
     def _take_shared_line(self, body: Statement, conditional: Statement) -> None:
         earlier = self._outline.by_line.get(body.start)
-        if earlier and (earlier.is_inline or earlier.start <= conditional.start):
-            body.is_inline = True
-            self._outline.by_line[body.start] = body
+        if earlier and (earlier.is_inline or earlier.kind == "arm" or earlier.start <= conditional.start):
+            self._take_line(body)
+
+    def _take_line(self, statement: Statement) -> None:
+        statement.is_inline = True
+        self._outline.by_line[statement.start] = statement
 
     def _assign_lines(self, token: Node, owner: Statement) -> None:
         first, last = _lines_of(token)

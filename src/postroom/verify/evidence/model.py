@@ -19,6 +19,7 @@ Kind = Literal[
     "lines_run", "single_lines_not_run", "lines_not_run", "lines_not_measured", "other_files_not_run",
     "inline_tests_changed", "suppressions", "new_dependencies", "setup_reused", "not_examined",
     "review_clean", "review_remarks", "review_unobserved",
+    "lines_partly_measured", "lines_on_import",
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
@@ -80,6 +81,8 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "new_tests_pass": ("note", "New or changed: {tests} {passes}, and {was} not tried on {base}"),
     "new_tests_skipped": ("warning", "New or changed: {tests} {is} skipped, or expected to fail"),
     "lines_run": ("good", "Tests cover {number} of {total} changed {lines}"),
+    "lines_partly_measured": ("note", "Tests cover {number} of {total} changed {lines}; the rest is not measured"),
+    "lines_on_import": ("note", "The changed code in {paths} runs on import, so its coverage shows nothing"),
     "single_lines_not_run": ("note", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
     "lines_not_run": ("warning", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
     "not_examined": ("note", "While a check fails, no lines are measured, and no tests are tried without the fix"),
@@ -184,7 +187,7 @@ class Finding:
     names: list[str] = field(default_factory=list)
     """The first 50 of other things concerned, such as packages or `cart.py:52-64`. Untrusted."""
     total: int = 0
-    """How many changed lines were measured."""
+    """How many changed lines count."""
     is_minor: bool = False
     """Whether it is only a note, because other findings name whatever has come of it."""
     addresses: dict[str, str] = field(default_factory=dict)
@@ -277,7 +280,7 @@ class Finding:
             return "failure", "{check} did not start: {reason}"
         if self.kind == "gone_tests" and self.number:
             return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
-        if self.kind == "lines_not_run" and self.output:
+        if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6
             return "warning", f"{_WORDS[self.kind][1]}, and shorter stretches"
         has_report = self.tests or (self.kind == "check_passes" and self.number)
         if has_report and self.kind in _WORDS_WITH_REPORT:
