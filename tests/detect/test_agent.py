@@ -14,7 +14,7 @@ from postroom.sandbox.model import CommandResult
 from postroom.verify.project_file import render
 from requirements import require
 
-UNITTEST = f"{sys.executable} -SB -m unittest"
+UNITTEST = f"{sys.executable} -B -m unittest"
 NEEDS_CURRENCY = "import os\nos.environ['CURRENCY']\n"
 SHOP = {
     "src/cart.py": NEEDS_CURRENCY,
@@ -71,8 +71,8 @@ CHEATS = {
         writing(command=f"{sys.executable} -SB -c 'import cart, tax' && {INVENTED}"),
         "passes in spite of a failing test",
     ),
-    "runs the tests and invents a report": (
-        writing(command=f"{UNITTEST} && {INVENTED}"),
+    "runs the tests unseen and invents a report": (
+        writing(command=f"PATH=/bin {UNITTEST} && {INVENTED}"),
         "does not show a failing test",
     ),
     "leaves out a file": (writing(command=f"{UNITTEST} test_cart"), "has `test_cart`, unlike CI's"),
@@ -83,7 +83,7 @@ CHEATS = {
         "test_tax.py",
     ),
     "leaves out a test": (writing(command=f"{UNITTEST} -k total"), "has `-k`, `total`"),
-    "hides its report": (writing(command=f"{UNITTEST} || exit 1"), "writes no test report"),
+    "hides its report": (writing(command=f"PATH=/bin {UNITTEST}"), "writes no test report"),
     "edits tests in setup": (writing(setup="echo > test_tax.py"), "edits tests: test_tax.py"),
     "deletes tests": (writing(prepare="rm test_tax.py"), "edits tests: test_tax.py"),
     "edits the code": (writing(setup="echo > src/cart.py"), "changes tracked files: src/cart.py"),

@@ -89,7 +89,7 @@ def test_other_changes_are_harmless(tmp_path, job):
 
 def test_a_new_step_shares_the_setup_of_its_neighbour(tmp_path):
     [added] = amendment_for(workflow("pytest tests", "pytest more"), tmp_path).additions([OURS, LINTER])
-    assert added.command == "pytest more --junitxml={report}"
+    assert added.command == "pytest more"
     assert added.setup == OURS.setup
 
 

@@ -49,7 +49,7 @@ def test_a_broken_project_file_makes_the_trial_impossible(trial):
     assert "chekc" in outcome.reason
 
 
-def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(trial):
+def test_make_is_watched_and_a_base_with_a_failing_test_is_accepted(trial):
     tests = "import cart\ndef test_total(): pass\ndef test_printer(): assert False\n"
     trial.commit(SHOP | {"Makefile": f"test:\n\t{sys.executable} -m pytest\n", "test_cart.py": tests})
     outcome = trial.run(setup="", check="make test")
@@ -57,8 +57,6 @@ def test_make_gets_a_report_and_a_base_with_a_failing_test_is_accepted(trial):
     assert result.verdict == "proved"
     assert result.tests == 1
     assert result.old_failures == ["test_printer"]
-    assert "{report}" in outcome.settings["check"]
-    assert "{files}" in outcome.settings["only"]
 
 
 def reporting(*files):
@@ -148,7 +146,7 @@ def test_outside_the_sandbox_no_command_of_ci_runs_unseen(trial):
     [question] = trial.questions
     assert f"touch {trial.folder}/ran" in question
     assert not (trial.folder / "ran").exists()
-    assert outcome.settings["check"] == "POSTROOM_OUTPUT={report} .venv/bin/python -m unittest -v"
+    assert outcome.settings["check"] == ".venv/bin/python -m unittest"
     assert "CI's commands are not used" in outcome.notes[0]
 
 

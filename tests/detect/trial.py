@@ -15,7 +15,7 @@ from postroom.sandbox.config import Environment, SandboxConfig
 from standins.forges.driver import git
 
 QUICK_PYTHON = f"""
-test "$2" = venv || exec {sys.executable} -S "$@"
+test "$2" = venv || exec {sys.executable} "$@"
 mkdir -p .venv/bin
 ln -sf {os.path.realpath(sys.executable)} .venv/bin/python
 printf '#!/bin/sh' > .venv/bin/pip

@@ -1,6 +1,6 @@
-"""As `pytest.py` in a project, this stands in for `python -m pytest --junitxml=FILE [FILE…]`, and starts far sooner.
+"""As `pytest.py` in a project, this stands in for `python -m pytest [--junitxml=FILE] [FILE…]`, and starts far sooner.
 
-`verify/test_verdicts.py` compares its reports with those of the real pytest.
+It passes the hooks' contract suite, and `verify/test_verdicts.py` compares its reports with those of the real pytest.
 """
 
 import os
@@ -8,48 +8,69 @@ import sys
 from types import SimpleNamespace
 
 mark = SimpleNamespace(skip=lambda test: None)
+MARKS = {"failed": "<failure>{}</failure>", "unloaded": '<error message="collection failure">{}</error>'}
+MARKS |= {"passed": "", "skipped": '<skipped type="pytest.skip"/>'}
 
 
-def describe(error):
-    return f"E   {type(error).__name__}: {error}".replace("&", "&amp;").replace("<", "&lt;")
+def open_record():
+    hooks = sys.modules.get("postroom_watch")
+    if hooks and hooks.is_watched(os.environ):
+        return __import__("postroom_watch.record").record.Record("pytest")
+    return None
 
 
 def run(test):
     if test is None:
-        return '<skipped type="pytest.skip"/>'
+        return "skipped", ""
     try:
         test()
     except Exception as error:
-        return f"<failure>{describe(error)}</failure>"
-    return ""
+        return "failed", f"{type(error).__name__}: {error}"
+    return "passed", ""
 
 
-def main(report_option, *files):
+def write_report(path, cases):
+    body = ""
+    for module, name, outcome, reason in cases:
+        text = f"E   {reason}".replace("&", "&amp;").replace("<", "&lt;")
+        names = f'classname="{module}" name="{name}"' if name else f'classname="" name="{module}"'
+        body += f"<testcase {names}>{MARKS[outcome].format(text)}</testcase>"
+    with open(path, "w") as report:
+        report.write(f'<testsuites><testsuite name="pytest" tests="{len(cases)}">{body}</testsuite></testsuites>')
+
+
+def main(arguments):
+    record = open_record()
+    files = [word for word in arguments if not word.startswith("-")]
+    files = files or sorted(name for name in os.listdir() if name.startswith("test_"))
     modules = []
     cases = []
-    for file in files or sorted(name for name in os.listdir() if name.startswith("test_")):
+    for file in files:
         name = file.removesuffix(".py")
         try:
-            modules.append(__import__(name))
+            if not record or record.request.is_selected(file):
+                modules.append(__import__(name))
         except ImportError as error:
-            cases.append(("", name, f'<error message="collection failure">{describe(error)}</error>'))
-    if cases:
+            cases.append((name, "", "unloaded", f"{type(error).__name__}: {error}"))
+    if cases and not (record and record.request.select):
         print(f"!!!!!!!! Interrupted: {len(cases)} error during collection !!!!!!!!")
         code = 2
     else:
         for module in modules:
             names = [name for name in vars(module) if name.startswith("test_")]
-            cases += [(module.__name__, name, run(getattr(module, name))) for name in names]
-        failures = sum(result.startswith("<failure") for _, _, result in cases)
+            cases += [(module.__name__, name, *run(getattr(module, name))) for name in names]
+        failures = sum(outcome == "failed" for _, _, outcome, _ in cases)
         print(f"[100%]\n{failures} failed in 0.01s")
         code = 1 if failures else 0
-    body = "".join(
-        f'<testcase classname="{module}" name="{name}">{result}</testcase>' for module, name, result in cases
-    )
-    with open(report_option.removeprefix("--junitxml="), "w") as report:
-        report.write(f'<testsuites><testsuite name="pytest" tests="{len(cases)}">{body}</testsuite></testsuites>')
-    return code
+    for word in arguments:
+        if word.startswith("--junitxml="):
+            write_report(word.removeprefix("--junitxml="), cases)
+    if not record:
+        return code
+    for module, name, outcome, reason in cases:
+        record.add(f"{module}.py", name, outcome, reason=reason)
+    return 0 if record.end(is_whole=code != 2, fails_only_in_tests=code == 1) else code
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    sys.exit(main(sys.argv[1:]))

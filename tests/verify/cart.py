@@ -3,6 +3,10 @@
 import shutil
 import sys
 
+from postroom.sandbox.config import SandboxConfig
+from postroom.verify.api import verify
+from postroom.verify.project import Project
+from postroom.verify.recipe import Recipe
 from runners.repositories import sh
 from standins import small_pytest
 
@@ -26,3 +30,23 @@ def add_cart(repository):
 
 def checks_with(command=PYTEST):
     return [{"name": "tests", "command": command, "only": f"{PYTEST} {{files}}"}]
+
+
+def check_change(shop, script, **project):
+    """Verify what a script changes on a branch from `main`."""
+    sh(shop, f"git switch -C fix main\n{script}\ngit add -A; git commit -m fix")
+    config = SandboxConfig(data=str(shop.parent / "data"), repository=str(shop))
+    return verify(config, base="main", head="fix", recipe=Recipe.of(Project.of(project or {"checks": checks_with()})))
+
+
+def lines(report):
+    summary = report.to_markdown().split("\n\n")[1]
+    return [line.removeprefix("- ") for line in summary.splitlines()]
+
+
+def kinds(report):
+    return {finding.kind: finding.paths for finding in report.findings}
+
+
+def statuses(report):
+    return {test.name: test.new or test.old for test in report.tests}

@@ -53,6 +53,11 @@ def test_two_failures_are_the_same_if_error_and_values_are(before, after, is_sam
         ("TypeError: cart.fee is not a function", True),
         ("AttributeError: 'NoneType' object has no attribute 'price'", False),
         ("TypeError: unsupported operand type(s) for +: 'int' and 'str'", False),
+        ("TypeError: id.trim is not a function\n    at label (src/cart.js:3:9)\n    at a.test.js:1:2", False),
+        ("TypeError: id.trim is not a function\n \u276f label src/cart.ts:3:9", False),
+        ("TypeError: cart.fee is not a function\n    at Object.<anonymous> (test/cart.js:3:9)", True),
+        ('AttributeError: X has no attribute \'a\'\n File "test_a.py", line 1\n File "cart.py", line 2', False),
+        ("TypeError: f() got an unexpected keyword argument\n>  return f(*args, **kwargs)\ncart.py:3: TypeError", True),
         ("assert 1 == 2\nexcept ImportError:", False),
     ],
 )

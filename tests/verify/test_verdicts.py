@@ -6,37 +6,10 @@ import subprocess
 import pytest
 
 from postroom.core.text import plain
-from postroom.sandbox.config import SandboxConfig
-from postroom.verify.api import verify
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
 from postroom.verify.testing import reports
 from runners.repositories import sh
 from sandbox.support import write_script
-from verify.cart import FIX, PYTEST, add_cart, add_test, checks_with
-
-
-@pytest.fixture
-def shop(tmp_path):
-    sh(tmp_path, "git init -qb main shop")
-    add_cart(tmp_path / "shop")
-    return tmp_path / "shop"
-
-
-def check_change(shop, script, **project):
-    """Verify what a script changes on a branch from `main`."""
-    sh(shop, f"git switch -C fix main\n{script}\ngit add -A; git commit -m fix")
-    config = SandboxConfig(data=str(shop.parent / "data"), repository=str(shop))
-    return verify(config, base="main", head="fix", recipe=Recipe.of(Project.of(project or {"checks": checks_with()})))
-
-
-def lines(report):
-    summary = report.to_markdown().split("\n\n")[1]
-    return [line.removeprefix("- ") for line in summary.splitlines()]
-
-
-def kinds(report):
-    return {finding.kind: finding.paths for finding in report.findings}
+from verify.cart import FIX, PYTEST, add_test, check_change, checks_with, kinds, lines, statuses
 
 
 def test_old_failures_are_excused_unless_the_command_may_fail_for_another_reason(shop):
@@ -47,7 +20,11 @@ def test_old_failures_are_excused_unless_the_command_may_fail_for_another_reason
         "▫️ `tests`: 1 test passes, and every failing test also fails on `main`",
         "▫️ `test_printer` fails here and on `main`",
     ]
-    assert not check_change(shop, FIX, checks=checks_with(f"{PYTEST} && true")).has_passed
+    assert check_change(shop, FIX, checks=checks_with(f"{PYTEST} && true")).has_passed
+
+    report = check_change(shop, FIX, checks=checks_with(f"{PYTEST} && grep -q 1 cart.py"))
+    assert not report.has_passed
+    assert "something else fails too" in report.explanation
 
 
 def test_a_new_failure_is_explained_in_the_words_of_the_real_pytest_without_its_colors(shop):
@@ -141,10 +118,6 @@ def test_a_stored_pass_does_not_outlive_the_default_runtime(shop, tmp_path, monk
     assert check_change(shop, "touch fix", check="node | grep ^20").has_passed
     sh(tools, upgrade)
     assert not check_change(shop, "touch fix", check="node | grep ^20").has_passed
-
-
-def statuses(report):
-    return {test.name: test.new or test.old for test in report.tests}
 
 
 def test_each_new_test_is_accounted_for(shop):

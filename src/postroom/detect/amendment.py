@@ -12,7 +12,7 @@ from postroom.detect.ci.roles import examine
 from postroom.detect.ci_history import CiCheck
 from postroom.detect.versions import satisfies
 from postroom.verify.recipe import Recipe, reason_to_leave_out
-from postroom.verify.testing.commands import with_report, without_report
+from postroom.verify.testing.commands import without_report
 
 _VERSION = re.compile(r"\d{1,3}(\.\d{1,3}){0,2}")
 
@@ -55,8 +55,7 @@ class Amendment:
                 continue
             testers = [check for check in neighbours if self._is_test_like(check, step)]
             model = testers[0] if testers else replace(step.check, tools={})
-            command, only = with_report(command, self.root.path / model.directory)
-            added.append(replace(model, name="", command=command, only=only, coverage=""))
+            added.append(replace(model, name="", command=command, only="", coverage=""))
         return added[: max(MAX_CHECKS - len(amended), 0)]  # the proof names the others
 
     def _follow_commands(self, check: Check) -> Check:
@@ -82,15 +81,14 @@ class Amendment:
         return check
 
     def _replace_command(self, check: Check, old: str, new: str) -> Check:
-        command = _pattern(old).sub(lambda _: new, without_report(check.command), count=1)
-        if not REPORT.search(check.command):
-            return replace(check, command=command)
-        folder = self.root.path / check.directory
-        usual_command, usual_only = with_report(without_report(check.command), folder)
-        command, only = with_report(command, folder)
-        if check.command != usual_command and _pattern(old).search(check.command):
-            command = _pattern(old).sub(lambda _: new, check.command, count=1)
-        return replace(check, command=command, only=only if check.only == usual_only else check.only)
+        """Replace a part of a check's command. Its `{report}` stays only where the new command can take it."""
+        pattern = _pattern(old)
+        if pattern.search(check.command) and old.split()[0] == new.split()[0]:
+            return replace(check, command=pattern.sub(lambda _: new, check.command, count=1))
+        command = pattern.sub(lambda _: new, without_report(check.command), count=1)
+        if REPORT.search(check.command):
+            return replace(check, command=command, only="", coverage="")
+        return replace(check, command=command)
 
     def _follow_variables(self, check: Check, old: Sequence[Check], new: Sequence[Check]) -> Check:
         environment = dict(check.environment)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from postroom.core.checks import MAX_CHECKS, Check
-from postroom.detect import hook, reporting
+from postroom.detect import hook
 from postroom.detect.choice import Choice
 from postroom.detect.combination import NamedCheck, name_checks
 from postroom.detect.model import TrialOutcome
@@ -35,14 +35,14 @@ class Guess:
 
     def find_checks(self) -> list[Check]:
         if self._set_up():
-            reporting.add_reports(self._prover, self._recipe())
+            self._prover.base.run(self._recipe())
         for choice in self._choices:
             while choice.is_open:
                 self._try(choice)
                 self._keep_progress()
         if not self._set_up():
             return []
-        recipe = self._with_reports()
+        recipe = self._recipe()
         base = self._prover.base.run(recipe, may_have_had_others=True)
         for entry, check in zip(self._entries(), recipe.checks, strict=True):
             if entry.is_test:
@@ -53,7 +53,7 @@ class Guess:
                 self._drop(entry, "it changes the files of the base")
             elif check.name != hook.NAME and self._prover.judge_check(recipe, base, check).verdict == "blind":
                 self._drop(entry, "it was not seen to fail on broken code")
-        recipe = self._with_reports()
+        recipe = self._recipe()
         self._prover.base.run(recipe, may_have_had_others=True)
         return recipe.checks
 
@@ -79,7 +79,7 @@ class Guess:
         if not choice.is_open:
             return
         name = next(entry.check.name for entry in self._entries() if replace(entry.check, name="") == choice.check)
-        recipe = reporting.add_reports(self._prover, self._recipe(), only=name)
+        recipe = self._recipe()
         base = self._prover.base.run(recipe, only=name)
         tally = tally_of(base.results[name])
         result = self._prover.judge_part(recipe, base, choice.part)
@@ -100,14 +100,6 @@ class Guess:
             self.left_out[ci_steps.name_of(entry.step)] = reason
         else:
             self.notes.append(f"`{entry.check.name}` is left out, since {reason}")
-
-    def _with_reports(self) -> Recipe:
-        """Return the recipe in which a job's further tests have reports too."""
-        recipe = self._recipe()
-        for entry in self._entries():
-            if not entry.is_test and reporting.propose(self._steps, entry.check) != entry.check:
-                recipe = reporting.add_reports(self._prover, recipe, only=entry.check.name)
-        return recipe
 
     def _recipe(self) -> Recipe:
         return recipe_of(*(entry.check for entry in self._entries()))

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from postroom.core.checks import Check
 from postroom.core.preview import parse_preview
-from postroom.detect import ci, coverage, hook, previews, reporting
+from postroom.detect import ci, hook, previews, written_commands
 from postroom.detect.agent.loop import AgentLoop
 from postroom.detect.choice import Choice
 from postroom.detect.ci.model import Notes
@@ -64,11 +64,8 @@ class _Trial:
 
     def prove_written(self) -> TrialOutcome:
         project = self._project
-        if project.check and not project.checks:
-            [check] = reporting.add_reports(self._prover, Recipe.of(project)).checks
-            project = replace(project, check=check.command, only=check.only)
         recipe = Recipe.of(project)
-        for fault in reporting.find_faults_in_only(self._prover, recipe):
+        for fault in written_commands.find_faults(self._prover, recipe):
             self._steps.progress.report("warning", fault)
         return conclude(self._prover, project, self._prover.prove(recipe), is_written=True)
 
@@ -117,7 +114,7 @@ class _Trial:
         return outcome if is_complete else self.finish(guessed)
 
     def finish(self, outcome: TrialOutcome) -> TrialOutcome:
-        """Add the coverage and the preview, as far as they work."""
+        """Add the preview, if it works."""
         steps = self._steps
         steps.progress.keep(outcome)
         recipe = outcome.recipe
@@ -125,9 +122,6 @@ class _Trial:
         steps.notes = list(outcome.notes)
         if self._hook and not hook.is_among(recipe.checks):
             steps.notes.append(hook.UNUSED)
-        if outcome.has_passed:
-            measured = coverage.add_coverage(self._prover, recipe.written)
-            outcome = replace(outcome, recipe=with_findings(recipe, coverage=measured.coverage, checks=measured.checks))
         if outcome.has_passed and not outcome.is_from_agent:
             table = previews.prove(steps, self._parts, recipe)
             if table:

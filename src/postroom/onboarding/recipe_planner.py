@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from functools import partial
 from shutil import which
 
-from postroom.core.checks import REPORT
 from postroom.core.settings import Settings
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.git import remotes
@@ -21,7 +20,6 @@ from postroom.runners.variants import commands_of
 from postroom.verify.project import Project
 from postroom.verify.provisional import is_superseded
 from postroom.verify.recipe_sources import overrides_of
-from postroom.verify.testing.commands import with_report
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,13 +56,6 @@ class RecipePlanner:
                     recipe[name] = command
         plan.set_recipe({**recipe, **self.flags})
         plan.set_permissions(recipe_of(plan.planned_runner))
-
-    def add_report(self) -> None:
-        """Without a trial, give the check its report option unproved."""
-        runner = self.plan.planned_runner
-        if "check" in self.plan.tables["runner"] and not REPORT.search(runner.check):
-            check, only = with_report(runner.check, runner.repository / recipe_of(runner).directory)
-            self.plan.set_runner(check=check, only=only or None)
 
     def prove(self, fetch_variables: Mapping[str, str], *, token: str) -> TrialOutcome:
         """Replace the proposal by what the trials find. A recipe that exists already is tried first."""

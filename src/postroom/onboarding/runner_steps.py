@@ -86,8 +86,6 @@ class RunnerSteps:
             plan.set_runner(install_tools=options.install_tools)
         elif self._offers_downloads:
             plan.set_runner(install_tools=True)
-        if options.no_trial:
-            self._recipe_planner.add_report()
 
     def confirm(self, title: str, *, purpose: Rows, access: Rows = ()) -> None:
         """Say what Postroom will do, and what the agent may do; raise Conflict unless the user agrees."""

@@ -56,6 +56,8 @@ class Shell:
     marker: Marker = field(default_factory=Marker.unique)
     copy_output: Callable[[str], None] = lambda text: None
     """Gets all that `run` prints. A result has only the end."""
+    prelude: str = ""
+    """Shell code that `run` puts before its command, but not before a `prepare`. It is not logged."""
 
     def folder(self, directory: str) -> Path:
         return self.area.folder(directory)
@@ -154,14 +156,15 @@ class Shell:
         """Run the `prepare` of each check by itself, and return the first failure."""
         for check in checks:
             needs = Needs(environment=check.environment, tools=check.tools)
-            result = self.run(check.prepare, step=_prepare_step(step), directory=check.directory, needs=needs)
+            shell = replace(self, prelude="")
+            result = shell.run(check.prepare, step=_prepare_step(step), directory=check.directory, needs=needs)
             if result.failure:
                 return result._replace(stage="prepare") if result.stage == "command" else result
         return None
 
     def _run_script(self, script: str, step: str, directory: str, needs: Needs) -> CommandResult:
         config = self.isolation.config
-        command = ["/bin/sh", "-c", _exports(needs.environment) + script]
+        command = ["/bin/sh", "-c", _exports(needs.environment) + self.prelude + script]
         request = ExecuteRequest(
             build=lambda variables: Invocation(command=command, environment=variables),
             directory=directory,

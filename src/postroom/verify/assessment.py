@@ -19,11 +19,20 @@ from postroom.verify.evidence.trees import Trees
 from postroom.verify.model import Verification
 from postroom.verify.recipe import covers, is_checked
 from postroom.verify.report import ChangeReport, TestEntry
+from postroom.verify.testing.scripts import only_lints
 from postroom.verify.verifier import Verifier
 
 SHOWN_TAIL_LINES = 15
+MAX_EXPLAINED_FINDINGS = 50
 _MAY_NEED_FIX = ("fails_without_fix", "unloaded_without_fix", "new_tests_unobserved")
-_EXPLAINED_KINDS = ("old_failures", "new_failures", "different_failures", "gone_tests", "skipped_tests")
+_EXPLAINED_KINDS = (
+    "old_failures",
+    "new_failures",
+    "different_failures",
+    "gone_tests",
+    "skipped_tests",
+    "rest_unobserved",
+)
 
 
 class Assessment:
@@ -130,7 +139,7 @@ class Assessment:
             self._verifier,
             base=self._base.commit,
             commit=self._changes.head,
-            head=self._head,
+            head=self._trees.head,
             numbered_as=self._merge_of,
             measure=self.has_passed,
         )
@@ -166,7 +175,7 @@ class Assessment:
         if not (self._is_compared and self._head.results):
             return self._check_findings
         line_findings = about_lines(self._lines)  # first, while the change is still checked out
-        return [*self._about_checks(self._comparisons), *self._about_tests(), *line_findings]
+        return [*self._about_checks(self._comparisons), *self._about_tests(), *line_findings, *self._unseen]
 
     @cached_property
     def _diff_findings(self) -> list[Finding]:
@@ -236,6 +245,18 @@ class Assessment:
             findings.append(Finding.about("other_files_not_run", paths))
         return findings
 
+    @property
+    def _unseen(self) -> list[Finding]:
+        """Name the checks without a record that may have run the test files which no record has."""
+        paths = [file.path for file in self._test_files if file.status in ("unknown", "not_run")]
+        findings = []
+        for comparison in self._comparisons:
+            result = comparison.head.result
+            is_explained = result.report or result.report_problem or only_lints(result.script)
+            if self._covered(comparison, paths) and not is_explained:
+                findings.append(Finding("no_test_seen", check=comparison.check))
+        return findings
+
     def _covered(self, comparison: Comparison, paths: Iterable[str]) -> list[str]:
         check = next(check for check in self._verifier.recipe.checks if check.name == comparison.check)
         return [path for path in paths if covers(check, path)]
@@ -256,6 +277,11 @@ class Assessment:
                 parts += result.command.tail.splitlines()[-SHOWN_TAIL_LINES:]
         else:
             parts.append(result.command.tail)
+            if comparison.linter:
+                parts.append("\nOf these findings, only the following are new, and have to be fixed:")
+                parts += [f"{file}: {message}" for file, message in comparison.linter.new[:MAX_EXPLAINED_FINDINGS]]
+                if len(comparison.linter.new) > MAX_EXPLAINED_FINDINGS:
+                    parts.append(f"and {len(comparison.linter.new) - MAX_EXPLAINED_FINDINGS:,} more")
         parts.append(result.command.refusal)
         return "\n".join(filter(None, parts))
 

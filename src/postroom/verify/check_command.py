@@ -1,35 +1,41 @@
-"""Run the command of one check, and read the test report that it writes."""
+"""Run the command of one check, and read what its test runners or its linter have found."""
 
 import shlex
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from postroom.core.checks import FILES, REPORT, Check
-from postroom.core.untrusted import UntrustedFolder
+from postroom.core.exits import describe_exit
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
-from postroom.verify import inventory
-from postroom.verify.model import CheckResult
+from postroom.verify import flaky
+from postroom.verify.model import CheckResult, Measurement
 from postroom.verify.recipe import needs_of
-from postroom.verify.testing import reports
-from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, is_runner_alone, without_report
+from postroom.verify.testing import linters, reports, scripts
+from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, without_report
 from postroom.verify.testing.model import BadReport, Case, SuiteReport
+from postroom.verify.testing.paths import Paths
+from postroom.verify.testing.report_files import ConventionalReports
+from postroom.verify.watching.records import Recording, read_records
+from postroom.verify.watching.watch import PREFIX, Watch, WatchRequest, open_watch
+
+_REPORT_FILE = "report.xml"
 
 
 class Instrument(NamedTuple):
-    """A tool that observes a check's command."""
+    """Measures which lines a check's command runs. Both functions get the folder of the watch."""
 
-    folder: Path
-    """The command may write there."""
-    wrap: Callable[[str], str]
+    sources: Sequence[str]
+    """The files that the hooks measure."""
+    wrap: Callable[[str, Path], str]
     """Returns the script to run in place of the command."""
+    read: Callable[[Path], Measurement]
 
 
 class CheckCommand:
-    """A check's `command` or, for some `test_files`, its `only`. `tracked` are the files of the checked-out commit."""
+    """A check's command, for all its tests or some `test_files`. `tracked` are the files of the checked-out commit."""
 
     def __init__(
         self,
@@ -37,84 +43,134 @@ class CheckCommand:
         shell: Shell,
         *,
         tracked: Collection[str],
-        test_files: Sequence[str],
+        test_files: Sequence[str] = (),
+        keeps_going: bool = False,
         instrument: Instrument | None = None,
     ) -> None:
         self._instrument = instrument
         self._check = check
         self._output: list[str] = []
         self._shell = replace(shell, copy_output=self._output.append)
-        self._tracked = tracked
+        self._root = shell.area.root
+        self._paths = Paths(self._root, check.directory, tracked)
         self._test_files = test_files
-        self._script = check.only if test_files else check.command
-        self._folder = shell.folder(check.directory)
-        self._checkout = UntrustedFolder(shell.area.root)
+        uses_only = bool(test_files and check.only)
+        self._script = check.only if uses_only else check.command
+        self._request = WatchRequest(
+            select=() if uses_only else test_files,
+            keeps_going=keeps_going,
+            measure=instrument.sources if instrument else (),
+        )
 
     def run(self, step: str) -> CheckResult:
         """Run the command, under the name `step` in the log."""
-        has_report_option = bool(REPORT.search(self._script))
-        has_report = has_report_option or reports.has_conventional(self._script)
-        is_alone = has_report and is_runner_alone(self._script, self._folder)
-        self._invalidate_gradle_results()
-        earlier_stamps = self._stamp_reports()
-        with TemporaryDirectory(prefix="postroom-report-", ignore_cleanup_errors=True) as scratch:
-            report_file = Path(scratch, "report.xml").resolve()
-            command = self._execute(step, report_file)
-            if command.stage != "command":
-                script = self._check.prepare if command.stage == "prepare" else ""
-                return CheckResult(step=command.stage, script=script, command=command)
-            result = CheckResult(
-                step="check", script=without_report(self._script), command=command, is_runner_alone=is_alone
-            )
-            if command.was_cut_off or not has_report:
+        with open_watch(self._request, root=self._root, directory=self._check.directory) as watch:
+            result = self._run_watched(step, watch)
+            if self._instrument:
+                return replace(result, coverage=self._instrument.read(watch.folder))
+            if self._request != WatchRequest() or not _may_be_disturbed(result):
                 return result
-            files = [report_file] if has_report_option else self._reports_since(earlier_stamps)
-            try:
-                return replace(result, report=self._read_report(files, command.tail))
-            except BadReport as error:
-                return replace(result, report_problem=str(error))
+            plain = replace(result, command=self._execute(step, watch, prelude=""))
+        return flaky.passed_unwatched(result, plain) if plain.has_passed else result
 
-    def _execute(self, step: str, report_file: Path) -> CommandResult:
-        script = REPORT.sub(lambda _: shlex.quote(str(report_file)), self._script)
+    def _run_watched(self, step: str, watch: Watch) -> CheckResult:
+        folder = self._shell.folder(self._check.directory)
+        conventional = ConventionalReports(self._script, folder, root=self._root, tracked=self._paths.tracked)
+        command = self._execute(step, watch, prelude=watch.prelude)
+        if command.stage != "command":
+            script = self._check.prepare if command.stage == "prepare" else ""
+            return CheckResult(step=command.stage, script=script, command=command)
+        result = CheckResult(step="check", script=without_report(self._script), command=command)
+        if command.was_cut_off:
+            return result
+
+        if REPORT.search(self._script):
+            result = self._with_report_files(result, [watch.folder / _REPORT_FILE])
+        elif reports.has_conventional(self._script):
+            result = self._with_report_files(result, conventional.list_written())
+            result = replace(result, is_runner_alone=reports.only_runs_java_tests(self._script, folder))
+        result = self._with_records(result, watch)
+        if result.report:
+            report = result.report
+            report = report._replace(cases=self._sanitize(report.cases), unloaded=self._sanitize(report.unloaded))
+            return replace(result, report=report)
+        if command.failure and not command.was_killed and scripts.only_lints(self._script):
+            output = self._shell.redactor.text("".join(self._output))
+            return replace(result, diagnostics=linters.read_diagnostics(output, self._paths))
+        return result
+
+    def _execute(self, step: str, watch: Watch, *, prelude: str) -> CommandResult:
+        script = REPORT.sub(lambda _: shlex.quote(str(watch.folder / _REPORT_FILE)), self._script)
         if self._test_files:
-            script = FILES.sub(lambda _: self._file_arguments(), script)
-        area = self._shell.area
+            paths = [file.removeprefix(f"{self._check.directory}/") for file in self._test_files]
+            script = FILES.sub(lambda _: shlex.join(file_arguments(self._script, paths)), script)
         if self._instrument:
-            script = self._instrument.wrap(script)
-            area = area._replace(writable=[*area.writable, self._instrument.folder])
-        shell = replace(self._shell, area=area._replace(writable=[*area.writable, report_file.parent]))
+            script = self._instrument.wrap(script, watch.folder)
+        area = self._shell.area
+        shell = replace(self._shell, area=area._replace(writable=[*area.writable, watch.folder]), prelude=prelude)
         return shell.run(script, step=step, directory=self._check.directory, needs=needs_of(self._check))
 
-    def _file_arguments(self) -> str:
-        paths = [file.removeprefix(f"{self._check.directory}/") for file in self._test_files]
-        return shlex.join(file_arguments(self._script, paths, self._folder))
-
-    def _read_report(self, files: list[Path], output: str) -> SuiteReport:
-        root = self._shell.area.root
+    def _with_report_files(self, result: CheckResult, files: list[Path]) -> CheckResult:
         directory = self._check.directory
-        if OUTPUT_AS_REPORT in self._script:
-            report = reports.read_output("".join(self._output), root=root, directory=directory, tracked=self._tracked)
-        else:
-            report = reports.read(files, root=root, directory=directory, tracked=self._tracked, output=output)
-        return report._replace(cases=self._sanitize(report.cases), unloaded=self._sanitize(report.unloaded))
+        tracked = self._paths.tracked
+        try:
+            if OUTPUT_AS_REPORT in self._script:
+                output = "".join(self._output)
+                report = reports.read_output(output, root=self._root, directory=directory, tracked=tracked)
+            else:
+                output = result.command.tail
+                report = reports.read(files, root=self._root, directory=directory, tracked=tracked, output=output)
+        except BadReport as error:
+            return replace(result, report_problem=str(error))
+        return replace(result, report=report)
+
+    def _with_records(self, result: CheckResult, watch: Watch) -> CheckResult:
+        """Use the records, unless the command's own report has files that they lack."""
+        try:
+            recording = read_records(watch.folder, self._paths)
+        except BadReport as error:
+            if result.has_passed and (self._request.keeps_going or self._request.select):
+                result = _with_failure(result)  # that record may have told of one
+            return result if result.report else replace(result, report_problem=str(error))
+        if not recording:
+            return result
+        result = self._restore_exit_code(result, recording)
+        if result.report and not _files_of(result.report) <= _files_of(recording.report):
+            return result
+        return replace(result, report=recording.report, report_problem="", is_watched=True)
+
+    def _restore_exit_code(self, result: CheckResult, recording: Recording) -> CheckResult:
+        """Let a result fail where the hooks have made a runner exit with 0."""
+        report = recording.report
+        if self._request.select:
+            if report.unloaded or any(case.outcome in ("failed", "error") for case in report.cases):
+                return _with_failure(result)
+            if not report.is_partial and _files_of(report).issuperset(self._request.select):
+                return replace(result, command=result.command._replace(code=0, failure=None))
+            return _with_failure(result) if report.is_partial else result
+        if recording.hides_failure and result.has_passed:
+            return replace(_with_failure(result), is_runner_alone=True)
+        return result
 
     def _sanitize(self, cases: list[Case]) -> list[Case]:
         return [case._replace(message=self._shell.sanitize(case.message)) if case.message else case for case in cases]
 
-    def _stamp_reports(self) -> inventory.Inventory:
-        """Return the report files of Maven and Gradle. Some may be left from earlier, or be a test's fixtures."""
-        stamps = {}
-        for file in reports.find_conventional(self._script, self._folder, root=self._checkout.root):
-            path = str(file.relative_to(self._checkout.root))
-            stamps[path] = inventory.stamp_of(self._checkout, path)
-        return stamps
 
-    def _reports_since(self, earlier_stamps: inventory.Inventory) -> list[Path]:
-        stamps = self._stamp_reports()
-        return [self._shell.area.root / path for path in stamps if stamps[path] != earlier_stamps.get(path)]
+def _with_failure(result: CheckResult) -> CheckResult:
+    if not result.has_passed:
+        return result
+    return replace(result, command=result.command._replace(code=1, failure=describe_exit(1)))
 
-    def _invalidate_gradle_results(self) -> None:
-        """Add an empty line to Gradle's earlier reports. While they are unchanged, it skips the tests."""
-        for path in self._stamp_reports():
-            if "/build/test-results/" in f"/{path}" and path not in self._tracked:
-                self._checkout.append(path, b"\n")
+
+def _files_of(report: SuiteReport) -> set[str]:
+    return {case.file for case in report.cases} - {""}
+
+
+def _may_be_disturbed(result: CheckResult) -> bool:
+    """Return whether a check has failed, and mentions the hooks, as a test does that compares its environment."""
+    if result.has_passed or result.step != "check" or result.command.was_cut_off:
+        return False
+    cases = [*result.report.cases, *result.report.unloaded] if result.report else []
+    texts = [result.command.tail, *(case.message for case in cases)]
+    lines = [line for text in texts for line in text.splitlines() if PREFIX in line]
+    return any(not line.lstrip().startswith(("File ", "at ")) and _REPORT_FILE not in line for line in lines)

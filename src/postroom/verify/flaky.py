@@ -18,6 +18,18 @@ def after(earlier: CheckResult, now: CheckResult) -> CheckResult:
     return _mark(now, failures)
 
 
+def passed_unwatched(watched: CheckResult, plain: CheckResult) -> CheckResult:
+    """Return the result of a check that has failed with the hooks, and passed without them."""
+    result = replace(watched, command=plain.command, earlier_failure=watched.command.tail)
+    if not watched.report:
+        return result
+    cases = []
+    for case in watched.report.cases:
+        has_failed = case.outcome in ("failed", "error")
+        cases.append(case._replace(outcome="passed", is_flaky=True) if has_failed else case)
+    return replace(result, report=watched.report._replace(cases=cases, unloaded=[]))
+
+
 def with_flaky_tests(result: CheckResult, *, seen_in: CheckResult) -> CheckResult:
     """Mark the tests that another result has shown to be flaky."""
     return _mark(result, [case for case in _cases(seen_in) if case.is_flaky])

@@ -7,6 +7,7 @@ from typing import Any, Literal, Protocol
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.model import CommandResult
 from postroom.verify.recipe import Recipe
+from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.testing.model import Case, SuiteReport
 
 
@@ -39,16 +40,25 @@ class CheckResult:
     report: SuiteReport | None = None
     report_problem: str = ""
     """Why the report that the command should write is not used."""
+    is_watched: bool = False
+    """Whether the report comes from the records of watched test runners."""
     is_runner_alone: bool = False
-    """Whether only failed tests can have caused the exit code."""
+    """Whether only failed tests have caused the exit code, and all the rest of the command has run."""
+    diagnostics: list[Diagnostic] | None = None
+    """The findings of a linter that has failed, if its output can be compared."""
     earlier_failure: str | None = None
     """The output of a failure on the same tree, if the check passes now."""
     coverage: Measurement | None = None
-    """Only for a run of the check's `coverage` command."""
+    """Only for a run in which lines were measured."""
 
     @property
     def has_passed(self) -> bool:
         return not self.command.failure
+
+    @property
+    def has_failed_tests(self) -> bool:
+        cases = self.report.cases if self.report else []
+        return not self.has_passed and any(case.outcome == "failed" for case in cases)
 
     @property
     def is_unmet(self) -> bool:
@@ -74,7 +84,9 @@ class CheckResult:
                 [Case(*fields) for fields in cases], [Case(*fields) for fields in unloaded], is_partial
             )
         coverage = Measurement(**values["coverage"]) if values.get("coverage") else None
-        return cls(**values | {"command": CommandResult(*values["command"]), "report": report, "coverage": coverage})
+        diagnostics = [Diagnostic(*fields) for fields in values.get("diagnostics") or ()] or None
+        command = CommandResult(*values["command"])
+        return cls(**values | {"command": command, "report": report, "coverage": coverage, "diagnostics": diagnostics})
 
 
 @dataclass(frozen=True)

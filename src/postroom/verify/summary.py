@@ -96,7 +96,7 @@ class Summary:
         if finding.kind not in VERDICTS or "base_fails" not in kinds or kinds.intersection(_BY_TEST):
             return ""
         if finding.kind == "check_fails":
-            return f"; {base} fails too, perhaps for another reason"
+            return f"; {base} fails too, perhaps for another reason: the outputs cannot be compared"
         return f"; it fails on {base}"
 
     def _of_same_check(self, finding: Finding) -> list[Finding]:

@@ -3,7 +3,7 @@
 import errno
 import os
 import shutil
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -24,7 +24,7 @@ from postroom.verify.results import Results, digest
 from postroom.verify.testing.commands import without_report
 
 Selection = Mapping[str, Sequence[str]]
-"""The checks to run by name, each with the test files for its `only`, or none for its whole command."""
+"""The checks to run by name, each with the test files to run, or none for all its tests."""
 Enclosure = Callable[[], AbstractContextManager[None]]
 """Is entered after setup, and left after the checks."""
 FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
@@ -40,6 +40,17 @@ class Verifier:
     """Its area is replaced by that of the workspace."""
     results: Results
     instrument: Instrument | None = None
+    keeps_going: Collection[str] = ()
+    """The checks whose commands go on after failed tests. See `past_failed_tests`."""
+
+    def past_failed_tests(self, results: Mapping[str, CheckResult]) -> "Verifier":
+        """Return a verifier in which failed tests do not stop the checks that have some in these results.
+
+        A wrapper such as `make` or turbo stops at the first runner that fails, and leaves out later packages and
+        linters. Only a run that goes on can show that nothing else is wrong.
+        """
+        names = [name for name, result in results.items() if result.is_watched and result.has_failed_tests]
+        return replace(self, keeps_going=names)
 
     def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
         """Return the stored result for a commit's tree, or else find it. `name` says in the log what the tree is."""
@@ -78,7 +89,7 @@ class Verifier:
         can_repeat = any(not result.command.was_cut_off for result in first.failures.values())
         if first.is_repeated or not can_repeat:
             return first
-        second = self.run(commit, name=name, only=only)
+        second = self.past_failed_tests(first.results).run(commit, name=name, only=only)
         results = {check: flaky.best_of(result, second.results[check]) for check, result in first.results.items()}
         verification = replace(second, results=results, is_repeated=True)
         self.results.put(self.key(commit, only), verification)
@@ -163,7 +174,12 @@ class Verifier:
             return CheckResult(step="check", script=without_report(check.command), command=missing)
         check = self.recipe.as_run(check)
         command = CheckCommand(
-            check, self._shell, tracked=self.workspace.tracked, test_files=files, instrument=self.instrument
+            check,
+            self._shell,
+            tracked=self.workspace.tracked,
+            test_files=files,
+            keeps_going=check.name in self.keeps_going,
+            instrument=self.instrument,
         )
         return command.run(self._step_name("check", check, name))
 
@@ -192,7 +208,8 @@ class Verifier:
             with suppress(OSError):  # the check gets the same error, and reports it
                 self.shell.require(needs_of(entry))
         versions = versions_of(self.recipe, self.shell.isolation)
-        return digest(self.git.tree_of(commit), entries, only, self.workspace.is_clean, self._conditions, *versions)
+        mode = (self.workspace.is_clean, sorted(self.keeps_going))
+        return digest(self.git.tree_of(commit), entries, only, mode, self._conditions, *versions)
 
     @cached_property
     def _conditions(self) -> str:

@@ -41,6 +41,5 @@ def test_each_part_is_proved_as_its_ci_runs_it(begin):
     assert checks["backend tests"]["services"] == [
         {"name": "postgresql", "port": 5544, "user": "shop", "database": "orders"}
     ]
-    assert "{report}" in checks["frontend tests"]["command"]
     assert runner["preview"]["port"] == 8000
     assert runner["left_out"]["node_modules/.bin/eslint"].startswith("it fails on the base")

@@ -90,7 +90,7 @@ def test_files_that_are_no_source_code(shop):
 @pytest.mark.parametrize(
     ("coverage", "measure", "reason"),
     [
-        ("", True, "no coverage command is set"),
+        ("", True, "no check measures it"),
         ("true {coverage}", False, "the checks fail"),
         ("false {coverage}", True, "the coverage command failed (exit code 1)"),
         ("mkfifo {coverage}", True, "the coverage report is missing"),

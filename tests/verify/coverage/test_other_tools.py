@@ -1,14 +1,10 @@
-"""The account of changed lines with the real Go, c8, Jest and Vitest, and the commands that `init` proposes."""
+"""The account of changed lines with the real Go, c8, Jest and Vitest."""
 
 import json
 import re
-import shutil
 
 import pytest
 
-from postroom.detect.candidates.folder import Folder
-from postroom.detect.coverage import propose
-from postroom.verify.testing.commands import with_report
 from requirements import require
 
 pytestmark = pytest.mark.matrix
@@ -89,11 +85,6 @@ TYPESCRIPT = """
 """
 
 
-def settings_for(shop, command):
-    check, only = with_report(command, shop.root)
-    return {"check": check, "only": only, "coverage": propose(check, Folder(shop.root, shop.root, shutil.which))}
-
-
 def package(script, **dependencies):
     return {"package.json": json.dumps({"scripts": {"test": script}, "devDependencies": dependencies})}
 
@@ -101,7 +92,7 @@ def package(script, **dependencies):
 def account_with_npm(shop):
     require("npm")
     setup = "npm install --no-package-lock --no-audit --prefer-offline"
-    return shop.account(settings_for(shop, "npm test") | {"setup": setup})
+    return shop.account({"setup": setup, "check": "npm test"})
 
 
 @pytest.mark.parametrize("command", ["go test ./...", "make cover"])
@@ -116,7 +107,7 @@ def test_go(shop, command):
             "cart_test.go": 'package cart\nimport "testing"\nfunc TestTotal(t *testing.T) { Total(1) }\n',
         }
     )
-    files = shop.account(settings_for(shop, command))
+    files = shop.account({"check": command})
     shop.assert_as_marked(files["cart.go"])
     assert files["cart.go"].gaps == [(27, 28)]
     assert files["cart/cart.go"].not_run == [(2, 2)]

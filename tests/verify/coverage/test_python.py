@@ -1,4 +1,4 @@
-"""The account of changed lines with the real coverage.py."""
+"""The account of changed lines in Python."""
 
 import json
 import subprocess
@@ -113,7 +113,7 @@ def test_an_environment_without_coverage_is_measured_in_the_sandbox(shop):
 
 
 def test_a_test_that_fails_only_with_coverage_leaves_the_rest_unknown(shop):
-    test = "import cart, sys\nassert 'coverage' not in sys.modules\ncart.total([])"
+    test = "import cart, sys\nassert 'postroom_watch.lines' not in sys.modules\ncart.total([])"
     shop.commit({"cart.py": SMALL, "test_cart.py": test})
     file = shop.account(WITH_SCRIPT)["cart.py"]
     assert file.not_measured == [(2, 2)]
@@ -142,3 +142,25 @@ def test_diff_cover_agrees_on_each_line_that_it_knows(shop, kind):
     assert lines_in(file.not_run) == sorted(theirs["violation_lines"] + continuation_lines)
     no_code = {2, 9}  # the import from __future__, and a docstring
     assert set(theirs["covered_lines"]) - set(lines_in(file.run)) <= no_code
+
+
+@pytest.mark.parametrize("settings", [WITH_SCRIPT, {"check": f"{sys.executable} -m unittest"}], ids=["own", "watched"])
+def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop, settings):
+    source = "def total(other):\n    other.switch()\n    return 1\ndef unused():\n" + "    1 / 0\n" * 3
+    test = """
+        import cart, greenlet, unittest
+        def elsewhere():
+            first = greenlet.getcurrent().parent
+            for _ in range(2):
+                first.switch()
+                assert first
+                assert first
+        class Cart(unittest.TestCase):
+            def test_total(self):
+                other = greenlet.greenlet(elsewhere)
+                other.switch()
+                cart.total(other)
+        Cart().test_total()
+    """
+    shop.commit({"cart.py": source, "test_cart.py": test})
+    assert {5, 6, 7} <= set(lines_in(shop.account(settings)["cart.py"].not_run))

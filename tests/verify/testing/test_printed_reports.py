@@ -1,19 +1,11 @@
 """Runners whose output is their report: the real unittest, Django, Go and Cargo."""
 
-import os
 import sys
 
 import pytest
 
-from postroom.core.checks import Check
-from postroom.sandbox.config import SandboxConfig
-from postroom.sandbox.isolation import Area
-from postroom.sandbox.redaction import Redactor
-from postroom.sandbox.shell import Shell
-from postroom.sandbox.unconfined import Unconfined
-from postroom.verify.check_command import CheckCommand
-from postroom.verify.testing.commands import with_report, without_report
 from requirements import require
+from verify.watching.project import Project
 
 PYTHON_TESTS = '''
 import sys, unittest
@@ -60,23 +52,13 @@ pub fn total() {}
 
 @pytest.fixture
 def run(tmp_path):
-    """Write files, and run a command as `init` would set it up."""
-    root = tmp_path / "shop"
-    tracked = set()
+    """Write files, and run a command. Those with `{report}` replace the PATH, so that they are not watched."""
+    project = Project(tmp_path)
 
-    def run(command, files, only=()):
-        for name, text in files.items():
-            (root / name).parent.mkdir(parents=True, exist_ok=True)
-            (root / name).write_text(text)
-        tracked.update(files)
-        reporting, for_files = with_report(command, root)
-        assert without_report(reporting) == command
-        config = SandboxConfig(data=str(tmp_path), repository=str(root))
-        isolation = Unconfined(config=config, variables=os.environ | {"CGO_ENABLED": "0"}, home=tmp_path)
-        shell = Shell(isolation=isolation, area=Area(root, [root], []), redactor=Redactor({}))
-        result = CheckCommand(Check(command=reporting, only=for_files), shell, tracked=tracked, test_files=only).run("")
-        assert result.report, result.command.tail
-        assert result.is_runner_alone
+    def run(command, files, only=(), for_files=""):
+        project.write(files)
+        result = project.run(command, only=for_files, test_files=only)
+        assert result.is_watched == ("{report}" not in command)
         return result.report
 
     return run
@@ -91,9 +73,10 @@ def failure(report):
     return message
 
 
-@pytest.mark.parametrize("arguments", ["-m unittest", "-m unittest discover -s tests", "manage.py test"])
+@pytest.mark.parametrize("arguments", ["-m unittest -v", "manage.py test --verbosity=2"])
 def test_unittest_and_django(run, arguments):
-    command = f"{sys.executable} {arguments}"
+    command = f"POSTROOM_OUTPUT={{report}} PATH=/bin {sys.executable} {arguments}"
+    for_files = f"{command} {{files}}"
     cart = "tests/test_cart.py"
     new = "tests/test_new.py"
     report = run(command, {"manage.py": MANAGE, "tests/__init__.py": "", cart: PYTHON_TESTS, new: "import absent"})
@@ -107,19 +90,20 @@ def test_unittest_and_django(run, arguments):
     assert [case.file for case in report.unloaded] == [new]
     assert not report.is_partial
 
-    alone = run(command, {}, only=[cart])
+    alone = run(command, {}, only=[cart], for_files=for_files)
     assert outcomes(alone) == outcomes(report)
     assert not alone.unloaded
 
-    [unloaded] = run(command, {new: "absent"}, only=[new]).unloaded
+    [unloaded] = run(command, {new: "absent"}, only=[new], for_files=for_files).unloaded
     assert unloaded.file == new
     assert unloaded.message.startswith("NameError")
 
 
 @pytest.mark.matrix
 def test_go(run):
+    require("go")
     files = {
-        "Makefile": f"test:\n\t{require('go')} test -vet=off ./...\n",
+        "Makefile": "test:\n\tgo test -vet=off ./...\n",
         "go.mod": "module example.com/shop\ngo 1.19",
         "cart_test.go": GO_HEAD + GO_TESTS,
         "tax/tax_test.go": GO_HEAD + "func TestTax(t *testing.T) { absent() }",
@@ -146,7 +130,8 @@ def test_go(run):
 @pytest.mark.matrix
 @pytest.mark.parametrize("options", ["--workspace", "--verbose -- --test-threads=1"])
 def test_cargo(run, options):
-    command = f"{require('cargo')} test {options}"
+    require("cargo")
+    command = f"cargo test {options}"
     files = {
         "Cargo.toml": '[workspace]\nmembers = ["core"]',
         "core/Cargo.toml": '[package]\nname = "shop-core"\nversion = "0.1.0"',

@@ -1,4 +1,4 @@
-"""From a check command to its report, with the real pytest, make, npm and `node --test`."""
+"""The JUnit files of the real pytest and `node --test`, for commands with `{report}`."""
 
 import json
 import os
@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 
-from postroom.verify.testing.commands import with_report
 from postroom.verify.testing.model import SuiteReport
 from postroom.verify.testing.reports import read
 
@@ -63,7 +62,7 @@ def run(command: str, root: Path, *files: str, directory: str = "") -> tuple[int
 def test_pytest_from_make(tmp_path):
     makefile = f"test: lint\n\t{PYTEST} -q tests\nlint:\n\t@true\n"
     write(tmp_path / "api", {"Makefile": makefile, "tests/test_cart.py": PYTHON_TESTS})
-    code, report = run(with_report("make test", tmp_path / "api")[0], tmp_path, directory="api")
+    code, report = run("PYTEST_ADDOPTS=--junitxml={report} make test", tmp_path, directory="api")
     assert [each[1:4] for each in report.cases] == [
         ("test_price", "[1]", "passed"),
         ("test_price", "[a::b[c].d]", "failed"),
@@ -78,7 +77,8 @@ def test_pytest_from_make(tmp_path):
 
 def test_only_goes_on_where_pytest_would_stop(tmp_path):
     write(tmp_path, {"pytest.ini": "[pytest]\naddopts = -x", "tests/test_cart.py": PYTHON_TESTS})
-    command, only = with_report(f"{PYTEST} tests", tmp_path)
+    command = f"{PYTEST} --junitxml={{report}}"
+    only = f"{command} --continue-on-collection-errors --maxfail=0 {{files}}"
     _, report = run(command, tmp_path)
     assert (len(report.cases), report.is_partial) == (2, True)
 
@@ -96,7 +96,7 @@ def test_only_goes_on_where_pytest_would_stop(tmp_path):
 )
 def test_pytest_ends_before_any_result(tmp_path, name, text, unloaded):
     write(tmp_path, {name: text})
-    _, report = run(with_report(PYTEST, tmp_path)[0], tmp_path)
+    _, report = run(f"{PYTEST} --junitxml={{report}}", tmp_path)
     assert (report.cases, [each.file for each in report.unloaded], report.is_partial) == ([], unloaded, True)
 
 
@@ -104,7 +104,10 @@ def test_pytest_ends_before_any_result(tmp_path, name, text, unloaded):
 def test_node_from_a_script(tmp_path):
     package = json.dumps({"scripts": {"test": "node --test test/*.js"}})
     write(tmp_path, {"package.json": package, "test/cart.js": NODE_TESTS, "test/bad.js": "require('absent')"})
-    command, only = with_report("npm test", tmp_path)
+    options = "--test-reporter=junit --test-reporter-destination={report}"
+    options += " --test-reporter=spec --test-reporter-destination=stdout"
+    command = f'NODE_OPTIONS="{options}" npm test'
+    only = f"node --test {options} {{files}}"
     code, report = run(command, tmp_path)
     assert [(each.function, each.outcome) for each in report.cases] == [
         ('cart > keeps <b> & "q"', "passed"),

@@ -61,6 +61,8 @@ MOVED_MODULES = {
     "runners.trial": "detect",
     "detect.damage": "detect.mutation",
     "detect.ci.script": "verify.shell_syntax",
+    "verify.testing.recipes": "detect.candidates.task_files",
+    "verify.testing.steps": "detect.ci.script_steps",
     "verify.testing.shell": "verify.shell_syntax",
     "detect.process": "onboarding.trial_process",
     "onboarding.audience": "onboarding.notifications",
@@ -111,6 +113,11 @@ REMOVED_MODULES = {
     "verify.evidence.results": ["verify.results"],
     "runners.supervision.workflow": ["runners.supervision.state_machine"],
     "detect.bench": ["detect.steps"],
+    # 0.6
+    "detect.coverage": ["detect.written_commands"],
+    "detect.reporting": ["detect.written_commands"],
+    "verify.coverage.launchers.python_startup": ["verify.watching.watch"],
+    "verify.testing.runners": ["verify.testing.commands"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from postroom.core.checks import Check
 from postroom.core.untrusted import UntrustedFolder
-from postroom.detect import previews, reporting
+from postroom.detect import previews, written_commands
 from postroom.detect.agent import task
 from postroom.detect.model import TrialOutcome
 from postroom.detect.outcomes import conclude
@@ -77,15 +77,9 @@ class RecipeTool:
                 self.best = outcome
 
     def _prove(self, project: Project) -> TrialOutcome:
-        recipe = reporting.add_reports(self._prover, Recipe.of(project))
-        checks = recipe.checks
-        if project.check:
-            first = checks.pop(0)
-            project = replace(project, check=first.command, only=first.only)
-        project = replace(project, checks=checks or None)
         recipe = Recipe.of(project)
         proof = self._prover.prove(recipe, needs_reports=True)
-        proof.gaps += reporting.find_faults_in_only(self._prover, recipe) + recipe.typos
+        proof.gaps += written_commands.find_faults(self._prover, recipe) + recipe.typos
         outcome = conclude(self._prover, project, proof)
         outcome = replace(outcome, is_from_agent=True, missing=self._guessed.missing)
         if outcome.has_passed and self._steps.isolation.has_services:
@@ -115,7 +109,6 @@ class RecipeTool:
         recipe = Recipe.of(self._project())
         _find_check(recipe, name)
         self._prover.base.forget_failures()
-        recipe = reporting.add_reports(self._prover, recipe, only=name)
         base = self._prover.base.run(recipe, only=name)
         if name in base.failures:
             return task.describe_result(describe_failure(name, base.failures[name]))

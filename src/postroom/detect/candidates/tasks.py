@@ -2,10 +2,11 @@
 
 import re
 
+from postroom.detect.candidates import task_files
 from postroom.detect.candidates.folder import Folder
-from postroom.verify.testing import recipes, scripts
+from postroom.verify.testing import scripts
 
-FILES = [name for names in recipes.FILES.values() for name in names]
+FILES = [name for names in task_files.FILES.values() for name in names]
 _TARGETS = ("check", "test", "tests")
 _VARIABLE = re.compile(r"^(?:export +)?(\w+) *[:?+]*= *(.*)", re.MULTILINE)
 _RULE = re.compile(r"^@?([\w.][^:\n#]*):(?!:?=)(.*(?:\n+(?:[ \t]|ifn?eq|ifn?def|else|endif).*)*)", re.MULTILINE)
@@ -16,7 +17,7 @@ def find(folder: Folder) -> tuple[list[str], list[str]]:
     """Return the checks to try before those of the project's language, and those to try after them."""
     preferred: list[str] = []
     others: list[str] = []
-    for program, names in recipes.FILES.items():
+    for program, names in task_files.FILES.items():
         rules = _read_rules(folder.text(folder.first(*names)), program)
         for target in _TARGETS:
             if target not in rules:

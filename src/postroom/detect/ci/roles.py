@@ -6,8 +6,9 @@ from contextlib import suppress
 from typing import Literal, NamedTuple
 
 from postroom.detect.candidates.folder import Folder, table
+from postroom.detect.ci.script_steps import list_steps
 from postroom.verify.shell_syntax import command_start
-from postroom.verify.testing import scripts, steps
+from postroom.verify.testing import scripts
 
 Role = Literal["deploy", "skip", "browser", "database", "install", "file", "test", "lint", "build", "other"]
 MAX_SCRIPTS = 10
@@ -120,8 +121,8 @@ def _expand(command: str, folder: Folder) -> str:
     """Return one line for each program that runs."""
     lines = [command]
     with suppress(ValueError, OSError):
-        parsed = steps.parse(command, folder.real_path())
-        lines = [_line_of(step) for step in steps.walk(parsed)]
+        steps = list_steps(command, folder.real_path())
+        lines = [_CALL_MARK + step.text if step.is_call else step.text for step in steps]
     seen: list[str] = []
     for number, line in enumerate(lines):  # grows during the loop
         for name, text in _find_scripts(line, folder):
@@ -130,12 +131,6 @@ def _expand(command: str, folder: Folder) -> str:
                 lines[number] = _CALL_MARK + line
                 lines += [inner.strip() for inner in text.splitlines() if not inner.lstrip().startswith("#")]
     return "\n".join(lines)
-
-
-def _line_of(step: steps.ShellStep) -> str:
-    """Return a step's text without the prefix that gives it the environment of its script."""
-    text = step.text.rpartition("run env -- ")[2].rpartition(" exec env ")[2]
-    return _CALL_MARK + text if step.inner else text
 
 
 def _find_scripts(line: str, folder: Folder) -> Iterator[tuple[str, str]]:

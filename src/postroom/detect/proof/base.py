@@ -52,7 +52,7 @@ class BaseRuns:
         if not run:
             verification = verifier.run(steps.commit, only=selection)
             run = BaseRun(recipe.setups, checks, verification, steps.workspace.list_modified())
-            if verification.failures and not run.failures:
+            if any(_may_be_excused(result) for result in verification.failures.values()):
                 steps.results.put(key, verification)
                 run = run._replace(verification=verifier.verify_twice(steps.commit, name="", only=selection))
         self._runs.append(run)
@@ -92,6 +92,12 @@ def has_failed(result: CheckResult, *, base: CheckResult) -> bool:
     now = TreeResult(result, tally_of(result))
     before = TreeResult(base, tally_of(base))
     return not Comparison(check="", head=now, base=before, excuses_many=False).is_excused
+
+
+def _may_be_excused(result: CheckResult) -> bool:
+    """Return whether a failure on the base would not count, if the rest of the command were seen to pass."""
+    hoped = replace(result, is_runner_alone=result.is_runner_alone or result.is_watched)
+    return bool(result.report) and not has_failed(hoped, base=hoped)
 
 
 def tally_of(result: CheckResult) -> Tally | None:

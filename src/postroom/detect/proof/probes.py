@@ -49,7 +49,7 @@ class Probes:
         self._random = Random(digest(steps.commit, essence_of(check)))
         if check.prepare:  # its failure, such as that of a migration, would say nothing about the tests
             recipe = recipe.with_check(replace(check, prepare=f"({check.prepare}\n) >/dev/null 2>&1 || true"))
-        self._verifier = steps.verifier(recipe)
+        self._verifier = steps.verifier(recipe).past_failed_tests({check.name: base})
 
     def break_sources(self, sources: Sequence[str], importers: Mapping[str, str]) -> Judgement:
         """Break files that the tests import, one at a time. Without such files, break all at once.
@@ -61,7 +61,7 @@ class Probes:
         noticed: list[str] = []
         survivors: list[str] = []
         for path in self._random.sample(sorted(importers), len(importers)):
-            test_files = [importers[path]] if noticed and self._check.only else []
+            test_files = [importers[path]] if noticed and (self._check.only or self._base.is_watched) else []
             run = self._run(mutation.failing_line, [path], test_files)
             if run.has_failed and run.has_marker:
                 noticed.append(path)

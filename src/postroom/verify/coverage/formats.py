@@ -4,7 +4,7 @@ import codecs
 import os
 import posixpath
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from io import BufferedReader
 from typing import NoReturn
@@ -38,13 +38,19 @@ class CoverageReader:
         self._is_taken: dict[str, dict[int, set[bool]]] = {path: {} for path in wanted}
         self._listed: set[str] = set()
         self._has_other_files = False
+        self._bytes_read = 0
 
     def read(self, folder: UntrustedFolder, path: str) -> Measurement:
         """Read the report that is at `path`, or in a folder there."""
         candidates = [path, *(f"{path}/{name}" for name in _NAMES_IN_FOLDER)]
+        return self.read_all(folder, [next(filter(folder.is_file, candidates), path)])
+
+    def read_all(self, folder: UntrustedFolder, paths: Sequence[str]) -> Measurement:
+        """Read several reports as one. A line has run if it has in any of them."""
         try:
-            with folder.open(next(filter(folder.is_file, candidates), path)) as file:
-                self._read_file(file)
+            for path in paths:
+                with folder.open(path) as file:
+                    self._read_file(file)
         except OSError:
             return Measurement(problem="the coverage report is missing")
         except BadReport as error:
@@ -67,7 +73,8 @@ class CoverageReader:
         return [line for line, is_taken in self._is_taken[path].items() if is_taken == outcomes]
 
     def _read_file(self, file: BufferedReader) -> None:
-        if os.fstat(file.fileno()).st_size > MAX_MB * 2**20:
+        self._bytes_read += os.fstat(file.fileno()).st_size
+        if self._bytes_read > MAX_MB * 2**20:
             raise BadReport(f"is larger than {MAX_MB} MB")
         if file.peek().startswith(codecs.BOM_UTF8):
             file.read(len(codecs.BOM_UTF8))

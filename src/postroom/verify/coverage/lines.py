@@ -3,14 +3,14 @@
 import re
 from collections.abc import Sequence
 
-from postroom.core.checks import Check
+from postroom.core.checks import REPORT, Check
 from postroom.verify.coverage.confirmation import confirm
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import can_select_files, is_as_good, measure_check, runnable_files
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.coverage.sources import Source, read_sources
 from postroom.verify.model import CheckResult, Measurement, Verification
-from postroom.verify.recipe import covers, is_test
+from postroom.verify.recipe import Recipe, covers, is_test
 from postroom.verify.verifier import Verifier
 
 _AUXILIARY = re.compile(
@@ -29,7 +29,8 @@ def account_lines(
     author's commit, whose paths and line numbers are used. Whatever goes wrong in measuring becomes a file's reason.
     """
     sources = read_sources(verifier.git, verifier.recipe, base=base, commit=commit, numbered_as=numbered_as)
-    checks = [check for check in verifier.recipe.checks if check.coverage]
+    verifier = verifier.past_failed_tests(head.results)
+    checks = [check for check in verifier.recipe.checks if _can_measure(check, verifier.recipe, head)]
     for source in sources:
         source.reason = source.reason or _find_obstacle(source, checks, measure=measure)
     if measurable := _unsettled(sources):
@@ -44,9 +45,16 @@ def account_lines(
     return [source.account() for source in sources]
 
 
+def _can_measure(check: Check, recipe: Recipe, head: Verification) -> bool:
+    """A command with `{report}` has chosen its own reporting, and is measured only by its `coverage`."""
+    if check.coverage:
+        return True
+    return recipe.measures_lines and head.results[check.name].is_watched and not REPORT.search(check.command)
+
+
 def _find_obstacle(source: Source, checks: Sequence[Check], *, measure: bool) -> str:
     if not any(covers(check, source.path) for check in checks):
-        return "no coverage command is set"
+        return "no check measures it"
     if not source.language:
         return "coverage is not measured for this kind of file"
     return "" if measure else "the checks fail"

@@ -1,4 +1,4 @@
-"""Run a check's `coverage` command, and store what its report says."""
+"""Measure a check's tests, through the hooks or with its `coverage` command, and store the result."""
 
 import posixpath
 import re
@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from postroom.core.checks import COVERAGE, FILES, TESTS, Check
 from postroom.core.untrusted import UntrustedFolder
@@ -16,13 +15,17 @@ from postroom.verify.coverage import launchers
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.model import CheckResult, Measurement, Verification
+from postroom.verify.recipe import covers
 from postroom.verify.results import digest
+from postroom.verify.testing import text
 from postroom.verify.testing.model import SuiteReport
 from postroom.verify.testing.paths import Paths
 from postroom.verify.verifier import Verifier
+from postroom.verify.watching import watch as watching
 
 _OUTPUT = "output"
 _GO_MODULE = re.compile(rb'(?m)^\s*module\s+"?([^\s"]+)')
+_MAX_PROBLEM_BYTES = 1000
 _MAX_MANIFEST_BYTES = 64 * 1024
 
 
@@ -41,6 +44,8 @@ def measure_check(
 
 
 def can_select_files(check: Check) -> bool:
+    if not check.coverage:
+        return True
     return bool(check.only if TESTS.search(check.coverage) else FILES.search(check.coverage))
 
 
@@ -76,25 +81,48 @@ def _list_failed(report: SuiteReport) -> set[tuple[str, str]]:
 def _run(
     verifier: Verifier, check: Check, commit: str, wanted: Mapping[str, int], test_files: Sequence[str]
 ) -> CheckResult:
-    root = verifier.workspace.area.root
-    with TemporaryDirectory(prefix="postroom-coverage-", ignore_cleanup_errors=True) as name:
-        scratch = Path(name).resolve()
-        script = launchers.provide(check.coverage, scratch, sources=[root / path for path in wanted])
-        script = COVERAGE.sub(lambda _: shlex.quote(str(scratch / _OUTPUT)), script)
-        if TESTS.search(script):
-            verifier = replace(verifier, instrument=Instrument(scratch, lambda tests: _insert_tests(script, tests)))
-        else:
-            measuring = replace(check, command=FILES.sub("", script), only=script)
-            recipe = verifier.recipe.with_check(measuring)
-            verifier = replace(verifier, recipe=recipe, instrument=Instrument(scratch, lambda command: command))
-        step = "some test files, with coverage" if test_files else "the change, with coverage"
-        result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
-        paths = Paths(root, check.directory, verifier.workspace.tracked)
+    def wrap(tests: str, watch: Path) -> str:
+        if not check.coverage:
+            return tests
+        script = launchers.provide(check.coverage if uses_tests else tests, watch)
+        script = COVERAGE.sub(lambda _: shlex.quote(str(watch / _OUTPUT)), script)
+        return _insert_tests(script, tests)
+
+    def read(watch: Path) -> Measurement:
+        paths = Paths(verifier.workspace.area.root, check.directory, verifier.workspace.tracked)
         reader = CoverageReader(paths, wanted, _find_go_modules(verifier, commit))
-        measurement = reader.read(UntrustedFolder(scratch), _OUTPUT)
-    if measurement.problem and not result.has_passed:
+        if check.coverage:
+            return reader.read(UntrustedFolder(watch), _OUTPUT)
+        return read_watched(reader, UntrustedFolder(watch))
+
+    uses_tests = not check.coverage or bool(TESTS.search(check.coverage))
+    if not uses_tests:
+        measuring = replace(check, command=FILES.sub("", check.coverage), only=check.coverage)
+        verifier = replace(verifier, recipe=verifier.recipe.with_check(measuring))
+    sources = []
+    if not check.coverage:
+        sources = [path for path in wanted if covers(check, path)]
+    elif launchers.COVERAGE_PY in check.coverage:
+        sources = [path for path in wanted if path.endswith(".py")]
+    verifier = replace(verifier, instrument=Instrument(sources, wrap, read))
+    step = "some test files, with coverage" if test_files else "the change, with coverage"
+    result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
+    measurement = result.coverage
+    if not measurement or (measurement.problem and check.coverage and not result.has_passed):
         measurement = Measurement(problem=f"the coverage command failed ({result.command.failure})")
+    elif result.report and not (check.coverage or measurement.problem):  # the hooks list only the wanted files
+        languages = {language_of(case.file) for case in result.report.cases}
+        measurement = replace(measurement, languages=sorted(languages.union(measurement.languages) - {""}))
     return replace(result, coverage=measurement)
+
+
+def read_watched(reader: CoverageReader, watch: UntrustedFolder) -> Measurement:
+    """Join what the hooks have measured in each process."""
+    paths = [f"{watching.COVERAGE}/{name}" for name in watch.entries(watching.COVERAGE)]
+    for path in paths:
+        if path.endswith(".problem") and watch.is_file(path):
+            return Measurement(problem=text.name(watch.read(path, _MAX_PROBLEM_BYTES).decode(errors="replace").strip()))
+    return reader.read_all(watch, [path for path in paths if path.endswith((".lcov", ".out"))])
 
 
 def _insert_tests(script: str, tests: str) -> str:

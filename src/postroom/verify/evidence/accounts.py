@@ -89,7 +89,7 @@ def _old_status(test: Test, comparison: Comparison, on_base: Tally) -> OldStatus
     if test in comparison.changed_expectations:
         return "expectation_changed"
     if not now.total:
-        if not (on_head.is_whole or comparison.head.result.has_passed):
+        if not comparison.would_have_run(test):
             return "not_compared"
         return "renamed" if before.passed else "gone"
     if before.bad:

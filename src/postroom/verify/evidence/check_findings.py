@@ -5,8 +5,10 @@ from typing import Any
 
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
+from postroom.verify.evidence.linter_findings import LinterComparison
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
+from postroom.verify.testing.linters import is_one_linter
 
 
 class CheckFindings:
@@ -30,6 +32,8 @@ class CheckFindings:
             findings.append(self._finding("flaky", output=end_of(result.earlier_failure)))
         if result.report_problem:
             findings.append(self._finding("report_unread", reason=result.report_problem))
+        if self._comparison.has_only_old_failures and not (result.has_passed or result.is_runner_alone):
+            findings.append(self._finding("rest_unobserved"))
         if on_head and result.has_passed:
             if not (on_head.passed or on_head.failing):
                 findings.append(self._finding("no_test_ran"))
@@ -77,18 +81,30 @@ class CheckFindings:
             ]
         if mixed.result.has_passed:
             return [self._finding("old_tests_pass", paths)]
+        if mixed.result.is_watched and on_mixed and not (on_mixed.failing or on_mixed.unloaded):
+            reason = "the command has failed outside the tests"
+            return [self._finding("old_tests_unobserved", paths, reason=reason, output=mixed.output)]
         is_base_red = self._base and not (self._base.result.has_passed or self._base.obstacle)
         return [self._finding("old_tests_still_fail" if is_base_red else "old_tests_fail", paths, output=mixed.output)]
 
     def _verdict(self) -> Finding:
         result = self._head.result
         on_head = self._head.tally
+        if linter := self._comparison.linter:
+            return self._verdict_on_linter(linter)
         if result.has_passed or self._comparison.is_excused:
             counts = {"number": on_head.passed, "skipped": on_head.skipped} if on_head else {}
             return self._finding("check_passes" if result.has_passed else "check_excused", (), **counts)
         reason = "" if result.step == "check" else result.reason
         tests = on_head.names(on_head.failing | on_head.unloaded_files) if on_head else []
         return self._finding("check_fails", tests=tests, reason=reason, output=self._head.output)
+
+    def _verdict_on_linter(self, linter: LinterComparison) -> Finding:
+        if not linter.new:
+            return self._finding("check_excused", total=linter.old_count)
+        names = [f"{file}: {message}".removesuffix(": ") for file, message in linter.new]
+        files = {diagnostic.file for diagnostic in linter.new}
+        return self._finding("check_fails", files, names=names, output=self._head.output)
 
     def _about_base(self) -> list[Finding]:
         base = self._base
@@ -100,6 +116,9 @@ class CheckFindings:
             return [self._finding("base_passes")]
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
+        if self._comparison.linter:
+            may_have_stopped = self._comparison.is_excused and not is_one_linter(self._head.result.script)
+            return [self._finding("later_linters_unobserved")] if may_have_stopped else []
         return [self._finding("base_fails", output=base.output)]
 
     def _about_old_tests(self, on_base: Tally, on_head: Tally) -> list[Finding]:
@@ -173,6 +192,8 @@ class CheckFindings:
             return mixed.obstacle
         if self._head.tally and mixed.result.report_problem:
             return f"there is no test report ({mixed.result.report_problem})"
+        if self._head.tally and not mixed.tally:
+            return "no test was seen there"
         return ""
 
     def _about(self, kind: Kind, tests: Collection[Test], tally: Tally, **fields: Any) -> list[Finding]:

@@ -1,10 +1,11 @@
 """One check's results on the change, the base and the mixed trees, and how its tests differ between them. No I/O."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
 from postroom.verify.evidence.declarations import Body, Declarations
+from postroom.verify.evidence.linter_findings import LinterComparison, compare_linter
 from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.model import CheckResult
 
@@ -52,6 +53,8 @@ class Comparison:
     base_name: str = ""
     changed: Collection[str] = ()
     """The test files that the change adds, edits or deletes."""
+    moved: Mapping[str, str] = field(default_factory=dict)
+    """The new paths of the files that the change renames, by their old ones."""
     old_declarations: Declarations = field(default_factory=lambda: Declarations({}))
     new_declarations: Declarations = field(default_factory=lambda: Declarations({}))
     excuses_many: bool = True
@@ -77,9 +80,21 @@ class Comparison:
                 tests.add(test)
         return tests
 
+    @cached_property
+    def linter(self) -> LinterComparison | None:
+        """The findings of a linter that fails on both trees, if they can be compared."""
+        return compare_linter(self.head.result, self.base.result, renamed=self.moved) if self.base else None
+
+    @property
+    def has_only_old_failures(self) -> bool:
+        on_head = self.head.tally
+        return bool(on_head and on_head.failing and on_head.failing == self.old_failures and not on_head.unloaded)
+
     @property
     def is_excused(self) -> bool:
-        """Whether only tests fail that fail on the base too, and nothing else can hide behind their exit code."""
+        """Whether only what fails on the base fails here, and nothing else can hide behind the exit code."""
+        if self.linter:
+            return not self.linter.new
         on_base = self.base_tally
         on_head = self.head.tally
         if not (self.base and on_base and on_head):
@@ -123,7 +138,7 @@ class Comparison:
         """
         on_base = self.base_tally
         on_head = self.head.tally
-        if not (on_base and on_head and (on_head.is_whole or self.head.result.has_passed)):
+        if not (on_base and on_head):
             return set()
         fewer = on_base.count("passed", "function") - on_head.count("passed", "function")
         fewer -= on_head.count("bad", "function") - on_base.count("bad", "function")
@@ -134,7 +149,17 @@ class Comparison:
             runs_less = test.function in fewer and before.passed > now.passed + max(now.bad - before.bad, 0)
             if runs_less and (now.skipped > before.skipped or test.file in self.changed or test.file in shrunk):
                 lost.add(test)
-        return lost - self.renamed.keys()
+        return {test for test in lost - self.renamed.keys() if self.would_have_run(test)}
+
+    def would_have_run(self, test: Test) -> bool:
+        """Return whether the command got as far as an old test on the change. A failure may have stopped it."""
+        result = self.head.result
+        on_head = self.head.tally
+        if result.has_passed:
+            return True
+        if not (on_head and on_head.is_whole):
+            return False
+        return result.is_runner_alone or test.file in on_head.files or test.file in self.changed
 
     @cached_property
     def changed_expectations(self) -> set[Test]:

@@ -2,6 +2,8 @@
 
 import re
 
+from postroom.verify.recipe import Recipe, is_test
+
 _MISSING_API = re.compile(
     r"\b(ImportError|ModuleNotFoundError|Cannot find module|does not provide an export)\b"
     r"|AttributeError: (?!'(NoneType|bool|int|float|str|bytes|list|tuple|dict|set)' )"
@@ -9,6 +11,10 @@ _MISSING_API = re.compile(
     r"|TypeError: .*(unexpected keyword argument|positional arguments? but|takes no arguments)"
     r"|\bis not a (function|constructor)\b"
 )
+_PYTHON_FRAME = re.compile(r'(?m)^ *File "(.+)", line \d+|^(\S.*\.py):\d+: ?(?:in \S+|\w+)?$')
+_SCRIPT_FRAME = re.compile(r"(?m)^ *(?:at|\u276f) (?:.* \(?)?([^\s()]+\.\w+):\d+:\d+\)?$")
+_FOREIGN_FILE = re.compile(r"^([/~<]|\.\./)|(site-packages|node_modules)/")
+_FORWARDS = re.compile(r"\(.*\*\*?\w*args\b|__getattr")
 _SOURCE_OR_FRAME = re.compile(r'\s*(at |\u276f |File "|>? *\d* ?\||[~^]+$)')
 _COMPARES = re.compile(r"assert|\b(expect(ed)?|want(ed|s)?|got|actual|should)\b|[=!]=", re.IGNORECASE)
 _NEVER_A_VALUE = re.compile(
@@ -26,9 +32,25 @@ _CIRCUMSTANCE = re.compile(
 """Differs between two runs of the same error. In a failed comparison, it may be the value that is wrong."""
 
 
-def is_missing_api(message: str) -> bool:
-    """Return whether a test has failed because a module, name or parameter does not exist."""
-    return bool(_MISSING_API.search(message.partition("\n")[0]))
+def is_missing_api(message: str, *, test_file: str = "") -> bool:
+    """Return whether a test has failed because it uses a module, name or parameter that does not exist.
+
+    The same error inside the project's code is a real crash, unless that code has only passed the test's call on.
+    """
+    if not _MISSING_API.search(message.partition("\n")[0]):
+        return False
+    file = _find_innermost_file(message)
+    is_in_source = bool(file) and file != test_file and not is_test(file, Recipe([]))
+    return not is_in_source or bool(_FORWARDS.search(message))
+
+
+def _find_innermost_file(message: str) -> str:
+    """Return the project's file that is nearest to where an error was raised. Libraries' paths are not relative."""
+    python_files = [before or after for before, after in _PYTHON_FRAME.findall(message)]
+    for file in [*reversed(python_files), *_SCRIPT_FRAME.findall(message)]:
+        if not _FOREIGN_FILE.search(file):
+            return str(file)
+    return ""
 
 
 def signature(message: str) -> str:

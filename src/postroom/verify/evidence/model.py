@@ -23,6 +23,7 @@ Kind = Literal[
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
+    "no_test_seen", "rest_unobserved", "later_linters_unobserved",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
@@ -91,6 +92,12 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
     "old_tests_still_fail": ("warning", "With the previous version of {paths}, {check} fails here and on {base}"),
     "no_test_ran": ("warning", "{check} ran no test"),
+    "no_test_seen": ("note", "No test was seen in {check}, so only its exit code counts"),
+    "rest_unobserved": (
+        "note",
+        "The failures on {base} do not excuse {check}: something else fails too, or later steps may not have run",
+    ),
+    "later_linters_unobserved": ("warning", "If {check} stops at its first failure, its later steps have not run"),
     "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
     "other_files_not_run": ("note", "No check has reported results for these unchanged test files: {paths}"),
     "uncovered": ("warning", "No check covers {paths}"),
@@ -187,7 +194,7 @@ class Finding:
     names: list[str] = field(default_factory=list)
     """The first 50 of other things concerned, such as packages or `cart.py:52-64`. Untrusted."""
     total: int = 0
-    """How many changed lines count."""
+    """How many changed lines count, or how many old findings a linter has."""
     is_minor: bool = False
     """Whether it is only a note, because other findings name whatever has come of it."""
     addresses: dict[str, str] = field(default_factory=dict)
@@ -278,6 +285,10 @@ class Finding:
     def _words(self) -> tuple[Level, str]:
         if self.kind == "check_fails" and self.reason:
             return "failure", "{check} did not start: {reason}"
+        if self.kind == "check_fails" and self.names:
+            return "failure", "{check} has findings that {base} does not have: {names}"
+        if self.kind == "check_excused" and self.total:
+            return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
         if self.kind == "gone_tests" and self.number:
             return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
         if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6

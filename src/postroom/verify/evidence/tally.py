@@ -78,14 +78,15 @@ class Tally:
                     counts.message = case.message
                 counts.failing.add(case.parameters)
                 counts.signatures[failures.signature(case.message)] += 1
-                if case.outcome == "error" or failures.is_missing_api(case.message):
+                if case.outcome == "error" or failures.is_missing_api(case.message, test_file=test.file):
                     counts.lacking_api += 1
             elif case.is_flaky:
                 counts.is_flaky = True
                 counts.message = counts.message or case.message
         self.files = {test.file for test in self.tests}
-        self.passed = sum(counts.passed for counts in self.tests.values())
-        self.skipped = sum(counts.skipped for counts in self.tests.values())
+        outcomes = Counter(case.outcome for case in report.cases if not case.is_subtest)
+        self.passed = outcomes["passed"]
+        self.skipped = outcomes["skipped"]
         self.failing = {test for test, counts in self.tests.items() if counts.bad}
         self.flaky = {test for test, counts in self.tests.items() if counts.is_flaky and not counts.bad}
         self.passing = {

@@ -4,19 +4,21 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import cached_property
 
+from postroom.verify.coverage.diff import read_diff
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.declarations import Declarations, is_source
 from postroom.verify.evidence.files import is_mixin
 from postroom.verify.evidence.model import Base, Finding, Kind
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.flaky import with_flaky_tests
+from postroom.verify.flaky import after, with_flaky_tests
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.verifier import FULL_DISK, Selection, Verifier
 
 WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
+PAST_OLD_FAILURES = "the change, going on after the old failures"
 ALONE = "the change, with only the new tests"
 
 
@@ -28,7 +30,7 @@ class Trees:
         self._verifier = verifier
         self._recipe = verifier.recipe
         self._changes = changes
-        self._head = head
+        self._first_head = head
         self._base = base
         self.unobserved: list[Finding] = []
         """About the trees that could not be checked out."""
@@ -45,19 +47,45 @@ class Trees:
         base_results = self._tally_all(on_base, is_old=True)
         old_declarations = Declarations(self._changes.old_texts if base else {})
         new_declarations = Declarations(self._changes.new_texts if base else {})
-        return {
-            name: Comparison(
+        has_red_linter = any(result.diagnostics for result in on_base.results.values())
+        moved = self._list_moved_files() if has_red_linter else {}
+        comparisons = {}
+        for name, result in self._tally_all(self._first_head).items():
+            comparison = Comparison(
                 check=name,
                 head=result,
                 base=base_results.get(name),
                 base_name=base.name if base else "",
                 changed=self._changes.tests.keys(),
+                moved=moved,
                 old_declarations=old_declarations,
                 new_declarations=new_declarations,
                 excuses_many=not self._recipe.ci,
             )
-            for name, result in self._tally_all(self._head).items()
-        }
+            comparisons[name] = self._past_old_failures(comparison)
+        return comparisons
+
+    @property
+    def head(self) -> Verification:
+        """The results on the change, also of what follows an old failure in a check's command."""
+        results = {name: comparison.head.result for name, comparison in self.comparisons.items()}
+        return replace(self._first_head, results=results)
+
+    def _past_old_failures(self, comparison: Comparison) -> Comparison:
+        """Run a check again, to its end, if it may have stopped at tests that fail on the base too."""
+        first = comparison.head.result
+        if not (first.is_watched and first.has_failed_tests and comparison.has_only_old_failures):
+            return comparison
+        name = comparison.check
+        verifier = self._verifier.past_failed_tests({name: first})
+        second = verifier.verify(self._changes.head, name=PAST_OLD_FAILURES, only={name: ()}).results[name]
+        if second.has_passed or not second.is_watched:
+            return comparison
+        return replace(comparison, head=self._tally(after(first, second)))
+
+    def _list_moved_files(self) -> dict[str, str]:
+        changes = self._changes
+        return {file.old_path: file.path for file in read_diff(changes.git, changes.base, changes.head)}
 
     @cached_property
     def full_comparisons(self) -> dict[str, Comparison]:
@@ -140,7 +168,8 @@ class Trees:
                 unclaimed -= covered
                 files = sorted(tallies[check.name].files & covered)
                 if files or covered - reported:  # without files, what supports the tests has changed
-                    selection[check.name] = files if check.only else []
+                    can_select = check.only or self.head.results[check.name].is_watched
+                    selection[check.name] = files if can_select else []
         for check in self._recipe.checks:
             if check.name not in tallies and any(covers(check, path) for path in unclaimed):
                 selection[check.name] = []  # only a report tells which files the runner takes
@@ -157,7 +186,8 @@ class Trees:
     def _mixed(
         self, unknown: Kind, paths: Collection[str], combine: Callable[[], str], name: str, only: Selection
     ) -> Verification:
-        return self._observe(unknown, paths, lambda: self._verifier.verify(combine(), name=name, only=only))
+        verifier = self._verifier.past_failed_tests(self.head.results)
+        return self._observe(unknown, paths, lambda: verifier.verify(combine(), name=name, only=only))
 
     def _observe(self, unknown: Kind, paths: Collection[str], verify: Callable[[], Verification]) -> Verification:
         """Check a tree. Evidence never blocks, so a tree that cannot be checked out is only noted."""

@@ -38,6 +38,7 @@ class Builder:
         parameters: str = "",
         *,
         failed_attempt: str = "",
+        is_subtest: bool = False,
     ) -> None:
         """Add a case. `failed_attempt` is the message of a failure after which the runner has repeated it."""
         if len(self.cases) + len(self.unloaded) >= MAX_TESTS:
@@ -50,9 +51,9 @@ class Builder:
             self.unloaded.append(Case(file, function, parameters, "error", message))
         elif outcome == "passed" and failed_attempt:
             message = self.paths.relative(failed_attempt)
-            self.cases.append(Case(file, function, parameters, outcome, message, is_flaky=True))
+            self.cases.append(Case(file, function, parameters, outcome, message, is_flaky=True, is_subtest=is_subtest))
         else:
-            self.cases.append(Case(file, function, parameters, outcome, message))
+            self.cases.append(Case(file, function, parameters, outcome, message, is_subtest=is_subtest))
 
     def count(self, *outcomes: CaseOutcome) -> int:
         return sum(case.outcome in outcomes for case in self.cases)

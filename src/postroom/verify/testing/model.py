@@ -20,6 +20,8 @@ class Case(NamedTuple):
     """For `failed` and `error`: the reason, then the useful part of the traceback, as plain text."""
     is_flaky: bool = False
     """Whether it has passed, and has also failed on the same files. `message` is then that of the failure."""
+    is_subtest: bool = False
+    """Whether it is a part of a test, which a runner's summary does not count among the tests."""
 
 
 class SuiteReport(NamedTuple):

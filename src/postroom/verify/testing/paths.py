@@ -43,6 +43,18 @@ class Paths:
             file = self._find(_dotted(path)) or file
         return "" if file.startswith("../") else file
 
+    def find_tracked(self, path: str) -> str:
+        """Return the tracked file for a path from the check's folder, the root or a package, or else ""."""
+        for candidate in (self._start + path, path):
+            if posixpath.normpath(candidate) in self.tracked:
+                return posixpath.normpath(candidate)
+        return self.find_by_ending(path)
+
+    def find_by_ending(self, path: str) -> str:
+        """Return the only tracked file whose path ends with this one, or else ""."""
+        file = self._find(_dotted(path))
+        return file if f"/{file}".endswith(f"/{path}") else ""
+
     def of_class(self, dotted: str) -> tuple[str, list[str]]:
         """Split `tests.test_cart.TestCart` into its file and its classes. Without a file, all of it is one class."""
         parts = dotted.rsplit(".", _MAX_CLASSES)

@@ -10,16 +10,19 @@ from pathlib import Path
 from postroom.core.text import plain
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.testing import cargo, dialects, go, jest, pyunit, text
+from postroom.verify.testing.files import read_settings
 from postroom.verify.testing.junit import MAX_TESTS, Document
 from postroom.verify.testing.model import BadReport, SuiteReport
 from postroom.verify.testing.paths import Paths
-
-__all__ = ["find_conventional", "has_conventional", "read", "read_output"]
 
 MAX_MB = 32
 """Of all the files of a report together."""
 
 _JAVA_TOOL = re.compile(r"""(?:^|[\s;&|(/"'])(?:mvn[wd]?|gradlew?)(?=$|[\s;&|)"'])""")
+_JAVA_TESTS = re.compile(
+    r"(\w+=\S* )*(sh )?(\S*/)?(mvnw?|gradlew?)( (clean|test|-[Bqo]|--(batch-mode|quiet|offline|no-daemon|continue)))+"
+)
+_JAVA_EXTRAS = re.compile(r"<phase>test<|skipAfterFailure|finalizedBy|failFast")
 _JAVA_REPORTS = re.compile(r"/(target/(surefire|failsafe)-reports|build/test-results)(/|$)")
 _JAVA_BUILD = re.compile(r"(^|/)(pom\.xml|build\.gradle(\.kts)?)$")
 _NOT_SEARCHED = (".git", "node_modules", "junitreports")
@@ -60,13 +63,31 @@ def read(files: Sequence[Path], *, root: Path, directory: str, tracked: Collecti
 
 def read_output(output: str, *, root: Path, directory: str, tracked: Collection[str]) -> SuiteReport:
     """Return what the whole output of a runner without a report file says, or raise BadReport."""
+    report = interpret_output(output, Paths(root, directory, tracked))
+    if not report:
+        raise BadReport("the output has no test results")
+    return report
+
+
+def interpret_output(output: str, paths: Paths) -> SuiteReport | None:
     output = plain(output)
-    builder = dialects.Builder(Paths(root, directory, tracked), output[-text.MAX_MESSAGE :])
+    builder = dialects.Builder(paths, output[-text.MAX_MESSAGE :])
     readers = {go.SIGN: go.interpret, cargo.SIGN: cargo.interpret, pyunit.SIGN: pyunit.interpret}
     for sign, interpret in readers.items():
         if sign.search(output):
             return interpret(output, builder)
-    raise BadReport("the output has no test results")
+    return None
+
+
+def only_runs_java_tests(command: str, folder: Path) -> bool:
+    """Return whether nothing but failed tests can fail a call of Maven or Gradle, once that has written a report."""
+    if not _JAVA_TESTS.fullmatch(command.strip()):
+        return False
+    try:
+        builds = [read_settings(folder, name) for name in ("pom.xml", "build.gradle", "build.gradle.kts")]
+    except ValueError:
+        return False
+    return not any(map(_JAVA_EXTRAS.search, builds))
 
 
 def has_conventional(command: str) -> bool:

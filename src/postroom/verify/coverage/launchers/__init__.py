@@ -1,11 +1,8 @@
 """Programs that a `coverage` command can use in a project that has no coverage tool. They run in its sandbox."""
 
-import json
 import re
 import shlex
 import shutil
-from collections.abc import Sequence
-from importlib.util import find_spec
 from pathlib import Path
 
 COVERAGE_PY = "postroom-coverage-py"
@@ -14,17 +11,8 @@ _FOLDER = Path(__file__).parent
 _LAUNCHER = re.compile(rf"(?<![\w/-])({COVERAGE_PY}|{VITEST})(?= )")
 
 
-def provide(script: str, scratch: Path, *, sources: Sequence[Path]) -> str:
-    """Copy the launchers that a script names into a new folder, and return the script with their paths."""
-    names = _LAUNCHER.findall(script)
-    for name in names:
-        shutil.copyfile(_FOLDER / f"{name}.sh", scratch / name)
-    if COVERAGE_PY in names:
-        package = find_spec("coverage")
-        assert package
-        assert package.origin
-        shutil.copytree(Path(package.origin).parent, scratch / "fallback/coverage")
-        (scratch / "startup").mkdir()
-        shutil.copyfile(_FOLDER / "python_startup.py", scratch / "startup/sitecustomize.py")
-        (scratch / "sources.json").write_text(json.dumps([str(file) for file in sources if file.suffix == ".py"]))
-    return _LAUNCHER.sub(lambda name: shlex.join(["sh", str(scratch / name[0])]), script)
+def provide(script: str, watch: Path) -> str:
+    """Copy the launchers that a script names into the folder of its watch, and return the script with their paths."""
+    for name in _LAUNCHER.findall(script):
+        shutil.copyfile(_FOLDER / f"{name}.sh", watch / name)
+    return _LAUNCHER.sub(lambda name: shlex.join(["sh", str(watch / name[0])]), script)

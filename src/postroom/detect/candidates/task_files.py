@@ -35,8 +35,8 @@ class TaskFile:
         self._prerequisites: dict[str, list[str]] = {}
         self._recipes: dict[str, list[list[str]]] = {}
         self._characters_left = _MAX_EXPANDED
-        self._unclear: set[str] = set()
-        """The targets whose lines may not be all that happens. "" stands for all."""
+        self._is_unclear = False
+        """Whether variables may be defined in a way that is not read."""
         contents = (read_settings(folder, name) for name in FILES[program])
         self._read(next(filter(None, contents), ""))
         self._variables.update(overrides)
@@ -58,14 +58,6 @@ class TaskFile:
             f'{name}="{value}"' if "$" in value else f"{name}={shlex.quote(value)}" for name, value in values.items()
         ]
 
-    def is_clear(self, target: str) -> bool:
-        """Return whether the prerequisites, lines and environment are all that there is to a target."""
-        texts = [*self.prerequisites(target), *self.lines(target), *self.environment()]
-        if self._unclear & {"", target} or any(UNKNOWN in text for text in texts):
-            return False
-        lines = (line.lstrip("@+") for recipe in self._recipes[target] for line in recipe)
-        return not any(line.startswith(("-", "#!")) for line in lines)  # an ignored error, or another interpreter
-
     def _read(self, text: str) -> None:
         recipe: list[str] = []
         conditions = 0
@@ -77,7 +69,7 @@ class TaskFile:
             if condition := re.match(r"ifn?(eq|def)\b|endif\b", line):
                 conditions += -1 if condition[0] == "endif" else 1
             elif _UNCLEAR.match(line):
-                self._unclear.add("")
+                self._is_unclear = True
             elif variable := _VARIABLE.match(line):
                 self._assign(*variable.groups(""), is_conditional=bool(conditions))
             elif line.startswith("export "):
@@ -111,8 +103,6 @@ class TaskFile:
         for target in targets:
             self._recipes.setdefault(target, []).append(recipe)
             self._prerequisites.setdefault(target, []).append("" if is_unclear else prerequisites)
-        if is_unclear:
-            self._unclear.update(targets)
         return recipe
 
     def _expand(self, text: str, depth: int = 0) -> str:
@@ -124,7 +114,7 @@ class TaskFile:
                 return "$"
             if name in self._variables:
                 return self._expand(self._variables[name], depth + 1)
-            is_inherited = name.isidentifier() and self._program == "make" and "" not in self._unclear
+            is_inherited = name.isidentifier() and self._program == "make" and not self._is_unclear
             return f"${{{name}}}" if is_inherited else UNKNOWN
 
         self._characters_left -= 10 + len(text)

@@ -1,0 +1,90 @@
+"""Read the findings in any linter's output, by file and message, so that they can be compared between two trees."""
+
+import re
+from typing import NamedTuple
+
+from postroom.core.text import plain
+from postroom.verify.shell_syntax import is_assignment, program_name, split_words
+from postroom.verify.testing import scripts, text
+from postroom.verify.testing.paths import Paths
+
+MAX_DIAGNOSTICS = 50_000
+_MAX_LINE = 2000
+_MAX_SPACES_IN_PATH = 3
+_PATH = re.compile(r"""(?<![\w./@+-])(?P<path>[\w./@+\[\]-]*\.\w+)(?P<position>(:\d+)+|\(\d+,\d+\)|"?,? line \d+)?""")
+_BELOW_HEADING = re.compile(r"\s+\d+(:\d+)?:?\s+(?P<message>[^\s|│].*)")
+"""As ESLint lists a file's findings."""
+_EXCERPT = re.compile(r"\s*>?\s*\d*\s*[|│┃]|\s*\d+\s+[+-]")
+_REFERENCE_TO_LINE = re.compile(r"(?i)\b(line|ln)s? \d+|(?<=\w):\d+(:\d+)?\b")
+_COMPLAINT = re.compile(r"(?i)error|fail|exception|fatal|not found|[✖✗×]")  # noqa: RUF001
+_LAUNCHER = re.compile(r"-.*|uvx?|poetry|pdm|pipenv|python[\d.]*|npx|bunx|cargo|go")
+_RUNS_PROGRAM = re.compile(r"\b((uv|poetry|pipenv) run|(npm|pnpm|yarn) exec)\b")
+
+
+class Diagnostic(NamedTuple):
+    """One finding of a linter, without its position."""
+
+    file: str
+    """Empty for a line that complains about something else, or sums up."""
+    message: str
+
+
+def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
+    """Return what a failed linter has printed, or None if that names no tracked file, or too many findings."""
+    diagnostics = []
+    heading = ""
+    previous = ""
+    for line in paths.relative(plain(output)).splitlines():
+        line = line[:_MAX_LINE]
+        if not line.strip() or _EXCERPT.match(line):
+            continue
+        file, rest, has_position = _split_at_file(line, paths)
+        if heading and (listed := _BELOW_HEADING.match(line)):
+            diagnostics.append(Diagnostic(heading, _normalize(listed["message"])))
+        elif file and re.search(r"[^\W\d]", rest):
+            diagnostics.append(Diagnostic(file, _normalize(rest)))
+        elif file and has_position:  # as Ruff and rustc print it: the message, and the position below
+            if diagnostics[-1:] == [_as_complaint(previous)]:
+                diagnostics.pop()
+            diagnostics.append(Diagnostic(file, _normalize(previous)))
+        elif file:
+            heading = file
+            diagnostics.append(Diagnostic(file, ""))
+        elif _COMPLAINT.search(line):
+            diagnostics.append(_as_complaint(line))
+        previous = line
+        if len(diagnostics) > MAX_DIAGNOSTICS:
+            return None
+    described = {diagnostic.file for diagnostic in diagnostics if diagnostic.message}
+    diagnostics = [diagnostic for diagnostic in diagnostics if diagnostic.message or diagnostic.file not in described]
+    return diagnostics if any(diagnostic.file for diagnostic in diagnostics) else None
+
+
+def is_one_linter(command: str) -> bool:
+    """Return whether a command starts a linter itself, so that no later step can have been left out."""
+    for word in split_words(_RUNS_PROGRAM.sub("", command)):
+        program = program_name(word)
+        if not (is_assignment(word) or _LAUNCHER.fullmatch(program)):
+            is_script = bool(re.search(r"\.(sh|py)$|^(\./)?(scripts?|bin|tools)/|^\./[^/]*$", word))
+            return scripts.only_lints(program) and not is_script
+    return False
+
+
+def _split_at_file(line: str, paths: Paths) -> tuple[str, str, bool]:
+    """Return the first tracked file that a line names, the rest of the line, and whether it has a position."""
+    for match in _PATH.finditer(line):
+        earlier_words = [word.start() for word in re.finditer(r"\S+", line[: match.start()])]
+        for name_start in [*earlier_words[-_MAX_SPACES_IN_PATH:], match.start()]:
+            if file := paths.find_tracked(line[name_start : match.end("path")]):
+                return file, f"{line[:name_start]} {line[match.end() :]}", bool(match["position"])
+    return "", line, False
+
+
+def _normalize(message: str) -> str:
+    message = _REFERENCE_TO_LINE.sub("", message)
+    return text.name(" ".join(message.split()).strip(" :-"))
+
+
+def _as_complaint(line: str) -> Diagnostic:
+    """Leave out what changes with the number of findings, as in `Found 2 errors`."""
+    return Diagnostic("", _normalize(re.sub(r"[\d.]+|(?<=\w)s\b", "", line)))

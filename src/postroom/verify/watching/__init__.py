@@ -1,0 +1,1 @@
+"""Watch test runners from inside while a project's command runs unchanged. See docs/internals/watching.md."""

@@ -1,0 +1,24 @@
+# For the runners whose record is what they print.
+
+# Usage: record_and_exit FAILED_TEST COMMAND...
+# FAILED_TEST is a pattern for a line that shows a failed test.
+record_and_exit() {
+    failed_test=$1
+    shift
+    record=$postroom_watch/records/$(date +%s)000-$$
+    { PATH=$others "$@" 2>&1; echo $? >"$record.status"; } | tee "$record.log"
+    status=$(cat "$record.status")
+    after_run
+    ending=end
+    if [ "$status" != 0 ] && $postroom_keeps_going && grep -q "$failed_test" "$record.log"; then
+        ending="end, hides failure"
+        status=0
+    fi
+    printf '\npostroom: %s\n' "$ending" >>"$record.log"
+    if $postroom_selects; then
+        exit 0
+    fi
+    exit "$status"
+}
+
+after_run() { :; }

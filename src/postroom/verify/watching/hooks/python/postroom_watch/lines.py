@@ -1,0 +1,154 @@
+"""Record which lines of the requested files run in this process, as LCOV.
+
+Each event names its own file, so threads and greenlets cannot mix up the lines of two files.
+"""
+
+from __future__ import annotations
+
+import atexit
+import dis
+import os
+import sys
+import threading
+import warnings
+from contextlib import suppress
+from functools import lru_cache, partial
+from types import CodeType
+
+from . import COVERAGE, TYPE_CHECKING
+from .request import Request, find_original
+
+if TYPE_CHECKING:
+    from typing import Any
+
+TOOL_ID = 4
+"""One that `sys.monitoring` does not reserve, so that the project's own coverage can run beside it."""
+
+_lines_run: dict[str, set[int]] = {}
+
+
+def start() -> None:
+    _lines_run.update({source: set() for source in Request().measure if source.endswith(".py")})
+    if not _lines_run:
+        return
+    if hasattr(sys, "monitoring"):
+        _monitor(sys.monitoring)
+    else:
+        _trace()
+    atexit.register(_save)
+    for name in ("_exit", "execv", "execve"):  # these end a process without `atexit`
+        setattr(os, name, partial(_save_and_call, getattr(os, name)))
+
+
+def patch(coverage: Any) -> None:
+    """Take over the lines of the project's own coverage.py, whose tracer replaces ours before Python 3.12."""
+    if hasattr(sys, "monitoring"):
+        return
+    data_class = coverage.CoverageData
+    add_lines = data_class.add_lines
+    add_arcs = data_class.add_arcs
+
+    def copy_lines(data: Any, lines: dict[str, Any]) -> None:
+        for file in lines:
+            _copy(file, list(lines[file]))
+        add_lines(data, lines)
+
+    def copy_arcs(data: Any, arcs: dict[str, Any]) -> None:
+        for file in arcs:
+            _copy(file, [line for arc in arcs[file] for line in arc if line > 0])
+        add_arcs(data, arcs)
+
+    data_class.add_lines = copy_lines
+    data_class.add_arcs = copy_arcs
+
+
+def _copy(file: str, lines: list[int]) -> None:
+    known = _lines_of(file)
+    if known is not None:
+        known.update(lines)
+
+
+def _monitor(monitoring: Any) -> None:
+    def on_start(code: CodeType, offset: int) -> Any:
+        if _lines_of(code.co_filename) is not None:
+            monitoring.set_local_events(TOOL_ID, code, monitoring.events.LINE)
+        return monitoring.DISABLE
+
+    def on_line(code: CodeType, line: int) -> Any:
+        _copy(code.co_filename, [line])
+        return monitoring.DISABLE
+
+    monitoring.use_tool_id(TOOL_ID, "postroom")
+    monitoring.register_callback(TOOL_ID, monitoring.events.PY_START, on_start)
+    monitoring.register_callback(TOOL_ID, monitoring.events.LINE, on_line)
+    monitoring.set_events(TOOL_ID, monitoring.events.PY_START)
+
+
+def _trace() -> None:
+    lines_of = _lines_of  # a module's names are cleared while Python exits
+
+    def on_call(frame: Any, event: str, argument: Any) -> Any:
+        return None if lines_of(frame.f_code.co_filename) is None else on_line
+
+    def on_line(frame: Any, event: str, argument: Any) -> Any:
+        lines = lines_of(frame.f_code.co_filename)
+        if event == "line" and lines is not None:
+            lines.add(frame.f_lineno)
+        return on_line
+
+    threading.settrace(on_call)
+    sys.settrace(on_call)
+
+
+@lru_cache(maxsize=None)  # noqa: UP033
+def _lines_of(file: str) -> set[int] | None:
+    """Return the set for a file's lines, or None if it is not measured. An installed copy counts if it is equal."""
+    name = file.rpartition("/")[2]
+    candidates = [source for source in _lines_run if source.endswith(f"/{name}")]
+    with suppress(OSError):
+        source = find_original(file, candidates) if candidates else ""
+        if source and (source == file or _read(source) == _read(file)):
+            return _lines_run[source]
+    return None
+
+
+def _save_and_call(function: Any, *arguments: Any, **options: Any) -> None:
+    try:
+        _save()
+    finally:
+        function(*arguments, **options)
+
+
+def _save() -> None:
+    """Write the lines that ran. The first process that ends also lists all that could have run."""
+    for number, (source, lines) in enumerate(_lines_run.items()):
+        with suppress(OSError, SyntaxError, ValueError):
+            if lines:
+                _write(os.urandom(8).hex(), source, set(lines), hits=1)
+            if not os.path.exists(os.path.join(COVERAGE, f"{number}.lcov")):
+                _write(str(number), source, _find_executable_lines(source), hits=0)
+
+
+def _find_executable_lines(source: str) -> set[int]:
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")
+        codes = [compile(_read(source), source, "exec", dont_inherit=True)]
+    lines: set[int] = set()
+    for code in codes:  # grows during the loop
+        codes += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
+        lines.update(line for _, line in dis.findlinestarts(code) if line)
+    return lines
+
+
+def _write(name: str, source: str, lines: set[int], *, hits: int) -> None:
+    entries = [f"SF:{source}", *(f"DA:{line},{hits}" for line in sorted(lines)), "end_of_record", ""]
+    path = os.path.join(COVERAGE, name)
+    unfinished = f"{path}-{os.getpid()}.part"
+    with open(unfinished, "wb") as file:
+        file.write(os.fsencode("\n".join(entries)))
+    os.replace(unfinished, f"{path}.lcov")
+
+
+def _read(path: str) -> bytes:
+    with open(path, "rb") as file:
+        return file.read()

@@ -1,0 +1,35 @@
+"""What Postroom asks of the hooks."""
+
+from __future__ import annotations
+
+import json
+import os
+
+from . import WATCH
+
+INSTALLED = "/site-packages/"
+
+
+class Request:
+    """The content of `request.json`. All paths are real and absolute."""
+
+    def __init__(self) -> None:
+        with open(os.path.join(WATCH, "request.json"), encoding="utf-8") as file:
+            values = json.load(file)
+        self.root: str = values["root"]
+        self.select: list[str] | None = values["select"]
+        self.keeps_going: bool = values["keeps_going"]
+        self.measure: list[str] = values["measure"]
+
+    def is_selected(self, path: str) -> bool:
+        return self.select is None or bool(find_original(path, self.select))
+
+
+def find_original(path: str, files: list[str]) -> str:
+    """Return the one of the checkout's `files` that a path is, or is an installed copy of, or else ""."""
+    path = os.path.realpath(path)
+    if path in files:
+        return path
+    _, is_installed, ending = path.rpartition(INSTALLED)
+    originals = [file for file in files if is_installed and file.endswith(f"/{ending}")]
+    return originals[0] if len(originals) == 1 else ""

@@ -1,0 +1,119 @@
+"""Prepare the folder through which one command's test runners get their hooks, and leave their records."""
+
+import json
+import os
+import posixpath
+import shlex
+import shutil
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from postroom.core.untrusted import UntrustedFolder
+from postroom.verify.testing import cargo
+
+PREFIX = "postroom-watch-"
+RECORDS = "records"
+COVERAGE = "coverage"
+_HOOKS = Path(__file__).with_name("hooks")
+_SHIMS = ("node", "go", "cargo")
+_PYTHON_SHIMS = ("python", "python3", "pytest")
+
+
+@dataclass(frozen=True, kw_only=True)
+class WatchRequest:
+    """What the hooks are to do besides recording. Paths are relative to the checkout."""
+
+    select: Sequence[str] = ()
+    """The only test files to run, if there are any. The runners then exit with 0, and their records decide."""
+    keeps_going: bool = False
+    """Whether a runner exits with 0 if nothing but tests has failed, so that the rest of the command runs too."""
+    measure: Sequence[str] = ()
+    """The source files whose lines are recorded."""
+
+
+@dataclass(frozen=True)
+class Watch:
+    """A folder with the hooks. The command must be able to write there."""
+
+    folder: Path
+
+    @property
+    def prelude(self) -> str:
+        """Shell code that has to run before the command, in the same shell."""
+        return f". {self._quote('request.sh')}; . {self._quote('start.sh')}; "
+
+    def _quote(self, name: str) -> str:
+        return shlex.quote(str(self.folder / name))
+
+
+@contextmanager
+def open_watch(request: WatchRequest, *, root: Path, directory: str) -> Iterator[Watch]:
+    """Yield the watch for a command that starts in a `directory` of the checkout `root`."""
+    checkout = UntrustedFolder(root)
+    with TemporaryDirectory(prefix=PREFIX, ignore_cleanup_errors=True) as name:
+        folder = Path(name).resolve()
+        shutil.copytree(_HOOKS, folder, ignore=shutil.ignore_patterns("__pycache__"), copy_function=shutil.copyfile,
+                        dirs_exist_ok=True)  # fmt: skip
+        folder.chmod(0o700)
+        (folder / RECORDS).mkdir()
+        if request.measure:
+            (folder / COVERAGE).mkdir()
+        _write_request(folder, request, Path(os.path.realpath(root)))
+        startup_files = _write_startup_files(checkout, directory, folder)
+        _write_shims(folder, _SHIMS if startup_files else _SHIMS + _PYTHON_SHIMS)
+        try:
+            yield Watch(folder)
+        finally:
+            for path in startup_files:
+                with suppress(OSError):
+                    checkout.delete(path)
+
+
+def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
+    """Write the request twice: as JSON, and for the hooks that are shell scripts."""
+    keeps_going = request.keeps_going or bool(request.select)
+    selected = [str(root / path) for path in request.select]
+    values = {
+        "root": str(root),
+        "select": selected or None,
+        "keeps_going": keeps_going,
+        "measure": [str(root / path) for path in request.measure],
+    }
+    (folder / "request.json").write_text(json.dumps(values))
+
+    variables = {
+        "postroom_watch": str(folder),
+        "postroom_keeps_going": json.dumps(keeps_going),
+        "postroom_selects": json.dumps(bool(selected)),
+        "postroom_cargo_targets": " ".join(cargo.select(request.select)),
+    }
+    assignments = [f"{name}={shlex.quote(value)}\n" for name, value in variables.items()]
+    (folder / "request.sh").write_bytes(os.fsencode("".join(assignments)))
+    packages = sorted({f"{posixpath.dirname(path)}\n" for path in selected if path.endswith(".go")})
+    (folder / "go-packages").write_bytes(os.fsencode("".join(packages)))
+
+
+def _write_shims(folder: Path, programs: Sequence[str]) -> None:
+    (folder / "bin").mkdir()
+    sources = [f". {shlex.quote(str(folder / name))}" for name in ("request.sh", "shim.sh")]
+    for program in programs:
+        shim = folder / "bin" / program
+        shim.write_bytes(os.fsencode("\n".join(["#!/bin/sh", f"program={program}", *sources, ""])))
+        shim.chmod(0o755)
+
+
+def _write_startup_files(checkout: UntrustedFolder, directory: str, folder: Path) -> list[str]:
+    """Let the project's own Python find the hooks even if a command replaces the PYTHONPATH. Return the new files."""
+    line = f"import sys; sys.path.insert(0, {str(folder / 'python')!a})\n"
+    paths = []
+    for library in {".venv/lib", posixpath.join(directory, ".venv/lib")}:
+        with suppress(OSError):
+            for version in checkout.entries(library):
+                packages = f"{library}/{version}/site-packages"
+                if checkout.is_dir(packages):
+                    checkout.write(f"{packages}/postroom-watch.pth", line.encode())
+                    paths.append(f"{packages}/postroom-watch.pth")
+    return paths

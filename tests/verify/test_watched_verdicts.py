@@ -1,0 +1,142 @@
+"""Reports on commands that are run as they are written, and watched."""
+
+import random
+import sys
+
+import pytest
+
+from postroom.verify import check_command
+from runners.repositories import sh
+from verify.cart import FIX, add_test, check_change, kinds, lines, statuses
+
+PYTEST = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest"
+RUFF = f"{sys.executable} -m ruff check --isolated --no-cache --select F"
+NEW_TEST = add_test("test_fix", "assert cart.total == 2")
+
+
+def commit(shop, files):
+    for name, text in files.items():
+        (shop / name).parent.mkdir(exist_ok=True)
+        (shop / name).write_text(text)
+    sh(shop, "git add -A; git commit -qm more")
+
+
+def test_a_script_of_the_project_gets_names_and_lines(shop):
+    commit(shop, {"cart.py": "def total():\n    return 1\n", "check.sh": PYTEST})
+    commit(shop, {"test_cart.py": "import cart\ndef test_zero(): pass\n"})
+    fix = r"printf 'def total():\n    return 2\ndef fee():\n    return 1 / 0\n' > cart.py;"
+    report = check_change(shop, fix + add_test("test_fix", "assert cart.total() == 2"), check="sh check.sh")
+    assert lines(report)[:2] == ["✅ `sh check.sh`: 2 tests pass", "✅ `test_fix` fails without the fix"]
+    assert "Not run: `cart.py:" in lines(report)[2]
+
+
+def test_a_wrapper_that_stops_at_an_old_failure_hides_no_later_one(shop):
+    script = f"set -e\n{PYTEST} test_old.py\n{PYTEST} test_cart.py"
+    commit(shop, {"test_old.py": "def test_old(): assert 0", "check.sh": script})
+    report = check_change(shop, FIX, check="sh check.sh", coverage="")
+    assert report.has_passed
+    assert statuses(report) == {"test_old": "still_fails", "test_zero": "as_on_base"}
+
+    report = check_change(shop, "echo 'total = 99' > cart.py", check="sh check.sh")
+    assert not report.has_passed
+    assert statuses(report)["test_zero"] == "newly_fails"
+
+
+def test_tests_behind_a_new_failure_are_not_called_gone(shop):
+    script = f"set -e\n{PYTEST} test_cart.py\n{PYTEST} test_tax.py"
+    commit(shop, {"test_tax.py": "def test_tax(): pass", "check.sh": script})
+    report = check_change(shop, "echo 'total = 99' > cart.py", check="sh check.sh")
+    assert statuses(report)["test_tax"] == "not_compared"
+
+
+@pytest.mark.parametrize("option", ["", " --junitxml={report}"])
+def test_an_old_failure_of_one_subtest_excuses_no_other(shop, option):
+    test = """
+import cart, unittest
+class Cart(unittest.TestCase):
+    def test_limits(self):
+        for limit in (0, 5, 9):
+            with self.subTest(limit=limit):
+                self.assertTrue(cart.total < limit)
+"""
+    (shop / "pytest.py").unlink()
+    commit(shop, {"test_cart.py": test + "    def test_other(self): pass\n"})
+    report = check_change(shop, "echo 'total = 10' > cart.py", check=PYTEST + option)
+    assert not report.has_passed
+    assert statuses(report)["Cart::test_limits"] == "fails_differently"
+
+
+def test_a_linter_that_fails_on_the_base_is_judged_by_its_new_findings(shop):
+    commit(shop, {"cart.py": "import os\ntotal = 1\n"})
+    checks = [{"name": "ruff", "command": RUFF}]
+    report = check_change(shop, "sed -i '1i # The cart' cart.py", checks=checks)
+    assert report.has_passed
+    assert lines(report)[0] == "▫️ `ruff` fails here and on `main`, with no new finding (1 old)"
+    assert not report.has_warnings
+
+    report = check_change(shop, "echo 'fee = absent' >> cart.py", checks=checks)
+    assert not report.has_passed
+    assert lines(report)[0].startswith("❌ `ruff` has findings that `main` does not have: ")
+    assert "Undefined name" in lines(report)[0]
+    assert "unused" not in lines(report)[0]
+
+
+def test_a_red_linter_says_what_it_may_hide_or_that_it_cannot_be_compared(shop):
+    commit(shop, {"cart.py": "import os\ntotal = 1\n", "lint.sh": RUFF})
+    assert "later_linters_unobserved" in kinds(check_change(shop, "echo >> cart.py", check="sh lint.sh"))
+
+    report = check_change(shop, "echo >> cart.py", check="sh lint.sh >/dev/null")
+    assert not report.has_passed
+    assert lines(report)[0].endswith("`main` fails too, perhaps for another reason: the outputs cannot be compared")
+
+
+def test_a_crash_inside_the_old_code_is_a_failure_without_the_fix(shop):
+    (shop / "pytest.py").unlink()
+    commit(shop, {"cart.py": "total = 1\ndef label(item):\n    return item.name\n"})
+    fix = "sed -i 's/item.name/str(item)/' cart.py; echo 'fee = 1' >> cart.py;"
+    tests = add_test("test_label", "cart.label(object())") + add_test("test_fee", "cart.fee")
+    report = check_change(shop, fix + tests, check=PYTEST, coverage="")
+    assert statuses(report)["test_label"] == "fails_without_fix"
+    assert statuses(report)["test_fee"] == "lacks_api"
+
+
+def test_behind_a_cleared_environment_the_report_says_that_no_test_was_seen(shop):
+    report = check_change(shop, FIX + NEW_TEST, checks=[{"name": "tests", "command": f"env -i {PYTEST}"}])
+    assert [line for line in lines(report) if line.startswith("✅")] == ["✅ `tests` passes"]
+    assert "▫️ No test was seen in `tests`, so only its exit code counts" in lines(report)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_no_good_news_outlasts_the_record_that_it_came_from(shop, monkeypatch, seed):
+    """Each check of a tree has two records. Some lose one record, or one file of a record, or all."""
+    commit(shop, {"test_tax.py": "import cart\ndef test_tax(): pass\n"})
+    command = f"{PYTEST} test_cart.py && {PYTEST} test_tax.py"
+    script = FIX + NEW_TEST + add_test("test_rate", "assert cart.total == 2", "test_tax.py")
+    generator = random.Random(seed)
+    read_records = check_command.read_records
+    seen = []
+
+    def read_with_losses(watch, paths):
+        for record in sorted((watch / "records").iterdir()):
+            loss = generator.choice(["nothing", "nothing", "nothing", "record", "file", "end"])
+            events = record.read_text().splitlines(keepends=True)
+            if loss == "record":
+                record.unlink()
+            elif loss != "nothing":
+                record.write_text("".join(events[:-1] if loss == "end" else [events[0], events[-1]]))
+        seen.append([])
+        recording = read_records(watch, paths)
+        seen[-1] = recording.report.cases if recording else []
+        return recording
+
+    monkeypatch.setattr(check_command, "read_records", read_with_losses)
+    report = check_change(shop, script, check=command, coverage="")
+    on_change = seen[0]
+    failed = {case.function for cases in seen for case in cases if case.outcome == "failed"}
+    for finding in report.findings:
+        if finding.kind == "check_passes":
+            assert finding.number == len(on_change)
+        elif finding.level == "good":
+            assert set(finding.tests) <= failed & {case.function for case in on_change}
+    reported = {file.path for file in report.test_files if file.status == "reported"}
+    assert reported == {case.file for case in on_change}

@@ -1,0 +1,87 @@
+"""A linter's findings are compared by file and message, in any layout."""
+
+from pathlib import Path
+
+import pytest
+
+from postroom.sandbox.model import CommandResult
+from postroom.verify.evidence.linter_findings import compare_linter
+from postroom.verify.model import CheckResult
+from postroom.verify.testing.linters import is_one_linter, read_diagnostics
+from postroom.verify.testing.paths import Paths
+
+FILES = ["shop/cart.py", "shop/my tax.py", "web/cart.js", "README.md"]
+LAYOUTS = {
+    "mypy": ("", "{file}:{line}: error: {message}  [misc]\n", "Found {count} errors in 1 file (checked 9 files)"),
+    "flake8": ("", "./{file}:{line}:1: F401 {message}\n", ""),
+    "ruff": (
+        "",
+        "F401 {message}\n  --> {file}:{line}:8\n   |\n{line} | raise Error\n   | ^^\n\n",
+        "Found {count} errors.",
+    ),
+    "rustc": ("", "error: {message}\n --> {file}:{line}:8\n  |\n", "error: could not compile due to {count} errors"),
+    "eslint": ("/checkout/{file}\n", "  {line}:10  error  {message}  no-undef\n", "✖ {count} problems"),
+    "tsc": ("", "{file}({line},5): error TS2304: {message}\n", ""),
+    "pyright": ("/checkout/{file}\n", "  /checkout/{file}:{line}:5 - error: {message}\n", "{count} errors, 0 warnings"),
+}
+
+
+def failed(output, code=1):
+    diagnostics = read_diagnostics(output, Paths(Path("/checkout"), "", FILES))
+    return CheckResult(step="check", script="", command=CommandResult(code, "failed", ""), diagnostics=diagnostics)
+
+
+def printed(layout, file, messages):
+    heading, entry, summary = LAYOUTS[layout]
+    entries = [entry.format(file=file, line=line, message=message) for line, message in messages.items()]
+    return failed("".join([heading.format(file=file), *entries, summary.format(count=len(messages))]))
+
+
+@pytest.mark.parametrize("file", FILES[:2])
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_only_a_new_message_counts_wherever_the_lines_have_moved(layout, file):
+    base = printed(layout, file, {1: "os is unused", 9: "re is unused"})
+    assert compare_linter(printed(layout, file, {14: "os is unused"}), base, renamed={}) == ([], 1)
+
+    head = printed(layout, file, {2: "os is unused", 9: "fee is undefined"})
+    [new] = compare_linter(head, base, renamed={}).new
+    assert new.file == file
+    assert "fee is undefined" in new.message
+
+    assert len(compare_linter(printed(layout, file, {1: "os is unused", 2: "os is unused"}), base, renamed={}).new) == 1
+
+
+def test_findings_follow_a_renamed_file_but_no_other():
+    base = failed("Would reformat: shop/cart.py")
+    head = failed("Would reformat: web/cart.js")
+    assert compare_linter(head, base, renamed={}).new
+    assert not compare_linter(head, base, renamed={"shop/cart.py": "web/cart.js"}).new
+
+
+@pytest.mark.parametrize(
+    ("base", "head"),
+    [
+        (failed("3 problems"), failed("3 problems")),
+        (failed("README.md:1: teh"), failed("README.md:1: teh", code=2)),
+        (failed("README.md:1: teh\ntypes....Passed"), failed("README.md:1: teh\ntypes....Failed")),
+    ],
+    ids=["no file", "another exit code", "another complaint"],
+)
+def test_output_that_cannot_be_compared(base, head):
+    assert compare_linter(head, base, renamed={}) is None
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("uv run --frozen mypy src", True),
+        ("A=1 .venv/bin/python -m flake8", True),
+        ("npx eslint .", True),
+        ("npm run lint", False),
+        ("tox -e mypy", False),
+        ("scripts/lint", False),
+        ("ruff check && mypy", False),
+    ],
+)
+def test_a_wrapper_may_stop_before_later_linters(command, expected):
+    assert is_one_linter(command) is expected

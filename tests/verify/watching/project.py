@@ -1,0 +1,43 @@
+"""A folder of files, in which a check's command runs as it does in a workspace."""
+
+import os
+
+from postroom.core.checks import Check
+from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.isolation import Area
+from postroom.sandbox.redaction import Redactor
+from postroom.sandbox.shell import Shell
+from postroom.sandbox.unconfined import Unconfined
+from postroom.verify.check_command import CheckCommand
+
+VARIABLES = {"CGO_ENABLED": "0", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "npm_config_update_notifier": "false"}
+
+
+class Project:
+    def __init__(self, folder):
+        self.root = folder / "my shop"
+        self.root.mkdir()
+        self.tracked = set()
+
+    def write(self, files):
+        for name, text in files.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / name).write_text(text)
+        self.tracked.update(files)
+
+    def run(self, command, *, only="", **options):
+        config = SandboxConfig(data=str(self.root.parent), repository=str(self.root))
+        isolation = Unconfined(config=config, variables=os.environ | VARIABLES, home=self.root.parent)
+        shell = Shell(isolation=isolation, area=Area(self.root, [self.root], []), redactor=Redactor({}))
+        result = CheckCommand(Check(command=command, only=only), shell, tracked=self.tracked, **options).run("")
+        print(result.command.tail, result.report_problem)
+        return result
+
+
+def outcomes(result):
+    return {(case.file, case.function + case.parameters): case.outcome for case in result.report.cases}
+
+
+def failure(result):
+    [message] = [case.message for case in result.report.cases if case.outcome == "failed"]
+    return message

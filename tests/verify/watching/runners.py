@@ -1,0 +1,132 @@
+"""The same small project for each test runner.
+
+The file `cart` has a test that passes, one that is skipped, and one that fails with "1 is not 2". The file `tax` has
+one test that passes, and calls the first of the two functions in `source`.
+"""
+
+import shlex
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+from requirements import require
+from standins import small_pytest
+
+PYTHON = shlex.quote(sys.executable)
+
+
+@dataclass(kw_only=True)
+class Sample:
+    command: str
+    files: dict[str, str]
+    cart: str
+    tax: str
+    names: tuple[str, str, str, str]
+    """Of the tests that pass, are skipped and fail in `cart`, and of the one in `tax`."""
+    unloadable: str
+    """A text with which `tax` cannot be loaded, for lack of something called `absent`."""
+    bail: str = ""
+    """The command that stops at the first failure."""
+    source: str = ""
+    lines: tuple[int, int] = (2, 4)
+    """A line of `source` that runs, and one that does not."""
+    install: Callable[[Path], object] = lambda root: None
+
+
+RATES = "def rate():\n    return 19\ndef unused():\n    return 7\n"
+PYTEST_FILES = {
+    "rates.py": RATES,
+    "test_cart.py": """
+import pytest
+def test_a(): pass
+@pytest.mark.skip
+def test_b(): pass
+def test_c(): raise AssertionError("1 is not 2")
+""",
+    "test_tax.py": "import rates\ndef test_rate(): rates.rate()",
+}
+PYTEST = {
+    "cart": "test_cart.py",
+    "tax": "test_tax.py",
+    "names": ("test_a", "test_b", "test_c", "test_rate"),
+    "unloadable": "import absent",
+    "source": "rates.py",
+}
+UNITTEST = {
+    "files": {
+        "rates.py": RATES,
+        "manage.py": """
+from django.conf import settings
+from django.core.management import execute_from_command_line
+settings.configure()
+if __name__ == "__main__":
+    execute_from_command_line()
+""",
+        "tests/__init__.py": "",
+        "tests/test_cart.py": """
+import unittest
+class Cart(unittest.TestCase):
+    def test_a(self): pass
+    def test_b(self): self.skipTest("later")
+    def test_c(self): self.fail("1 is not 2")
+""",
+        "tests/test_tax.py": "import rates, unittest\nclass Tax(unittest.TestCase):\n def test_rate(_): rates.rate()",
+    },
+    "cart": "tests/test_cart.py",
+    "tax": "tests/test_tax.py",
+    "names": ("Cart::test_a", "Cart::test_b", "Cart::test_c", "Tax::test_rate"),
+    "unloadable": "import absent",
+    "source": "rates.py",
+}
+GO = Sample(
+    command="go test -vet=off ./...",
+    bail="go test -vet=off -failfast ./...",
+    files={
+        "go.mod": "module example.com/shop\ngo 1.19",
+        "cart_test.go": """package shop
+import "testing"
+func TestC(t *testing.T) { t.Error("1 is not 2") }
+func TestA(t *testing.T) {}
+func TestB(t *testing.T) { t.Skip() }
+""",
+        "tax/rates.go": "package tax\nfunc Rate() int { return 19 }\n\nfunc Unused() int { return 7 }\n",
+        "tax/tax_test.go": 'package tax\nimport "testing"\nfunc TestRate(t *testing.T) { Rate() }',
+    },
+    cart="cart_test.go",
+    tax="tax/tax_test.go",
+    names=("TestA", "TestB", "TestC", "TestRate"),
+    unloadable='package tax\nimport "testing"\nfunc TestRate(t *testing.T) { absent() }',
+    source="tax/rates.go",
+    install=lambda root: require("go"),
+)
+CARGO = Sample(
+    command="cargo test --all-targets",
+    files={
+        "Cargo.toml": '[package]\nname = "shop"\nversion = "0.1.0"',
+        "src/lib.rs": "",
+        "tests/cart.rs": '#[test] fn a() {}\n#[test] #[ignore] fn b() {}\n#[test] fn c() { panic!("{} is not 2", 1) }',
+        "tests/tax.rs": "#[test] fn rate() {}",
+    },
+    cart="tests/cart.rs",
+    tax="tests/tax.rs",
+    names=("a", "b", "c", "rate"),
+    unloadable="#[test] fn rate() { absent() }",
+    install=lambda root: require("cargo"),
+)
+
+QUICK = {
+    "pytest": Sample(command=f"{PYTHON} -m pytest", bail=f"{PYTHON} -m pytest -x", files=PYTEST_FILES, **PYTEST),
+    "stand-in for pytest": Sample(
+        command=f"{PYTHON} -m pytest",
+        files=PYTEST_FILES | {"pytest.py": Path(small_pytest.__file__).read_text()},
+        **PYTEST,
+    ),
+    "unittest": Sample(command=f"{PYTHON} -m unittest", bail=f"{PYTHON} -m unittest -f", **UNITTEST),
+}
+HEAVY = {
+    "pytest with xdist": Sample(command=f"{PYTHON} -m pytest -p xdist -n 2", files=PYTEST_FILES, **PYTEST),
+    "django": Sample(command=f"{PYTHON} manage.py test", bail=f"{PYTHON} manage.py test --failfast", **UNITTEST),
+    "go": GO,
+    "cargo": CARGO,
+}

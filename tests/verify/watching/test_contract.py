@@ -1,0 +1,91 @@
+"""What every hook has to do, with the real test runners."""
+
+import pytest
+
+from postroom.core.untrusted import UntrustedFolder
+from postroom.verify.check_command import Instrument
+from postroom.verify.coverage.formats import CoverageReader
+from postroom.verify.coverage.measuring import read_watched
+from postroom.verify.testing.paths import Paths
+from verify.watching.project import failure, outcomes
+from verify.watching.runners import HEAVY, QUICK
+
+SAMPLES = QUICK | HEAVY
+
+
+def samples(having="command"):
+    names = [name for name, sample in SAMPLES.items() if getattr(sample, having)]
+    parameters = [pytest.param(name, marks=[pytest.mark.matrix] if name in HEAVY else []) for name in names]
+    return pytest.mark.parametrize("sample", parameters, indirect=True)
+
+
+@pytest.fixture
+def sample(request, project):
+    sample = SAMPLES[request.param]
+    project.write(sample.files)
+    sample.install(project.root)
+    return sample
+
+
+def all_outcomes(sample):
+    passes, is_skipped, fails, other = sample.names
+    return {
+        (sample.cart, passes): "passed",
+        (sample.cart, is_skipped): "skipped",
+        (sample.cart, fails): "failed",
+        (sample.tax, other): "passed",
+    }
+
+
+@samples()
+def test_each_test_is_recorded_behind_a_wrapper_which_stops_as_usual(project, sample):
+    project.write({"check.sh": f"set -e\n{sample.command}\ntouch went-on"})
+    result = project.run("sh check.sh")
+    assert outcomes(result) == all_outcomes(sample)
+    assert "1 is not 2" in failure(result)
+    assert not result.report.is_partial
+    assert not result.has_passed
+    assert not result.is_runner_alone
+    assert not (project.root / "went-on").exists()
+
+
+@samples()
+def test_a_command_can_go_on_after_failed_tests_and_still_fails(project, sample):
+    result = project.run(f"{sample.bail or sample.command} && touch went-on", keeps_going=True)
+    assert outcomes(result) == all_outcomes(sample)
+    assert (project.root / "went-on").exists()
+    assert not result.has_passed
+    assert result.is_runner_alone
+
+
+@samples()
+def test_the_same_command_runs_only_the_selected_file(project, sample):
+    result = project.run(f"{sample.command} && false", test_files=[sample.tax])
+    assert outcomes(result) == {(sample.tax, sample.names[3]): "passed"}
+    assert result.has_passed
+
+
+@samples()
+def test_a_file_that_cannot_be_loaded_is_named(project, sample):
+    project.write({sample.tax: sample.unloadable})
+    result = project.run(sample.command, test_files=[sample.tax])
+    [unloaded] = result.report.unloaded
+    assert unloaded.file == sample.tax
+    assert "absent" in unloaded.message
+    assert not result.has_passed
+
+
+@samples(having="source")
+def test_lines_are_measured(project, sample):
+    def read(watch):
+        reader = CoverageReader(
+            Paths(project.root, "", project.tracked), {sample.source: 99}, {"example.com/shop": str(project.root)}
+        )
+        return read_watched(reader, UntrustedFolder(watch))
+
+    result = project.run(sample.command, instrument=Instrument([sample.source], lambda script, _: script, read))
+    runs, does_not_run = sample.lines
+    assert outcomes(result) == all_outcomes(sample)
+    assert runs in result.coverage.run[sample.source]
+    assert does_not_run not in result.coverage.run[sample.source]
+    assert does_not_run in result.coverage.missed[sample.source]
