@@ -23,6 +23,8 @@ class Measurement:
     taken: dict[str, list[int]] = field(default_factory=dict)
     """Those of which all were taken."""
     partly_taken: dict[str, list[int]] = field(default_factory=dict)
+    ambiguous: list[str] = field(default_factory=list)
+    """Those whose name in the report fits another file too. They have no lines."""
     languages: list[str] = field(default_factory=list)
     """Those of all files in the report."""
     problem: str = ""

@@ -101,6 +101,17 @@ def test_an_arm_whose_own_line_was_missed_is_not_run(shop, tmp_path):
     shop.assert_as_marked(shop.account(WITH_SCRIPT | {"coverage": f"cp {tmp_path}/lcov {{coverage}}"})["cart.py"])
 
 
+def test_files_that_a_report_cannot_tell_apart_are_not_measured(shop):
+    shop.base = shop.commit({".coveragerc": "[run]\nsource = api,worker\n", "worker/util.py": TOTAL})
+    test = "import api.cart, api.util, worker.util\nworker.util.total([])\napi.cart.total([])"
+    shop.commit({"api/util.py": TOTAL, "api/cart.py": TOTAL, "test_cart.py": test})
+    command = f"{COVERAGE} run test_cart.py && {COVERAGE} xml -o {{coverage}}"
+    files = shop.account(WITH_SCRIPT | {"coverage": command})
+    assert files["api/cart.py"].run == [(1, 2)]
+    assert files["api/util.py"].not_measured == [(1, 2)]
+    assert "fits another file too" in files["api/util.py"].reason
+
+
 JAVASCRIPT = """
     exports.total = function (price) {
       const first = price > 0

@@ -54,6 +54,17 @@ def test_a_bad_report_is_named(tmp_path, text, problem):
     assert measurement.run == {}
 
 
+@pytest.mark.parametrize("sources", ["", "<source>/shop/api</source><source>/shop/worker</source>"])
+def test_a_name_that_fits_two_files_is_not_outside_the_repository(tmp_path, sources):
+    listed = '<class filename="util.py"><line number="1" hits="1"/></class>'
+    (tmp_path / "report").write_text(f"<coverage><sources>{sources}</sources>{listed}</coverage>")
+    paths = Paths(Path("/shop"), "", ["api/util.py", "worker/util.py"])
+    measurement = CoverageReader(paths, {"api/util.py": 5}, {}).read(UntrustedFolder(tmp_path), "report")
+    assert measurement.problem == ""
+    assert measurement.ambiguous == ["api/util.py"]
+    assert measurement.run == {"api/util.py": []}
+
+
 @pytest.mark.parametrize(
     ("start", "megabytes", "problem"),
     [(LCOV, 200, "larger than 100 MB"), ("SF:", 30, "cut off"), ('<coverage a="', 30, "not Cobertura")],

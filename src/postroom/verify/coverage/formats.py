@@ -37,6 +37,7 @@ class CoverageReader:
         self._missed = {path: bytearray(count + 1) for path, count in wanted.items()}
         self._is_taken: dict[str, dict[int, set[bool]]] = {path: {} for path in wanted}
         self._listed: set[str] = set()
+        self._ambiguous: set[str] = set()
         self._has_other_files = False
         self._bytes_read = 0
 
@@ -66,6 +67,7 @@ class CoverageReader:
             untaken={path: self._branch_lines(path, {False}) for path in listed},
             taken={path: self._branch_lines(path, {True}) for path in listed},
             partly_taken={path: self._branch_lines(path, {False, True}) for path in listed},
+            ambiguous=[path for path in listed if path in self._ambiguous],
             languages=sorted(set(map(language_of, self._listed))),
         )
 
@@ -139,11 +141,17 @@ class CoverageReader:
     def locate(self, *names: str) -> str:
         """Return the tracked file that the report lists by one of these names, or "" unless there is exactly one."""
         matches = {path for path in map(self._paths.of_path, names) if path in self._paths.tracked}
-        if len(matches) != 1:
-            self._has_other_files = True
-            return ""
+        if not matches:
+            for name in names:
+                matches.update(
+                    path for path in self._paths.named(posixpath.basename(name)) if path.endswith(f"/{name}")
+                )
         self._listed |= matches
-        return matches.pop()
+        if len(matches) == 1:
+            return matches.pop()
+        self._ambiguous |= matches
+        self._has_other_files |= not matches
+        return ""
 
     def mark(self, path: str, first: int, last: int, *, has_run: bool) -> None:
         """Record what the report says about some lines, if their file is wanted."""

@@ -16,6 +16,7 @@ from postroom.verify.recipe import Recipe, is_test
 
 MAX_SOURCE_BYTES = 4 * 1024 * 1024
 GAP_LINES = 5
+AMBIGUOUS = "its name in the coverage report fits another file too; let the report name files from the project's root"
 
 Category = Literal["run", "not_run", "not_measured", "no_code"]
 
@@ -77,6 +78,8 @@ class Source:
 
     def add_hits(self, measurement: Measurement) -> None:
         assert self.outline
+        if self.path in measurement.ambiguous:
+            self.reason = AMBIGUOUS
         run = set(measurement.run[self.path])
         missed = set(measurement.missed[self.path])
         for line in measurement.untaken[self.path]:
