@@ -22,6 +22,8 @@ class FileDiff:
     path: str
     mode: str
     blob: str
+    old_blob: str
+    """Empty unless the old commit has it as a regular file."""
     hunks: list[Hunk]
     is_binary: bool
 
@@ -65,6 +67,7 @@ def read_diff(git: Git, old: str, new: str) -> list[FileDiff]:
                 path=path,
                 mode=change.new.mode,
                 blob=change.new.id,
+                old_blob=change.old.id if change.old.is_file else "",
                 hunks=hunks.get(blobs, []),
                 is_binary=blobs in binaries,
             )

@@ -85,7 +85,11 @@ _NO_CODE = re.compile(
     r"|(README|LICEN[CS]E|COPYING|NOTICE|AUTHORS|CONTRIBUTORS|CHANGES|CHANGELOG|HISTORY|NEWS)(\.txt)?)$"
 )
 _GENERATED = re.compile(rb"(?m)^\s*(#|//|/?\*|<!--).*(@generated\b|(?i:generated\b.*\bdo not edit))")
-_HEADER_BYTES = 1000
+_HEADER = re.compile(
+    rb"""(?:\xef\xbb\xbf)?(?:\s*(?:(?:#|//|<\?).*|/\*(?s:.*?)(?:\*/|\Z)|<!--(?s:.*?)(?:-->|\Z)|['"]use \w+['"];?))*"""
+)
+"""The comments before a file's first code."""
+HEADER_BYTES = 1000
 
 
 def grammar_of(path: str) -> Grammar | None:
@@ -102,7 +106,13 @@ def language_of(path: str) -> str:
 
 def has_no_code(path: str, content: bytes) -> bool:
     """Whether a file is documentation, has only types, or is written by a tool."""
-    return bool(_NO_CODE.search(path) or _GENERATED.search(content[:_HEADER_BYTES]))
+    return bool(_NO_CODE.search(path)) or is_generated(content)
+
+
+def is_generated(content: bytes) -> bool:
+    """Whether a file begins with a comment that says so. A generator has that comment further down, in its template."""
+    header = _HEADER.match(content[:HEADER_BYTES])
+    return bool(header and _GENERATED.search(header[0]))
 
 
 def no_code_pattern(path: str) -> re.Pattern[bytes]:

@@ -8,7 +8,7 @@ from typing import Literal
 from postroom.git.objects import read_blobs
 from postroom.git.repository import Git
 from postroom.verify.coverage.diff import FileDiff, read_diff
-from postroom.verify.coverage.languages import has_no_code, language_of
+from postroom.verify.coverage.languages import HEADER_BYTES, has_no_code, is_generated, language_of
 from postroom.verify.coverage.model import FileLines, Landmark, LineRange
 from postroom.verify.coverage.syntax import Crash, Outline, Statement, read_outline
 from postroom.verify.model import Measurement
@@ -231,15 +231,25 @@ def read_sources(git: Git, recipe: Recipe, *, base: str, commit: str, numbered_a
 
     texts = [source for source in sources if not source.reason]
     contents = read_blobs(git, [source.checked.blob for source in texts], limit=MAX_SOURCE_BYTES + 1)
+    old_headers = _read_old_headers(git, texts)
     for source, content in zip(texts, contents, strict=True):
         source.line_count = content.count(b"\n") + 1
-        if has_no_code(source.path, content):
+        was_written_by_hand = source in old_headers and not is_generated(old_headers[source])
+        if has_no_code(source.path, b"" if was_written_by_hand else content):
             source.outline = Outline()
         elif len(content) > MAX_SOURCE_BYTES:
             source.reason = f"it is larger than {MAX_SOURCE_BYTES // 2**20} MB"
         else:
             source.outline = read_outline(source.path, content)
     return sources
+
+
+def _read_old_headers(git: Git, sources: Iterable[Source]) -> dict[Source, bytes]:
+    """Return the start of each file that the base has. A change cannot exempt code by calling it generated."""
+    edited = [source for source in sources if source.change.old_blob]
+    return dict(
+        zip(edited, read_blobs(git, [source.change.old_blob for source in edited], limit=HEADER_BYTES), strict=True)
+    )
 
 
 def _crash_of(statement: Statement) -> Crash | None:
