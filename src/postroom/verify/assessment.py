@@ -142,6 +142,7 @@ class Assessment:
             head=self._trees.head,
             numbered_as=self._merge_of,
             measure=self.has_passed,
+            misnamed=self._changes.code,
         )
 
     @cached_property

@@ -211,13 +211,18 @@ def covers(check: Check, path: str) -> bool:
 
 
 def is_test(path: str, recipe: Recipe) -> bool:
-    """Return whether a file belongs to the tests.
+    """Return whether a file's name says that it belongs to the tests. `evidence/roles.py` knows the exceptions."""
+    globs = patterns_for_tests(path, recipe)
+    return any(fnmatchcase(path, glob) for glob in globs) if globs else bool(_TEST.fullmatch(path))
+
+
+def patterns_for_tests(path: str, recipe: Recipe) -> list[str]:
+    """Return the patterns of `tests` that decide about a file.
 
     An entry's patterns replace the usual names in its directory, and outside of all entries' directories.
     """
     entries = [entry for entry in recipe.entries if covers(entry, path)] or recipe.entries
-    globs = [join(entry.directory, pattern) for entry in entries for pattern in entry.tests]
-    return any(fnmatchcase(path, glob) for glob in globs) if globs else bool(_TEST.fullmatch(path))
+    return [join(entry.directory, pattern) for entry in entries for pattern in entry.tests]
 
 
 def is_checked(recipe: Recipe, path: str) -> bool:

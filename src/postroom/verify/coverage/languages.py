@@ -84,6 +84,10 @@ _NO_CODE = re.compile(
     r"|(^|/)(go\.sum|npm-shrinkwrap\.json|\.gitignore|\.mailmap|docs?/.*\.txt"
     r"|(README|LICEN[CS]E|COPYING|NOTICE|AUTHORS|CONTRIBUTORS|CHANGES|CHANGELOG|HISTORY|NEWS)(\.txt)?)$"
 )
+_AUXILIARY = re.compile(
+    r"(^|/)(migrations|alembic|docs?|_?examples?|bench(marks?)?|scripts|\.\w+)/"
+    r"|(^|/)((setup|noxfile|manage|[aw]sgi)\.py|\.[^/]*)$|\.(conf|config|stories|bench)\.\w+$"
+)
 _GENERATED = re.compile(rb"(?m)^\s*(#|//|/?\*|<!--).*(@generated\b|(?i:generated\b.*\bdo not edit))")
 _HEADER = re.compile(
     rb"""(?:\xef\xbb\xbf)?(?:\s*(?:(?:#|//|<\?).*|/\*(?s:.*?)(?:\*/|\Z)|<!--(?s:.*?)(?:-->|\Z)|['"]use \w+['"];?))*"""
@@ -102,6 +106,11 @@ def language_of(path: str) -> str:
         return grammar.language
     suffix = _suffix(path)
     return suffix if suffix in _SLASH_COMMENTS | _HASH_COMMENTS | _OTHER_SOURCES else ""
+
+
+def is_auxiliary(path: str) -> bool:
+    """Whether a source file is one that nobody expects tests to load, such as an example or a tool's settings."""
+    return bool(_AUXILIARY.search(path))
 
 
 def has_no_code(path: str, content: bytes) -> bool:

@@ -1,11 +1,10 @@
 """The entry point: account for each changed line as run, not run, not measured or no code."""
 
-import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from postroom.core.checks import REPORT, Check
 from postroom.verify.coverage.confirmation import confirm
-from postroom.verify.coverage.languages import language_of
+from postroom.verify.coverage.languages import is_auxiliary, language_of
 from postroom.verify.coverage.measuring import can_select_files, is_as_good, measure_check, runnable_files
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.coverage.sources import Source, read_sources
@@ -13,22 +12,26 @@ from postroom.verify.model import CheckResult, Measurement, Verification
 from postroom.verify.recipe import Recipe, covers, is_test
 from postroom.verify.verifier import Verifier
 
-_AUXILIARY = re.compile(
-    r"(^|/)(migrations|alembic|docs?|_?examples?|bench(marks?)?|scripts|\.\w+)/"
-    r"|(^|/)((setup|noxfile|manage|[aw]sgi)\.py|\.[^/]*)$|\.(conf|config|stories|bench)\.\w+$"
-)
-"""Source files that nobody expects tests to load."""
-
 
 def account_lines(
-    verifier: Verifier, *, base: str, commit: str, head: Verification, numbered_as: str = "", measure: bool = True
+    verifier: Verifier,
+    *,
+    base: str,
+    commit: str,
+    head: Verification,
+    numbered_as: str = "",
+    measure: bool = True,
+    misnamed: Collection[str] = (),
 ) -> list[FileLines]:
     """Return an entry for each changed file that is no test, and is binary or has added lines.
 
     `head` is what the checks have said about `commit`. If that is a merge into `base`, then `numbered_as` is the
     author's commit, whose paths and line numbers are used. Whatever goes wrong in measuring becomes a file's reason.
+    `misnamed` are source files that are named like tests.
     """
-    sources = read_sources(verifier.git, verifier.recipe, base=base, commit=commit, numbered_as=numbered_as)
+    sources = read_sources(
+        verifier.git, verifier.recipe, base=base, commit=commit, numbered_as=numbered_as, misnamed=misnamed
+    )
     verifier = verifier.past_failed_tests(head.results)
     checks = [check for check in verifier.recipe.checks if _can_measure(check, verifier.recipe, head)]
     for source in sources:
@@ -36,7 +39,7 @@ def account_lines(
     if measurable := _unsettled(sources):
         try:
             changed = verifier.git.changes("diff-tree", "-r", "--diff-filter=d", base, commit)
-            tests = [path for path in changed if is_test(path, verifier.recipe)]
+            tests = [path for path in changed if is_test(path, verifier.recipe) and path not in misnamed]
             _Survey(verifier, measurable, commit=commit, head=head).measure(checks, tests)
             confirm(verifier, _unsettled(sources), commit=commit, head=head)
         except OSError as error:
@@ -86,7 +89,7 @@ class _Survey:
             can_confirm = source.language in self._languages and source.crashes
             if not (source.hits or can_confirm):
                 source.reason = "it is not in the coverage report"
-            elif not source.is_loaded and (_AUXILIARY.search(source.path) or may_have_old_build):
+            elif not source.is_loaded and (is_auxiliary(source.path) or may_have_old_build):
                 source.reason = "no test was seen to load it"
 
     def _measure_changed_tests(self, check: Check, changed_tests: Sequence[str]) -> bool:

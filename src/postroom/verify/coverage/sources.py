@@ -1,6 +1,6 @@
 """The changed files, and what the measurements so far say about their statements."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from itertools import groupby
 from typing import Literal
@@ -211,7 +211,9 @@ class Source:
         return gaps
 
 
-def read_sources(git: Git, recipe: Recipe, *, base: str, commit: str, numbered_as: str) -> list[Source]:
+def read_sources(
+    git: Git, recipe: Recipe, *, base: str, commit: str, numbered_as: str, misnamed: Collection[str]
+) -> list[Source]:
     """Return the files that are no tests, and to which the author has added something."""
     merged = {}
     if numbered_as:
@@ -221,8 +223,8 @@ def read_sources(git: Git, recipe: Recipe, *, base: str, commit: str, numbered_a
     for change in read_diff(git, base, numbered_as or commit):
         merge = merged.get(change.path)
         lines = {line: merge.follow(line) if merge else line for line in change.added_lines}
-        if (lines or change.is_binary) and not is_test(change.path, recipe):
-            source = Source(change=change, checked=merge or change, lines=lines)
+        source = Source(change=change, checked=merge or change, lines=lines)
+        if (lines or change.is_binary) and (source.path in misnamed or not is_test(change.path, recipe)):
             if change.is_binary:
                 source.reason = "it is a binary file"
             elif not source.checked.mode.startswith("100"):

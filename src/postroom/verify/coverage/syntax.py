@@ -83,7 +83,7 @@ class Outline:
 def read_outline(path: str, content: bytes) -> Outline:
     """Return a file's outline. If it cannot be parsed, each line is a statement."""
     grammar = grammar_of(path)
-    if grammar and (root := _parse(grammar, content)):
+    if grammar and (root := parse(grammar, content)):
         return _OutlineBuilder(grammar, content).build(root)
     outline = Outline()
     no_code = no_code_pattern(path)
@@ -94,7 +94,7 @@ def read_outline(path: str, content: bytes) -> Outline:
     return outline
 
 
-def _parse(grammar: Grammar, content: bytes) -> Node | None:
+def parse(grammar: Grammar, content: bytes) -> Node | None:
     """Return the syntax tree, or None if that takes too long. Unknown syntax spoils only its own part of the tree."""
     deadline = time.monotonic() + PARSE_TIMEOUT_S
 

@@ -12,6 +12,7 @@ from postroom.git.repository import Git
 from postroom.verify.coverage.languages import has_no_code
 from postroom.verify.coverage.syntax import read_outline
 from postroom.verify.evidence.declarations import declares_tests, is_source
+from postroom.verify.evidence.roles import find_misnamed_sources
 from postroom.verify.recipe import Recipe, is_test
 from postroom.verify.setups import is_manifest
 
@@ -30,8 +31,10 @@ class Changes:
     @classmethod
     def read(cls, git: Git, base: str, head: str, recipe: Recipe) -> "Changes":
         changes = cls(git, base, head, {}, {})
-        for path, change in read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head).items():
-            group = changes.tests if is_test(path, recipe) else changes.code
+        files = read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head)
+        misnamed = find_misnamed_sources(git, base, head, files, recipe)
+        for path, change in files.items():
+            group = changes.tests if is_test(path, recipe) and path not in misnamed else changes.code
             group[path] = change
         return changes
 

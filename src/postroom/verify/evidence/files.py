@@ -35,7 +35,7 @@ def account_test_files(changes: Changes, recipe: Recipe, tallies: Mapping[str, T
         if entry.mode.startswith("100") and is_source(path) and path not in reported and is_test(path, recipe):
             blobs[path] = entry.id
     for path, text in zip(blobs, objects.read_texts(changes.git, list(blobs.values())), strict=True):
-        if declares_tests(path, text) and not is_mixin(path, text, recipe, tallies):
+        if declares_tests(path, text) and path not in changes.code and not is_mixin(path, text, recipe, tallies):
             entries[path] = _unreported(path, recipe, tallies, is_changed=path in changes.tests)
     for path in changes.tests_not("D"):
         entries.setdefault(path, FileEntry(path, "support"))
