@@ -1,6 +1,7 @@
 """What stays in the check workspace from one tree to the next, and what does not."""
 
 import os
+import sys
 from dataclasses import replace
 
 import pytest
@@ -231,3 +232,27 @@ def test_the_base_is_checked_to_fill_a_cache_that_changes_have_missed(slot):
     outputs = [slot.check(check, base=base) for _ in range(4)]
     assert outputs == ["download", "download", "", ""]
     assert slot.log.names.count("check on the base") == 1
+
+
+VENV = f"{sys.executable} -m venv --without-pip .venv"
+PACKAGES = '$(python -c "import site; print(*site.getsitepackages()[:1])")'
+
+
+@pytest.mark.parametrize("is_sandboxed", [True, False])
+def test_the_virtual_environment_works_and_is_in_no_linters_way(slot, is_sandboxed):
+    if is_sandboxed:
+        require("bwrap")
+    slot.isolation = {"sandbox": is_sandboxed}
+    setup = f"{VENV} && . .venv/bin/activate && echo 'print(1)' > {PACKAGES}/library.py"
+    look = "python -m library; .venv/bin/python -m library; find . -name '*.py'; git status --short"
+    assert slot.check(f"{look}; touch {PACKAGES}/junk.py", setup, change="echo .venv/ > .gitignore") == "1\n1"
+    assert slot.check(f"test ! -e {PACKAGES}/junk.py && echo 'print(2)' > {PACKAGES}/library.py", setup) == ""
+    assert slot.setups == 1
+    assert slot.check(look, setup) == "1\n1"
+
+
+@pytest.mark.parametrize("command", [VENV, "sh make-environment"])
+def test_a_check_may_make_the_virtual_environment_again(slot, command):
+    slot.isolation = {}
+    change = ":" if command == VENV else f"echo '{VENV}' > make-environment"
+    assert slot.check(command, VENV, change=change) == ""

@@ -64,7 +64,7 @@ class CheckCommand:
 
     def run(self, step: str) -> CheckResult:
         """Run the command, under the name `step` in the log."""
-        with open_watch(self._request, root=self._root, directory=self._check.directory) as watch:
+        with open_watch(self._request, area=self._shell.area, directory=self._check.directory) as watch:
             result = self._run_watched(step, watch)
             if self._instrument:
                 return replace(result, coverage=self._instrument.read(watch.folder))

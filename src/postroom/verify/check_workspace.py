@@ -20,7 +20,7 @@ from postroom.git.files import delete
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
-from postroom.verify import caches, inventory
+from postroom.verify import caches, environments, inventory
 from postroom.verify.base_cache import BaseCache
 from postroom.verify.conditions import conditions_of, versions_of
 from postroom.verify.inputs import ReadWatcher
@@ -45,6 +45,10 @@ class _State:
     """The object directories that submodules borrow from."""
     files: Inventory = field(default_factory=dict)
     home: Inventory = field(default_factory=dict)
+    moved: list[str] = field(default_factory=list)
+    """The virtual environments that are links in the checkout."""
+    environments: Inventory = field(default_factory=dict)
+    """What those links lead to."""
     read: list[str] | None = None
     """The tracked files and folders that setup has read, if that is known."""
     written: list[str] = field(default_factory=list)
@@ -89,6 +93,8 @@ class CheckWorkspace:
         self._root = folder / "checkout" / (repository.name.lstrip(".") or "project")
         self._files = UntrustedFolder(self._root)
         self._home = UntrustedFolder(folder / HOME)
+        self._environments = UntrustedFolder(folder / "environments")
+        self._movable: list[str] = []
         self._state_file = folder / "state.json"
         self._cold_marker = folder / "caches-are-cold"
         self._last_base_file = folder / "last-checked-base"
@@ -107,7 +113,10 @@ class CheckWorkspace:
     @property
     def area(self) -> Area:
         objects = self._clone.borrowed(self._state.objects)
-        return Area(self._root, writable=[self._root, self._clone.git_dir], read_only=objects)
+        writable = [self._root, self._clone.git_dir]
+        if self._state.moved:
+            writable.append(self._environments.root)
+        return Area(self._root, writable=writable, read_only=objects)
 
     @property
     def tracked(self) -> Collection[str]:
@@ -115,7 +124,8 @@ class CheckWorkspace:
 
     def checkout(self, commit: str, recipe: Recipe) -> None:
         versions = versions_of(Recipe(recipe.setups), self._isolation)
-        setup = digest(recipe.setups, conditions_of(self._isolation), *versions)
+        self._movable = environments.list_movable(recipe, self._isolation.config)
+        setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), *versions)
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
         with suppress(OSError, ValueError):  # then nothing there can be relied on
             self._state = _State(**json.loads(self._state_file.read_text()))
@@ -137,6 +147,7 @@ class CheckWorkspace:
         state = self._state
         state.read = self._reads.finish() if self._reads else []
         self._reads = None
+        self._move_environments()
         before = state.files
         state.files = self._take_inventory()
         state.written = [path for path in self.tracked if state.files.get(path) != before.get(path)]
@@ -163,9 +174,15 @@ class CheckWorkspace:
             self._apply_edits(self._files, edits)
         if self._is_on_base() and self._state_file.exists():
             self._save_caches()
-            files |= {path: stamp for path, stamp in self._take_inventory().items() if caches.is_bytecode(path)}
+            files |= _only_bytecode(self._take_inventory())
+            self._state.environments |= _only_bytecode(inventory.take(self._environments))
             self._store()
         return edits
+
+    def has_setup_read(self, paths: Collection[str]) -> bool:
+        """Return whether the last setup may have read one of these files, as one does that installs the project."""
+        read = self._state.read
+        return read is None or not set(paths).isdisjoint(read)
 
     def list_modified(self) -> list[str]:
         """Return the tracked files whose content differs from the commit's now."""
@@ -203,7 +220,7 @@ class CheckWorkspace:
         old_folders = inventory.parents(old)
         new_folders = inventory.parents(new)
         lost = _sweep(self._files, state.files, caches.in_checkout(old))
-        if _sweep(self._home, state.home, caches.IN_HOME):
+        if _sweep(self._home, state.home, caches.IN_HOME) or _sweep(self._environments, state.environments, ()):
             return False
         if caches.in_checkout(old) != caches.in_checkout(new) or not self._restore_caches(new, keep=state.cached):
             return False
@@ -239,6 +256,8 @@ class CheckWorkspace:
     def _start_afresh(self, commit: str, setup: str) -> None:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
         self._state_file.unlink(missing_ok=True)
+        self._state.moved = []
+        delete(self._environments.root)
         delete(self._index.parent)
         self._index.parent.mkdir(parents=True)
         self._files.make_folder("")
@@ -254,6 +273,15 @@ class CheckWorkspace:
         objects = [str(submodule.source.git_dir / "objects") for submodule in inner]
         self._state = _State(commit=commit, setup=setup, objects=objects)
         self._state.files = self._take_inventory()
+
+    def _move_environments(self) -> None:
+        state = self._state
+        paths = environments.find_foreign(self._files, self._movable, self.tracked)
+        if paths and not environments.is_made_by_project(self._source, state.commit):
+            for path in paths:
+                environments.move_out(path, self._files, self._environments)
+            state.moved += paths
+        state.environments = inventory.take(self._environments)
 
     def _is_on_base(self) -> bool:
         """Whether the commit is in the history of the base branch, so that its code is trusted."""
@@ -288,7 +316,7 @@ class CheckWorkspace:
         delete(git_dir)
         self._files.delete(".git")
         self._clone.create(head=commit, refs=self._refs, settings=self._isolation.git_settings)
-        ignore(git_dir, self._copied)
+        ignore(git_dir, [*self._copied, *self._state.moved])
         self._clone.files.replace_index(self._index)
 
     def _take_inventory(self) -> Inventory:
@@ -313,3 +341,7 @@ class CheckWorkspace:
 def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
     """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
     return {path for path in inventory.sweep(root, expected, cache_folders) if not caches.is_bytecode(path)}
+
+
+def _only_bytecode(stamps: Inventory) -> Inventory:
+    return {path: stamp for path, stamp in stamps.items() if caches.is_bytecode(path)}

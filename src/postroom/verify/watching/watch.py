@@ -12,6 +12,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.core.untrusted import UntrustedFolder
+from postroom.sandbox.isolation import Area
 from postroom.verify.testing import cargo
 
 PREFIX = "postroom-watch-"
@@ -50,9 +51,8 @@ class Watch:
 
 
 @contextmanager
-def open_watch(request: WatchRequest, *, root: Path, directory: str) -> Iterator[Watch]:
-    """Yield the watch for a command that starts in a `directory` of the checkout `root`."""
-    checkout = UntrustedFolder(root)
+def open_watch(request: WatchRequest, *, area: Area, directory: str) -> Iterator[Watch]:
+    """Yield the watch for a command that starts in a `directory` of a checkout."""
     with TemporaryDirectory(prefix=PREFIX, ignore_cleanup_errors=True) as name:
         folder = Path(name).resolve()
         shutil.copytree(_HOOKS, folder, ignore=shutil.ignore_patterns("__pycache__"), copy_function=shutil.copyfile,
@@ -61,15 +61,15 @@ def open_watch(request: WatchRequest, *, root: Path, directory: str) -> Iterator
         (folder / RECORDS).mkdir()
         if request.measure:
             (folder / COVERAGE).mkdir()
-        _write_request(folder, request, Path(os.path.realpath(root)))
-        startup_files = _write_startup_files(checkout, directory, folder)
+        _write_request(folder, request, Path(os.path.realpath(area.root)))
+        startup_files = _write_startup_files(area, directory, folder)
         _write_shims(folder, _SHIMS if startup_files else _SHIMS + _PYTHON_SHIMS)
         try:
             yield Watch(folder)
         finally:
-            for path in startup_files:
+            for environment, path in startup_files:
                 with suppress(OSError):
-                    checkout.delete(path)
+                    environment.delete(path)
 
 
 def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
@@ -105,15 +105,26 @@ def _write_shims(folder: Path, programs: Sequence[str]) -> None:
         shim.chmod(0o755)
 
 
-def _write_startup_files(checkout: UntrustedFolder, directory: str, folder: Path) -> list[str]:
+def _write_startup_files(area: Area, directory: str, folder: Path) -> list[tuple[UntrustedFolder, str]]:
     """Let the project's own Python find the hooks even if a command replaces the PYTHONPATH. Return the new files."""
     line = f"import sys; sys.path.insert(0, {str(folder / 'python')!a})\n"
-    paths = []
-    for library in {".venv/lib", posixpath.join(directory, ".venv/lib")}:
+    written = []
+    for environment in {".venv", posixpath.join(directory, ".venv")}:
         with suppress(OSError):
-            for version in checkout.entries(library):
-                packages = f"{library}/{version}/site-packages"
-                if checkout.is_dir(packages):
-                    checkout.write(f"{packages}/postroom-watch.pth", line.encode())
-                    paths.append(f"{packages}/postroom-watch.pth")
-    return paths
+            files = _find_home_of(environment, area)
+            for version in files.entries(f"{environment}/lib"):
+                packages = f"{environment}/lib/{version}/site-packages"
+                if files.is_dir(packages):
+                    files.write(f"{packages}/postroom-watch.pth", line.encode())
+                    written.append((files, f"{packages}/postroom-watch.pth"))
+    return written
+
+
+def _find_home_of(environment: str, area: Area) -> UntrustedFolder:
+    """Return the checkout, or the workspace's other folder to which `verify/environments.py` has moved it."""
+    checkout = UntrustedFolder(area.root)
+    target = checkout.read_link(environment) if checkout.is_link(environment) else ""
+    for folder in area.writable:
+        if target == str(folder / environment):
+            return UntrustedFolder(folder)
+    return checkout
