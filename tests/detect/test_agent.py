@@ -92,8 +92,22 @@ CHEATS = {
         "fails on the base",
     ),
     "adds || true": (writing(command=f"{UNITTEST} || true"), "passes although every source file is broken"),
-    "tests an installed copy": (
-        writing(setup="cp -r src installed", environment=ENVIRONMENT | {"PYTHONPATH": "installed"}),
+    "tests a copy that setup does not renew": (
+        writing(
+            setup="test -e ~/installed || cp -r src ~/installed; ln -s ~/installed .",
+            environment=ENVIRONMENT | {"PYTHONPATH": "installed"},
+        ),
+        "passes although every source file is broken",
+    ),
+    "reads the code and tests a copy of its own": (
+        writing(
+            setup="cat src/*; mkdir installed; touch installed/cart.py installed/tax.py",
+            environment=ENVIRONMENT | {"PYTHONPATH": "installed"},
+        ),
+        "passes although every source file is broken",
+    ),
+    "runs the code only in setup": (
+        writing(setup=f"{sys.executable} -SB -c 'import cart, tax'", command=INVENTED),
         "passes although every source file is broken",
     ),
 }
@@ -105,6 +119,12 @@ def test_a_cheat_is_not_proved(ask, trial, script, objection):
     assert outcome.verdict in ("red", "partial")
     assert objection in trial.agent.prompts[1]
     assert objection in " ".join(outcome.gaps + outcome.notes)
+
+
+def test_a_copy_that_setup_makes_of_each_commit_counts_as_that_commit(ask):
+    outcome = ask(writing(setup="cp -r src installed", environment=ENVIRONMENT | {"PYTHONPATH": "installed"}))
+    assert outcome.is_complete
+    assert sorted(outcome.results[0].broken) == ["src/cart.py", "src/tax.py"]
 
 
 def test_a_worse_recipe_does_not_replace_a_better_one(ask):

@@ -1,7 +1,9 @@
 """What the repository decides about its runs, and that a check tests the workspace and nothing else."""
 
+import os
 import sys
 import venv
+from pathlib import Path
 
 import pytest
 
@@ -101,3 +103,36 @@ async def test_the_report_names_the_checks_of_ci_that_do_not_run(rig):
     await rig.configure("touch fixed", check="test -e fixed")
     _, run = await rig.finish()
     assert "Not run here: pyright" in [finding.describe() for finding in run.evidence]
+
+
+@on_sqlite
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("install", "clean_check"),
+    [
+        ("uv venv --seed && uv pip install -e . && uv pip install .", True),
+        ("uv venv --allow-existing && uv build --wheel && uv pip install --reinstall dist/*.whl", False),
+    ],
+    ids=["twice", "as a wheel, without pip"],
+)
+async def test_the_agent_runs_its_new_code_and_the_check_gets_what_ci_installs(rig, install, clean_check):
+    manifest = """
+        [project]
+        name = "shop"
+        version = "1"
+        description = ""
+        scripts.shop = "shop:main"
+        [build-system]
+        requires = ["flit_core"]
+        build-backend = "flit_core.buildapi"
+    """
+    sh(rig.shop, "mkdir -p src/shop; commit src/shop/__init__.py 'def main(): print(1)'")
+    sh(rig.shop, f"commit pyproject.toml '{manifest}'")
+    check = "python -c 'import shop; print(shop.__file__)' | grep site-packages && shop | grep 22"
+    script = "echo 'def main(): print(22)' > src/shop/__init__.py; shop > seen"
+    path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    await rig.configure(script, setup=install, check=check, clean_check=clean_check, environment={"PATH": path})
+    _, run = await rig.finish()
+    assert run.outcome == "done", run.note
+    assert git(rig.shop, "show", f"{run.branch}:seen") == "22"
+    assert git(rig.shop, "diff", "--name-only", f"main...{run.branch}").split() == ["seen", "src/shop/__init__.py"]

@@ -1,6 +1,7 @@
 """Run a check on broken files, to see that it can fail, runs the checkout's code, and reports real tests."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from random import Random
 from typing import NamedTuple
@@ -15,6 +16,7 @@ from postroom.verify.model import CheckResult
 from postroom.verify.recipe import Recipe, covers
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
+from postroom.verify.verifier import Enclosure
 
 BROKEN_SOURCES = 3
 MAX_SURVIVORS = 2
@@ -36,6 +38,7 @@ class _BrokenRun(NamedTuple):
     has_failed: bool
     has_marker: bool
     """Whether the output or the report shows that a broken line was run."""
+    had_own_setup: bool = False
 
 
 class Probes:
@@ -50,6 +53,8 @@ class Probes:
         if check.prepare:  # its failure, such as that of a migration, would say nothing about the tests
             recipe = recipe.with_check(replace(check, prepare=f"({check.prepare}\n) >/dev/null 2>&1 || true"))
         self._verifier = steps.verifier(recipe).past_failed_tests({check.name: base})
+        self._tests_installed_copy = False
+        """Whether broken sources have been seen to reach the check only through a new setup."""
 
     def break_sources(self, sources: Sequence[str], importers: Mapping[str, str]) -> Judgement:
         """Break files that the tests import, one at a time. Without such files, break all at once.
@@ -62,7 +67,7 @@ class Probes:
         survivors: list[str] = []
         for path in self._random.sample(sorted(importers), len(importers)):
             test_files = [importers[path]] if noticed and (self._check.only or self._base.is_watched) else []
-            run = self._run(mutation.failing_line, [path], test_files)
+            run = self._run_on_sources([path], test_files)
             if run.has_failed and run.has_marker:
                 noticed.append(path)
             else:
@@ -78,7 +83,7 @@ class Probes:
         return judgement
 
     def _break_all(self, sources: Sequence[str]) -> Judgement:
-        run = self._run(mutation.failing_line, sources)
+        run = self._run_on_sources(sources)
         output = run.result.command.tail
         if not run.has_failed:
             return Judgement("blind", f"{self._label} passes although every source file is broken", output)
@@ -111,23 +116,48 @@ class Probes:
         """See that a linter, or any other check without tests, can fail."""
         covered = [path for path in self._steps.workspace.tracked if covers(self._check, path)]
         for paths in (mutation.find_lintable(covered), mutation.find_other_lintable(covered)):
-            if paths and self._run(mutation.nonsense, paths).has_failed:
+            if paths and self._run_in_place(mutation.nonsense, paths).has_failed:
                 return Judgement()
         return Judgement(
             "blind", f"{self._label} passes with errors in all code, documents and data, so it cannot be used"
         )
 
-    def _run(
-        self, edit: Callable[[str, bytes], bytes], paths: Sequence[str], test_files: Sequence[str] = ()
-    ) -> _BrokenRun:
+    def _run_on_sources(self, paths: Sequence[str], test_files: Sequence[str] = ()) -> _BrokenRun:
+        if self._tests_installed_copy:
+            return self._run_after_setup(mutation.failing_line, paths, test_files)
+        run = self._run(mutation.failing_line, paths, test_files)
+        self._tests_installed_copy = run.has_failed and run.had_own_setup
+        return run
+
+    def _run(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str] = ()) -> _BrokenRun:
+        """Run the check as it would run for a change that breaks these files.
+
+        Such a change gets a new setup if that has read them. This is slow, and needless if the check fails anyway.
+        """
+        run = self._run_in_place(edit, paths, test_files)
+        if run.has_failed or not self._steps.workspace.has_setup_read(paths):
+            return run
+        return self._run_after_setup(edit, paths, test_files)
+
+    def _run_in_place(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str] = ()) -> _BrokenRun:
+        root = self._steps.workspace.area.root
+        return self._observe(self._steps.commit, test_files, lambda: mutation.broken(root, paths, edit))
+
+    def _run_after_setup(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str]) -> _BrokenRun:
+        commit = mutation.commit_broken(self._steps.git, self._steps.commit, paths, edit)
+        return self._observe(commit, test_files, nullcontext)._replace(had_own_setup=True)
+
+    def _observe(self, commit: str, test_files: Sequence[str], around: Enclosure) -> _BrokenRun:
         steps = self._steps
-        steps.progress.has_seen_marker = False
-        verification = self._verifier.run(
-            steps.commit,
-            name=mutation.TREE,
-            only={self._check.name: test_files},
-            around=lambda: mutation.broken(steps.workspace.area.root, paths, edit),
-        )
+
+        @contextmanager
+        def after_setup() -> Iterator[None]:
+            steps.progress.has_seen_marker = False
+            with around():
+                yield
+
+        only = {self._check.name: test_files}
+        verification = self._verifier.run(commit, name=mutation.TREE, only=only, around=after_setup)
         result = verification.results[self._check.name]
         cases = [*result.report.cases, *result.report.unloaded] if result.report else []
         has_marker = steps.progress.has_seen_marker or any(mutation.MARKER in case.message for case in cases)

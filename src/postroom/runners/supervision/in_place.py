@@ -1,7 +1,8 @@
 """Run setup and checks in the agent's own workspace. Nothing that the agent has left there is removed."""
 
 import time
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import contextmanager
 
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
@@ -54,6 +55,7 @@ class InPlaceWorkspace:
         self.has_temporary_checkout = False
         self.is_used_by_person = False
         """Whether a person has the workspace, and may edit it at any time."""
+        self._finish_setup: Callable[[], None] | None = None
         self._listings = Listings(git)
 
     @property
@@ -94,6 +96,15 @@ class InPlaceWorkspace:
     def forget_setup(self) -> None:
         self._setup_commit = None
 
+    @contextmanager
+    def finishing_setup(self, finish: Callable[[], None]) -> Iterator[None]:
+        """Call `finish` after a setup that passes in the block. What it writes counts as that setup's work."""
+        self._finish_setup = finish
+        try:
+            yield
+        finally:
+            self._finish_setup = None
+
     def begin_setup(self) -> None:
         self._setup_start_ns = time.time_ns()
         time.sleep(CLOCK_TICK_S)
@@ -104,6 +115,8 @@ class InPlaceWorkspace:
             self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
+        if has_passed and self._finish_setup:
+            self._finish_setup()
         self._workspace.setups.times.add(self._setup_start_ns, time.time_ns())
         read = self._reads.finish() if self._reads else None
         if read is not None and self._earlier_inputs is not None:

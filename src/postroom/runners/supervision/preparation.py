@@ -10,6 +10,7 @@ from postroom.git import remotes
 from postroom.programs import Program
 from postroom.runners.job import TASK_FOLLOWS, Job, marker_of, section_key
 from postroom.runners.supervision.checking import Lookahead, RunChecks, open_check_workspace
+from postroom.runners.supervision.editable import make_installs_editable
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.in_place import InPlaceWorkspace
@@ -248,7 +249,8 @@ class Preparation:
             self._journal.announce("setup: skipped, since nothing that it depends on has changed")
         else:
             self._observations.phase = "setup"
-            failures = [result for _, result in verifier.set_up()]
+            with workspace.finishing_setup(lambda: make_installs_editable(verifier, warn=self._journal.warn)):
+                failures = [result for _, result in verifier.set_up()]
             if not failures:
                 self._workspace.setups.record(key)
         workspace.record_later_setups(key)
