@@ -23,7 +23,7 @@ FIRST_REPORT_S, MAX_REPORT_PAUSE_S = 5, 20
 """In a pipe, when a long step is first mentioned, and the longest pause after that."""
 SILENCE_S = 10
 COLOURS = {"✓": "green", "✗": "red", "!": "yellow"}
-_REPORT_FILE = re.compile(r"[^\s=]*/postroom-report-\w+/report\.xml")
+_REPORT_FILE = re.compile(r"[^\s=]*/postroom-watch-\w+/report\.xml")
 
 
 @dataclass

@@ -167,10 +167,13 @@ def _files_of(report: SuiteReport) -> set[str]:
 
 
 def _may_be_disturbed(result: CheckResult) -> bool:
-    """Return whether a check has failed, and mentions the hooks, as a test does that compares its environment."""
+    """Return whether a check has failed, and mentions the hooks, as a test does that compares its environment.
+
+    Node's stack traces do not count, since the hooks are part of every `require`.
+    """
     if result.has_passed or result.step != "check" or result.command.was_cut_off:
         return False
     cases = [*result.report.cases, *result.report.unloaded] if result.report else []
     texts = [result.command.tail, *(case.message for case in cases)]
     lines = [line for text in texts for line in text.splitlines() if PREFIX in line]
-    return any(not line.lstrip().startswith(("File ", "at ")) and _REPORT_FILE not in line for line in lines)
+    return any(not line.lstrip().startswith("at ") and _REPORT_FILE not in line for line in lines)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import os
 import re
+import sys
 import traceback
 from collections import Counter
 from collections.abc import Generator
@@ -31,7 +32,7 @@ def patch(module: Any) -> None:
         if is_watched(os.environ):
             config.pluginmanager.register(Plugin(config), "postroom-watch")
             if Request().select is not None:
-                config.pluginmanager.register(_choose_selector(config), "postroom-select")
+                config.pluginmanager.register(_choose_selector(), "postroom-select")
         return config
 
     module.get_config = get_config_with_plugin
@@ -179,9 +180,9 @@ class _SelectorBefore7(Selector):
         return self.is_ignored(str(path))
 
 
-def _choose_selector(config: Any) -> Selector:
-    is_new = "collection_path" in config.hook.pytest_ignore_collect.spec.argnames
-    return _SelectorSince7() if is_new else _SelectorBefore7()
+def _choose_selector() -> Selector:
+    has_new_names = hasattr(sys.modules["_pytest"], "version_tuple")  # new in the same release
+    return _SelectorSince7() if has_new_names else _SelectorBefore7()
 
 
 def path_of(node: Any) -> str:
