@@ -27,6 +27,7 @@ def report(*, passed=0, failed=0, unloaded=0):
         (report(passed=20, unloaded=1), ""),
         ({}, ""),
         ({"report_problem": "is missing"}, "check `make` failed (exit code 1): last"),
+        ({"command": CommandResult(127, "exit code 127", "no make")}, "check `make` failed (exit code 127): no make"),
         ({"step": "setup"}, "setup `make` failed (exit code 1): last"),
         ({"step": "prepare"}, "prepare `make` failed (exit code 1): last"),
     ],

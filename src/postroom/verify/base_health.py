@@ -7,6 +7,8 @@ from postroom.verify.model import CheckResult, Verification
 from postroom.verify.verifier import Verifier
 
 MAX_REASON = 500
+NOT_FOUND = 127
+"""The shell's exit code for a program that is not installed."""
 
 
 def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> str:
@@ -35,7 +37,8 @@ def find_breakage(verification: Verification) -> str:
 
 
 def _describe(name: str, result: CheckResult) -> str:
-    if result.step != "check" or result.command.was_cut_off or result.report_problem:
+    is_missing = result.command.code == NOT_FOUND and not result.report
+    if result.step != "check" or result.command.was_cut_off or result.report_problem or is_missing:
         return _with_cause(result.reason, result.command.tail.strip().rpartition("\n")[2])
     if not result.report:  # an exit code does not tell one failure from many
         return ""
