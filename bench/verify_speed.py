@@ -15,8 +15,8 @@ from runners.repositories import sh
 SIZES = (50, 5000, 50_000)
 FILE_LINES = 500
 ROUNDS = 5
-CHECK = f"{sys.executable} -m pytest --disable-plugin-autoload --junitxml={{report}}"
-SETTINGS = f'check = "{CHECK}"\ncoverage = "postroom-coverage-py {{coverage}} {{tests}}"\n'
+CHECK = f"{sys.executable} -m pytest --disable-plugin-autoload"
+SETTINGS = f'check = "{CHECK}"\n'
 TEST = """\
 import glob
 
@@ -59,7 +59,9 @@ def measure(repository: Path, lines: int) -> list[float]:
     make_change(repository, lines)
 
     def verify() -> float:
-        return time_command("postroom verify --no-sandbox", repository, expected=f"cover {lines:,} of {lines:,}")
+        return time_command(
+            "postroom verify --no-sandbox", repository, expected=f"cover {lines // 2:,} of {lines // 2:,}"
+        )
 
     first = verify()
     unchanged = statistics.median(verify() for _ in range(ROUNDS))
@@ -67,7 +69,7 @@ def measure(repository: Path, lines: int) -> list[float]:
     with_settings = statistics.median(verify() for _ in range(ROUNDS))
     script = "coverage run -m pytest --disable-plugin-autoload; coverage xml; diff-cover --compare-branch=main *.xml"
     peer = time_command(script, repository, expected="Coverage: 100%")
-    tests = time_command(CHECK.format(report="report.xml"), repository, expected="1 passed")
+    tests = time_command(CHECK, repository, expected="1 passed")
     return [first, tests, first / tests, peer, first / peer, unchanged, with_settings]
 
 

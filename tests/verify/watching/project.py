@@ -25,12 +25,13 @@ class Project:
             (self.root / name).write_text(text)
         self.tracked.update(files)
 
-    def run(self, command, *, only="", **options):
+    def run(self, command, *, only="", is_quiet=False, **options):
         config = SandboxConfig(data=str(self.root.parent), repository=str(self.root))
         isolation = Unconfined(config=config, variables=os.environ | VARIABLES, home=self.root.parent)
         shell = Shell(isolation=isolation, area=Area(self.root, [self.root], []), redactor=Redactor({}))
         result = CheckCommand(Check(command=command, only=only), shell, tracked=self.tracked, **options).run("")
-        print(result.command.tail, result.report_problem)
+        if not is_quiet:
+            print(result.command.tail, result.report_problem)
         return result
 
 
