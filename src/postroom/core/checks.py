@@ -54,11 +54,11 @@ class Check:
     prepare: str = ""
     """Shell command that runs before each `command`, for what depends on the sources, such as a build."""
     command: str = ""
-    """Shell command that must pass. `{report}` is the path for its test report."""
+    """Shell command that must pass. A test runner that is not watched can write its report to `{report}`."""
     only: str = ""
-    """Shell command that runs just the test files `{files}`, for the evidence."""
+    """Shell command that runs just the test files `{files}`, for a test runner that is not watched."""
     coverage: str = ""
-    """Shell command that runs `{tests}` with a coverage tool, and writes its report to `{coverage}`."""
+    """Your own way to measure lines: a shell command that runs `{tests}`, and writes a report to `{coverage}`."""
     tests: list[str] = field(default_factory=list)
     """Patterns for its test files, relative to `directory`. By default, the usual names."""
     environment: dict[str, str] = field(default_factory=dict)

@@ -177,11 +177,11 @@ class Runner(Table):
     setup: str = ""
     """Shell command that prepares each workspace, such as `npm ci`."""
     check: Annotated[str, AfterValidator(check_command)] = ""
-    """Shell command that must pass before a todo is done, such as `npm test`. `{report}` names its test report."""
+    """Shell command that must pass before a todo is done, such as `npm test`."""
     only: Annotated[str, AfterValidator(check_only)] = ""
-    """Shell command that runs just the test files `{files}`, for the evidence."""
+    """Shell command that runs just the test files `{files}`, for a test runner that is not watched."""
     coverage: Annotated[str, AfterValidator(check_coverage)] = ""
-    """Shell command that runs `{tests}` with a coverage tool, and writes its report to `{coverage}`."""
+    """Your own way to measure lines: a shell command that runs `{tests}`, and writes a report to `{coverage}`."""
     checks: Annotated[list[Check], BeforeValidator(parse_checks)] = []
     """Several checks, instead of `check` or after it."""
     unchecked: list[str] = []

@@ -45,7 +45,7 @@ class TrialRequest:
     """Whether the project's files may supply the commands that are still open."""
     learns_hosts: bool
     adds_report: bool = False
-    """Whether the check may be given the option for a test report, an `only` and a `coverage`."""
+    """Whether the recipe may gain the user's pre-commit hook and a preview."""
     reads_file: bool = True
     """Whether the commands of the base's `.postroom.toml` count."""
     budget: Budget | None = None

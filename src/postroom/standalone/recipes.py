@@ -49,7 +49,7 @@ class RecipeChooser:
     recipe: Recipe
     """What the command line, the runner and the base's file say."""
     completes: bool
-    """Whether a trial may add setup and a test report to a written check."""
+    """Whether a trial may add setup to a written check."""
     learns_hosts: bool
     config: SandboxConfig
     environment: Environment

@@ -12,7 +12,6 @@ from postroom.core.files import parse_toml
 
 HEADER = """\
 # How Postroom sets up and checks this repository. It reads this file from the base branch.
-# In a command, {report} is the path for a test report, and {files} are the changed test files.
 """
 NEEDS_0_6 = "# Needs Postroom 0.6 or newer.\n"
 _COMMENTS = {
