@@ -90,7 +90,7 @@ class Trial:
             search="files",
             budget=budget,
             learns_hosts=True,
-            adds_report=True,
+            proposes_extras=True,
         )
         return detect(
             request,

@@ -44,7 +44,7 @@ class TrialRequest:
     search: Literal["none", "files"]
     """Whether the project's files may supply the commands that are still open."""
     learns_hosts: bool
-    adds_report: bool = False
+    proposes_extras: bool = False
     """Whether the recipe may gain the user's pre-commit hook and a preview."""
     reads_file: bool = True
     """Whether the commands of the base's `.postroom.toml` count."""

@@ -85,7 +85,7 @@ def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> di
     """Return the settings of a new preview that works. One that the user has written is only tried."""
     if not steps.request.tries_preview:
         return None
-    may_propose = steps.request.adds_report and steps.isolation.has_services
+    may_propose = steps.request.proposes_extras and steps.isolation.has_services
     previews = []
     if recipe.preview:
         previews = [recipe.preview]

@@ -57,7 +57,7 @@ class _Trial:
         self._survey = Survey.of(steps)
         self._parts = self._survey.parts
         self._prover = Prover(steps, self._survey)
-        self._hook = hook.find_hook(steps.git, steps.workspace.tracked) if steps.request.adds_report else None
+        self._hook = hook.find_hook(steps.git, steps.workspace.tracked) if steps.request.proposes_extras else None
         self._rule_notes = Notes()
         """What the rules cannot take from CI."""
         steps.notes += self._survey.ci_notes.sentences

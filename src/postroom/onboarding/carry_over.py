@@ -1,18 +1,33 @@
 """Keep what a person or the agent has put into a recipe, when a search has found a better one."""
 
+from collections.abc import Sequence
 from dataclasses import replace
+from pathlib import Path
+from shutil import which
 
 from postroom.core.checks import MAX_CHECKS, REPORT, Check, port_of
+from postroom.detect.candidates.folder import Folder
+from postroom.detect.ci.roles import examine
+from postroom.detect.model import PartResult
 from postroom.verify.project import Project
 from postroom.verify.testing.commands import without_report
 
 
-def carry_over(old: Project, new: Project) -> Project:
-    """Return the `new` recipe with the checks, variables, services, tools and reasons that only the `old` one has."""
+def carry_over(old: Project, new: Project, *, results: Sequence[PartResult], clone: Path) -> Project:
+    """Return the `new` recipe with the checks, variables, services, tools and reasons that only the `old` one has.
+
+    A new check of a folder's tests replaces the old one. `results` are those of the trials of both recipes.
+    """
+
+    def tests_same_folder(first: Check, second: Check) -> bool:
+        if first.directory != second.directory:
+            return False
+        return _runs_tests(first, results, clone) and _runs_tests(second, results, clone)
+
     checks = new.all_checks
     unmatched = old.all_checks
     open_positions = list(range(len(checks)))
-    for is_match in (_is_same, _tests_same_folder):
+    for is_match in (_is_same, tests_same_folder):
         for position in list(open_positions):
             former = next((check for check in unmatched if is_match(check, checks[position])), None)
             if former:
@@ -32,8 +47,11 @@ def _is_same(old: Check, new: Check) -> bool:
     return old.directory == new.directory and without_report(old.command) == without_report(new.command)
 
 
-def _tests_same_folder(old: Check, new: Check) -> bool:
-    return old.directory == new.directory and all(REPORT.search(check.command) for check in (old, new))
+def _runs_tests(check: Check, results: Sequence[PartResult], clone: Path) -> bool:
+    command = without_report(check.command)
+    if REPORT.search(check.command) or any(result.tests and result.command == command for result in results):
+        return True
+    return examine(command, Folder(clone / check.directory, clone, which)).role == "test"  # a failed one shows no tests
 
 
 def _merge(old: Check, new: Check) -> Check:

@@ -34,7 +34,7 @@ def prove(
     fetch_variables: Mapping[str, str],
     search: Literal["none", "files"] = "none",
     learns_hosts: bool = False,
-    adds_report: bool = False,
+    proposes_extras: bool = False,
     failed: TrialOutcome | None = None,
     reads_file: bool = True,
     budget: Budget | None = None,
@@ -52,7 +52,7 @@ def prove(
         commands=config.commands,
         search=search,
         learns_hosts=learns_hosts,
-        adds_report=adds_report,
+        proposes_extras=proposes_extras,
         reads_file=reads_file,
         budget=budget if is_agreed or dialog.may_ask else None,
     )

@@ -87,7 +87,7 @@ class RecipePlanner:
             dialog=self.dialog,
             fetch_variables=fetch_variables,
             learns_hosts=True,
-            adds_report=True,
+            proposes_extras=True,
         )
         return RecipeSearch(
             prove=prove, flags=self.flags, dialog=self.dialog, ask_agent=self.ask_agent, budget=self.budget

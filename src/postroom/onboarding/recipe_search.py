@@ -71,17 +71,20 @@ class RecipeSearch:
         )
         if present and not (outcome.has_passed and outcome.rank < present.rank):
             return _keep_present(present, outcome)
-        if not replaces_file:
+        if not (present and replaces_file):
             return outcome
         in_file = read_project(runner)
         recipe = resolve_recipe(in_file, _hiding_setup(overrides_of(outcome.recipe), in_file))
-        return self._carry_over(runner, former, replace(outcome, recipe=recipe))
+        return self._carry_over(runner, former, present, replace(outcome, recipe=recipe))
 
-    def _carry_over(self, runner: Runner, former: Project, outcome: TrialOutcome) -> TrialOutcome:
+    def _carry_over(
+        self, runner: Runner, former: Project, present: TrialOutcome, outcome: TrialOutcome
+    ) -> TrialOutcome:
         """Put back what only the `former` recipe had, if that does no harm. Show it, since commands are replaced."""
         if not former.all_checks:
             return outcome
-        merged = carry_over(former, outcome.recipe.written)
+        results = [*present.results, *outcome.results]
+        merged = carry_over(former, outcome.recipe.written, results=results, clone=runner.repository)
         if Recipe.of(merged) != outcome.recipe:
             self.dialog.say("Adding the settings of the former recipe that the new one lacks.")
             tried = self.prove(_with_recipe(runner, merged.recipe_settings), reads_file=False)

@@ -99,7 +99,7 @@ class RecipeChooser:
             commands=overrides_of(self.recipe) | {"ci": True},
             search="files" if searches else "none",
             learns_hosts=self.learns_hosts,
-            adds_report=searches,
+            proposes_extras=searches,
             is_quarantined=True,
             tries_preview=False,
         )

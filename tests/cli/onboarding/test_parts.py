@@ -132,6 +132,20 @@ def test_a_better_recipe_keeps_what_only_the_former_one_had_if_that_passes(updat
         assert "make fails" in outcome.notes[-1]
 
 
+@pytest.mark.parametrize("former_command", ["pytest -k fast", "./run-some", "./broken {report}"])
+def test_a_better_check_of_the_tests_replaces_the_former_one(update, file, former_command):
+    former = [{"command": former_command, "environment": {"TZ": "UTC"}}, {"command": "make licences"}]
+    document.store(file, {"runner": {"name": "shop", "check": None, "checks": former, "from_ci": {"ci": "0" * 12}}})
+    some = PartResult(name="", verdict="proved", command="./run-some", tests=1)
+    every = PartResult(name="", verdict="proved", command="./run-all", tests=9)
+    _, _, runner = update(
+        TrialOutcome(verdict="partial", results=[some]),
+        TrialOutcome(verdict="proved", recipe=finding(check="./run-all"), results=[every]),
+        TrialOutcome(verdict="proved"),
+    )
+    assert runner["checks"] == [{"command": "./run-all", "environment": {"TZ": "UTC"}}, {"command": "make licences"}]
+
+
 def test_the_summary_has_each_part_and_its_remedy(update, file):
     outcome, _, _ = update(TrialOutcome(verdict="red"), PARTIAL)
     [runner] = settings_loader.load({"data": file.parent}, {}).runner
