@@ -87,18 +87,55 @@ def test_an_arm_is_not_measured_if_the_report_lists_only_statements(shop):
     shop.assert_as_marked(shop.account(WITH_OWN_COMMAND)["cart.py"])
 
 
-def test_an_arm_whose_own_line_was_missed_is_not_run(shop, tmp_path):
-    source = """
-        def total(prices):  # run
-            return (  # run
-                sum(prices)  # run
-                if prices  # run
-                else 1 / 0  # not_run
-            )  # run
-    """
-    shop.commit({"cart.py": source, "test_cart.py": "import cart\ncart.total([1])"})
-    (tmp_path / "lcov").write_text("SF:cart.py\nDA:1,1\nDA:2,1\nDA:3,1\nDA:4,1\nDA:5,0\nend_of_record\n")
-    shop.assert_as_marked(shop.account(WITH_SCRIPT | {"coverage": f"cp {tmp_path}/lcov {{coverage}}"})["cart.py"])
+ARMS = """
+    def total(prices):  # run
+        count = (  # run
+            len(prices)  # run
+            if prices  # run
+            else divmod(  # not_run
+                1,  # not_run
+                0,  # not_run
+            )  # not_run
+        )  # run
+        rate = (  # run
+            1 / 0  # not_run
+            if not prices  # run
+            else 1  # run
+        )  # run
+        for price in prices:  # run
+            if not price:  # run
+                continue  # run
+        sorted(  # run
+            [], key=lambda price:  # run
+            price / 0  # not_run
+        )  # run
+        taken = [  # run
+            rate  # run
+            for price in prices  # run
+            if count  # run
+        ]  # run
+        return (  # run
+            [  # run
+                1 / 0  # not_run
+                for price in taken  # run
+                if not price  # run
+            ]  # run
+            and 1 / 0  # not_run
+        )  # run
+"""
+
+
+def test_the_hook_tells_which_arms_have_run(shop):
+    shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
+    shop.assert_as_marked(shop.account(WITH_SCRIPT)["cart.py"])
+
+
+def test_the_projects_own_coverage_makes_no_untaken_arm_count_as_run(shop):
+    shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
+    file = shop.account(WITH_SCRIPT | {"check": f"{COVERAGE} run test_cart.py"})["cart.py"]
+    untaken = {number for number, line in enumerate(ARMS.strip().splitlines(), 1) if line.endswith("not_run")}
+    assert untaken <= set(lines_in(file.not_run + file.not_measured))
+    assert 13 in lines_in(file.run)
 
 
 def test_files_that_a_report_cannot_tell_apart_are_not_measured(shop):

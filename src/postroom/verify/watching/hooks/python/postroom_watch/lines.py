@@ -6,16 +6,14 @@ Each event names its own file, so threads and greenlets cannot mix up the lines 
 from __future__ import annotations
 
 import atexit
-import dis
 import os
 import sys
 import threading
-import warnings
 from contextlib import suppress
 from functools import lru_cache, partial
 from types import CodeType
 
-from . import COVERAGE, TYPE_CHECKING
+from . import COVERAGE, TYPE_CHECKING, bytecode
 from .request import Request, find_original
 
 if TYPE_CHECKING:
@@ -50,49 +48,73 @@ def patch(coverage: Any) -> None:
 
     def copy_lines(data: Any, lines: dict[str, Any]) -> None:
         for file in lines:
-            _copy(file, list(lines[file]))
+            _take_over(file, set(lines[file]))
         add_lines(data, lines)
 
     def copy_arcs(data: Any, arcs: dict[str, Any]) -> None:
         for file in arcs:
-            _copy(file, [line for arc in arcs[file] for line in arc if line > 0])
+            _take_over(file, {line for arc in arcs[file] for line in arc if line > 0})
         add_arcs(data, arcs)
 
     data_class.add_lines = copy_lines
     data_class.add_arcs = copy_arcs
 
 
-def _copy(file: str, lines: list[int]) -> None:
+def _take_over(file: str, lines: set[int]) -> None:
     known = _lines_of(file)
     if known is not None:
-        known.update(lines)
+        with suppress(OSError, SyntaxError, ValueError):
+            known.update(lines - _find_unclear_lines(file))
 
 
 def _monitor(monitoring: Any) -> None:
+    cache = bytecode.InstructionCache()
+
     def on_start(code: CodeType, offset: int) -> Any:
         if _lines_of(code.co_filename) is not None:
-            monitoring.set_local_events(TOOL_ID, code, monitoring.events.LINE)
+            monitoring.set_local_events(TOOL_ID, code, monitoring.events.LINE | monitoring.events.BRANCH)
         return monitoring.DISABLE
 
     def on_line(code: CodeType, line: int) -> Any:
-        _copy(code.co_filename, [line])
+        lines = _lines_of(code.co_filename)
+        if lines is not None and line not in lines and sys._getframe(1).f_lasti not in cache.of(code).stray:
+            lines.add(line)
         return monitoring.DISABLE
+
+    def on_branch(code: CodeType, source: int, destination: int) -> Any:
+        """A stray jump that stays on its line causes no other event."""
+        lines = _lines_of(code.co_filename)
+        instructions = cache.of(code)
+        line = instructions.lines.get(source)
+        if lines is None or not line or line in lines:
+            return monitoring.DISABLE
+        if destination not in instructions.stray and instructions.lines.get(destination) == line:
+            lines.add(line)
+        return None
 
     monitoring.use_tool_id(TOOL_ID, "postroom")
     monitoring.register_callback(TOOL_ID, monitoring.events.PY_START, on_start)
     monitoring.register_callback(TOOL_ID, monitoring.events.LINE, on_line)
+    monitoring.register_callback(TOOL_ID, monitoring.events.BRANCH, on_branch)
     monitoring.set_events(TOOL_ID, monitoring.events.PY_START)
 
 
 def _trace() -> None:
     lines_of = _lines_of  # a module's names are cleared while Python exits
+    cache = bytecode.InstructionCache()
 
     def on_call(frame: Any, event: str, argument: Any) -> Any:
         return None if lines_of(frame.f_code.co_filename) is None else on_line
 
     def on_line(frame: Any, event: str, argument: Any) -> Any:
         lines = lines_of(frame.f_code.co_filename)
-        if event == "line" and lines is not None:
+        if event not in ("line", "opcode") or lines is None:
+            return on_line
+        if frame.f_lineno in lines:
+            frame.f_trace_opcodes = False
+        elif frame.f_lasti in cache.of(frame.f_code).stray:
+            frame.f_trace_opcodes = True  # if it stays on its line, there is no other event
+        elif frame.f_lineno:
             lines.add(frame.f_lineno)
         return on_line
 
@@ -130,14 +152,17 @@ def _save() -> None:
 
 
 def _find_executable_lines(source: str) -> set[int]:
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore")
-        codes = [compile(_read(source), source, "exec", dont_inherit=True)]
-    lines: set[int] = set()
-    for code in codes:  # grows during the loop
-        codes += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
-        lines.update(line for _, line in dis.findlinestarts(code) if line)
+    lines = {line for code in bytecode.compile_all(_read(source), source) for line in bytecode.find_lines(code)}
+    if "coverage" in sys.modules and not hasattr(sys, "monitoring"):
+        return lines - _find_unclear_lines(source)
     return lines
+
+
+@lru_cache(maxsize=None)  # noqa: UP033
+def _find_unclear_lines(file: str) -> set[int]:
+    """Return the lines that coverage.py records whether or not they run."""
+    codes = bytecode.compile_all(_read(file), file)
+    return {line for code in codes for line in bytecode.Instructions(code).unclear_lines}
 
 
 def _write(name: str, source: str, lines: set[int], *, hits: int) -> None:
