@@ -14,7 +14,13 @@ const BY_SCRIPT = [
   [/\/vitest\/(vitest\.mjs|dist\/cli(-wrapper)?\.m?js)$/, "./vitest.cjs"],
   [/\/mocha\/(bin\/_?mocha(\.c?js)?|lib\/cli\/cli\.c?js)$/, "./mocha.cjs"],
   [/\/(c8\/bin\/c8|nyc\/bin\/nyc)\.js$/, "./thresholds.cjs"],
-  [/\/yarn(pkg)?(-[\d.]+)?\.c?js$/, "./yarn.cjs"],
+  [/\/yarn((pkg)?(-[\d.]+)?|\/lib\/cli)\.c?js$/, "./yarn.cjs"],
+];
+
+/** The hooks for runners that tools call in their own process, by module. `attach` returns the module's exports. */
+const BY_MODULE = [
+  [/^(@jest\/core|jest-config|@jest\/test-result)$/, "./jest.cjs"],
+  [/\/executors\/test\/vitest\.impl(\.js)?$/, "./nx.cjs"],
 ];
 
 /** The workers of Jest and Vitest are measured by their hooks. */
@@ -38,13 +44,12 @@ function watchScript() {
   };
 }
 
-/** Jest is known by its modules, since tools such as react-scripts and Nx call it in their own process. */
 function watchModules() {
   const load = Module._load;
   Module._load = function (request, parent) {
     const exports = load.apply(this, arguments);
-    if (request !== "@jest/core" && request !== "jest-config" && request !== "@jest/test-result") return exports;
-    return attach("./jest.cjs", { request, parent, exports }) || exports;
+    const match = BY_MODULE.find(([pattern]) => pattern.test(request));
+    return (match && attach(match[1], { request, parent, exports })) || exports;
   };
 }
 

@@ -112,6 +112,9 @@ function prepareCoverage(vitest, configs) {
     require("./coverage/parts.cjs").saveProblem("Vitest runs tests outside of Node");
     return "";
   }
+  for (const project of vitest.projects) (project.vite || project.server).config.server.fs.allow.push(__dirname);
+  // The provider has no part in this process, so the output and the folder of reports stay as they are.
+  vitest.initCoverageProvider = async () => {};
   const customProviderModule = path.join(__dirname, "coverage/vitest-provider.mjs");
   for (const config of configs) {
     Object.assign(config.coverage || {}, { enabled: true, provider: "custom", customProviderModule });

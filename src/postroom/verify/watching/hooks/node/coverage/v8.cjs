@@ -16,7 +16,7 @@ let session = null;
 function measureProcess() {
   if (!watch.isMeasuring() || session) return;
   start();
-  process.on("exit", save);
+  process.on("exit", () => save());
 }
 
 function start() {
@@ -28,14 +28,17 @@ function start() {
   post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
 }
 
-/** Saves what has run since the last call. */
-function save() {
+/** Saves what has run since the last call. `findSourceMapURL` is asked about scripts that name none. */
+function save(findSourceMapURL = () => "") {
   const parts = require("./parts.cjs");
   try {
     const scripts = take()
       .map((script) => ({ ...script, file: fileOf(script.url) }))
       .filter((script) => mayHoldMeasuredCode(script.file));
-    if (scripts.length) parts.save(withSources(scripts).flatMap(require("./points.cjs").pointsOf));
+    if (!scripts.length) return;
+    addSources(scripts);
+    for (const script of scripts) script.sourceMapURL = script.sourceMapURL || findSourceMapURL(script);
+    parts.save(scripts.flatMap(require("./points.cjs").pointsOf));
   } catch {
     parts.saveProblem("the coverage of a Node process could not be read");
   }
@@ -65,17 +68,16 @@ function mayHoldMeasuredCode(file) {
 }
 
 /** Only the debugger knows the code that a compiler has handed to V8. */
-function withSources(scripts) {
+function addSources(scripts) {
   const sourceMapURLs = new Map();
   const onScript = ({ params }) => sourceMapURLs.set(params.scriptId, params.sourceMapURL);
   session.on("Debugger.scriptParsed", onScript);
   post("Debugger.enable");
   try {
-    return scripts.map((script) => ({
-      ...script,
-      source: post("Debugger.getScriptSource", { scriptId: script.scriptId }).scriptSource,
-      sourceMapURL: sourceMapURLs.get(script.scriptId),
-    }));
+    for (const script of scripts) {
+      script.source = post("Debugger.getScriptSource", { scriptId: script.scriptId }).scriptSource;
+      script.sourceMapURL = sourceMapURLs.get(script.scriptId);
+    }
   } finally {
     post("Debugger.disable");
     session.off("Debugger.scriptParsed", onScript);

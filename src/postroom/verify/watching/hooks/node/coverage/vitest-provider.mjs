@@ -1,27 +1,20 @@
 // A coverage provider for Vitest, whose own ones are packages that a project may not have. Vitest kills its workers,
 // so they save their measurements after each test file.
-import { createRequire } from "module";
+import { createRequire } from "node:module";
 
 const require = createRequire(import.meta.url);
 const v8 = require("./v8.cjs");
 const { attempt } = require("../watch.cjs");
 
+/** Vitest 5 keeps a source map beside the code, not in it. */
+function findSourceMapURL({ file, source }) {
+  const modules = globalThis.__vitest_worker__?.evaluatedModules?.fileToModulesMap.get(file) || [];
+  const found = [...modules].find(({ meta }) => meta?.sourceMap && source.includes(meta.code));
+  return found ? `data:application/json;base64,${Buffer.from(found.meta.sourceMap).toString("base64")}` : "";
+}
+
 export default {
   startCoverage: () => attempt(v8.start),
-  takeCoverage: () => v8.save(),
+  takeCoverage: () => v8.save(findSourceMapURL),
   stopCoverage() {},
-  getProvider() {
-    let options;
-    return {
-      name: "postroom",
-      initialize(vitest) {
-        options = vitest.config.coverage;
-      },
-      resolveOptions: () => options,
-      clean() {},
-      onAfterSuiteRun() {},
-      generateCoverage() {},
-      reportCoverage() {},
-    };
-  },
 };
