@@ -64,7 +64,7 @@ def populate(
         except OSError:  # a merge has left a link or a file in its way
             continue
         source = source_of(parent.source, path)
-        url = _absolute(urls.get(path, ""), parent_url or str(parent.source.folder))
+        url = absolute_url(urls.get(path, ""), parent_url or str(parent.source.folder))
         failures = _fetch_commit(source, default_remote(source) or url, commit, credentials)
         if not source.resolve(commit):
             warnings += failures
@@ -109,7 +109,7 @@ def _create_bare(parent: Repository, path: Path) -> None:
                 raise
 
 
-def _absolute(url: str, parent_url: str) -> str:
+def absolute_url(url: str, parent_url: str) -> str:
     """Resolve a submodule's URL, which may be relative to that of its parent."""
     if not url.startswith(("./", "../")):
         return url

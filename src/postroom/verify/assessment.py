@@ -15,6 +15,7 @@ from postroom.verify.evidence.diff_findings import about_diff
 from postroom.verify.evidence.files import FileEntry, account_test_files
 from postroom.verify.evidence.line_findings import about_lines
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.evidence.submodule_findings import about_submodules
 from postroom.verify.evidence.trees import Trees
 from postroom.verify.model import Verification
 from postroom.verify.recipe import covers, is_checked
@@ -188,7 +189,7 @@ class Assessment:
             if comparison.head.tally and comparison.base_tally and mixed and mixed.tally:
                 unreported = self._changes.old_texts.keys() - comparison.base_tally.files - self._not_run
                 reported.update(self._covered(comparison, self._changes.tests.keys() - unreported))
-        return about_diff(self._changes, self._verifier.recipe, reported=reported)
+        return about_diff(self._changes, self._verifier.recipe, reported=reported) + about_submodules(self._changes)
 
     def _about_checks(self, comparisons: Iterable[Comparison]) -> list[Finding]:
         findings = []

@@ -19,7 +19,7 @@ Kind = Literal[
     "lines_run", "single_lines_not_run", "lines_not_run", "lines_not_measured", "other_files_not_run",
     "inline_tests_changed", "suppressions", "new_dependencies", "setup_reused", "not_examined",
     "review_clean", "review_remarks", "review_unobserved",
-    "lines_partly_measured", "lines_on_import",
+    "lines_partly_measured", "lines_on_import", "submodule_unpushed",
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
@@ -132,6 +132,11 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "new_dependencies": ("warning", "Adds a dependency on {names}"),
     "inline_tests_changed": ("warning", "Changes what a test inside a source file expects ({names})"),
     "suppressions": ("warning", "Silences a linter, a type checker or coverage ({names})"),
+    "submodule_unpushed": (
+        "warning",
+        "The commit {commit} of the submodule {paths} is not pushed, as far as can be seen from here, so a recursive "
+        "clone would fail; to push it, run {reason}",
+    ),
     "new_files": ("note", "Adds {paths}"),
     "review_clean": ("good", "A second agent has reviewed the change, and has no remarks"),
     "review_remarks": ("warning", "A second agent has reviewed the change, and has remarks"),
