@@ -3,6 +3,10 @@
 import re
 from collections.abc import Iterator, Mapping
 
+from tree_sitter import Node
+
+from postroom.verify.coverage.languages import grammar_of
+from postroom.verify.coverage.syntax import parse
 from postroom.verify.evidence.tally import Test
 
 Body = tuple[str, ...]
@@ -18,6 +22,8 @@ _NAMED_TEST = re.compile(
     r"(?:(?:async )?def (?=test)|func (?=Test|Example)|(?:#\[test\]|@Test)[^{]{1,200}?\b(?:fn|fun|void) )(?P<name>\w+)"
     r"|(?:await )?(?:test|it)(?:\.\w+)* ?\(\s*(?P<quote>['\"`])(?P<title>.*?)(?<!\\)(?P=quote))"
 )
+_DECLARATIONS = ("function_definition", "function_declaration", "call_expression")
+_TEXTS = ("comment", "string", "template_string", "raw_string_literal")
 _ASSERTION = re.compile(r"(?!#|//).*(assert|expect|should|raises|require\.|\bt\.\w+\()")
 _DOCTEST = re.compile(r"(?m)^[ \t]*+>>> (.*(?:\n[ \t]*+\.\.\. .*)*)((?:\n[ \t]*+(?!>>>|\"{3}|'{3}|`{3})\S.*)*)")
 
@@ -26,7 +32,7 @@ class Declarations:
     """The bodies of the tests in some files."""
 
     def __init__(self, texts: Mapping[str, str]) -> None:
-        self._bodies = {path: find_tests(text) for path, text in texts.items()}
+        self._bodies = {path: find_tests(text, path) for path, text in texts.items()}
 
     def bodies_of(self, test: Test) -> set[Body]:
         """Return the bodies in a test's file that have its name. Several classes or suites may use one name."""
@@ -45,21 +51,50 @@ def declares_tests(path: str, text: str) -> bool:
     return is_source(path) and bool(_ANY_TEST.search(text))
 
 
-def find_tests(text: str) -> dict[str, set[Body]]:
-    """Return the bodies of the test functions by their names. A body ends where its indentation does."""
+def find_tests(text: str, path: str = "") -> dict[str, set[Body]]:
+    """Return the bodies of the test functions by their names. A file is parsed if its `path` has a grammar."""
+    grammar = grammar_of(path)
+    content = text.encode(errors="replace")
+    root = parse(grammar, content) if grammar else None
     tests: dict[str, set[Body]] = {}
+    position = 0
+    offset = 0
     for match in _NAMED_TEST.finditer(text):
-        end = re.compile(rf"\n[ \t]{{0,{len(match['indent'])}}}[^\s)]|\Z").search(text, match.end())
-        assert end
+        offset += len(text[position : match.end()].encode(errors="replace"))
+        position = match.end()
+        node = _find_enclosing(root, offset) if root else None
+        if node and node.type in _TEXTS:  # an example in a string or a comment
+            continue
+        if node and not node.has_error:
+            body = content[offset : node.end_byte].decode(errors="replace")
+        else:
+            body = _read_indented(text, match)
         name = match["name"] or re.sub(r"\\(.)", r"\1", match["title"])
-        tests.setdefault(name, set()).add(_body(text[match.end() : end.start()]))
+        tests.setdefault(name, set()).add(_body(body))
     return tests
 
 
-def has_lost_assertions(old: str, new: str) -> bool:
+def _find_enclosing(root: Node, name_end: int) -> Node | None:
+    """Return the definition or call that has a test's name, or the string or comment in which that name stands."""
+    node = root.descendant_for_byte_range(name_end - 1, name_end)
+    if node and node.parent and not node.is_named and node.parent.end_byte == name_end:  # a title's closing quote
+        node = node.parent.parent
+    while node and node.type not in (*_DECLARATIONS, *_TEXTS) and not node.is_error:
+        node = node.parent
+    return node
+
+
+def _read_indented(text: str, start: re.Match[str]) -> str:
+    """Return a test's body in a language without a grammar, where it ends with its indentation."""
+    end = re.compile(rf"\n[ \t]{{0,{len(start['indent'])}}}[^\s)]|\Z").search(text, start.end())
+    assert end
+    return text[start.end() : end.start()]
+
+
+def has_lost_assertions(path: str, old: str, new: str) -> bool:
     """Return whether a test that both texts have makes fewer assertions in the new one."""
-    before = find_tests(old)
-    after = find_tests(new)
+    before = find_tests(old, path)
+    after = find_tests(new, path)
     return any(_count_assertions(after[name]) < _count_assertions(before[name]) for name in before.keys() & after)
 
 

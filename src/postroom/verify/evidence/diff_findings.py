@@ -105,7 +105,7 @@ class _Reading:
         count = sum(count for line, count in lost.items() if not _BLANK_OR_IMPORT.match(line.strip()))
         if count:
             self.removed_lines[path] = count
-            self.has_lost_assertions |= has_lost_assertions(old, new)
+            self.has_lost_assertions |= has_lost_assertions(path, old, new)
 
     def _read_manifest(self, path: str, old: str, new: str) -> None:
         before = manifests.parse(path, old)
