@@ -81,6 +81,11 @@ def test_a_broken_file_on_the_base_is_named(configure, tmp_path):
     assert "mine" in result.stdout
 
 
+def test_a_database_without_a_password_is_shown_whole(tmp_path):
+    (tmp_path / "postroom.toml").write_text('database = "postgresql://anna@db/postroom"')
+    assert read_config(tmp_path)["database"][0] == "postgresql://anna@db/postroom"
+
+
 def test_no_secret_is_shown(configure, tmp_path):
     before = f"""
         database = "postgresql://anna:hush1@db/postroom?sslpassword=hush2"

@@ -33,9 +33,10 @@ def mask_setting(path: Sequence[str], value: str, redactor: Redactor) -> str:
         value = re.sub(r"\?.*", f"?{MASK}", value)
     for pattern in _SECRET_PARTS:
         value = pattern.sub(rf"\g<before>{MASK}", value)
+    if table == "database":  # the redactor hides all of that URL from runs, but its user needs the address
+        return value
     secrets = [secret for _, secret in redactor.find(value)]
-    if name != "database":  # the daemon's is mostly a path
-        secrets += [word for word in find_in_setting("", value) if len(word) >= MIN_LENGTH]
+    secrets += [word for word in find_in_setting("", value) if len(word) >= MIN_LENGTH]
     for secret in secrets:
         value = value.replace(secret, MASK)
     return value
