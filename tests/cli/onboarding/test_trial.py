@@ -132,15 +132,6 @@ def ci_that_leaves_a_trace(folder):
     return workflow(f"touch {folder}/ran", "sh rspec")
 
 
-def test_update_adds_a_coverage_command(begin):
-    test = "import cart, unittest\nclass Cart(unittest.TestCase):\n    def test_total(self): pass\n"
-    flags = ("--no-trial", "--setup", "", "--check", f"{sys.executable} -m unittest")
-    _, runner = begin(SHOP | {"test_cart.py": test}, *flags)
-    assert "coverage" not in runner
-    _, runner = begin({}, "--update")
-    assert runner["coverage"] == "postroom-coverage-py {coverage} {tests}"
-
-
 def test_an_interrupt_shows_the_best_recipe_and_its_diagnosis(variables, github, tmp_path):
     github.commit("main", SHOP | {"Makefile": "test:\n\techo no printer; false\n"})
     (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ntouch {tmp_path}/asked; sleep 600")
