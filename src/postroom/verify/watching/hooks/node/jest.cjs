@@ -6,6 +6,7 @@ const { pathToFileURL } = require("url");
 const { REPEATED, Record } = require("./record.cjs");
 const watch = require("./watch.cjs");
 
+const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
 const SUITE_FAILED = "Test suite failed to run";
 
 /** The run in progress: its `record`, `globalConfig` and `results`. */
@@ -77,7 +78,7 @@ async function adjust(read) {
     const collectCoverageFrom = [...new Set(configs.flatMap((config) => measuredGlobs(config.rootDir)))];
     if (collectCoverageFrom.length) {
       const coverage = { collectCoverage: true, collectCoverageFrom };
-      Object.assign(globalConfig, coverage, { coverageReporters: [], coverageThreshold: undefined });
+      Object.assign(globalConfig, coverage, { coverageReporters: ["none"], coverageThreshold: undefined });
       configs = configs.map((config) => Object.freeze({ ...config, ...coverage, coveragePathIgnorePatterns: [] }));
     }
   }
@@ -96,7 +97,7 @@ async function narrow(sequencerPath) {
 }
 
 function measuredGlobs(rootDir) {
-  const files = require("./coverage/istanbul.cjs").measuredScriptsIn(rootDir);
+  const files = watch.request().measure.filter((file) => file.startsWith(`${rootDir}/`) && SCRIPT.test(file));
   return files.map((file) => path.relative(rootDir, file).replace(/[()[\]{}*?!+@|^$]/g, "\\$&"));
 }
 
@@ -104,8 +105,8 @@ function finish({ record, globalConfig, results }, { hasReturned }) {
   if (!results) return false;
   const suites = results.testResults;
   const haveOwnFailure = suites.map((suite) => addSuite(record, suite));
-  if (watch.isMeasuring() && globalConfig.collectCoverage) {
-    require("./coverage/istanbul.cjs").save(() => results.coverageMap.toJSON(), globalConfig.rootDir);
+  if (watch.isMeasuring() && globalConfig.collectCoverage && suites.length) {
+    require("./coverage/istanbul.cjs").save(() => results.coverageMap.toJSON());
   }
   const hasThreshold = globalConfig.collectCoverage && Object.keys(globalConfig.coverageThreshold || {}).length > 0;
   const hasObsoleteSnapshot = results.snapshot.failure && (results.snapshot.unchecked || results.snapshot.filesRemoved);

@@ -62,3 +62,6 @@ if (!watch.isOutermost()) {
   watchScript();
   watchModules();
 }
+
+// The files that run in measured processes name themselves, which keeps them out of Node's own coverage report.
+//# sourceURL=postroom:preload.cjs

@@ -84,3 +84,5 @@ module.exports = {
   uniqueName,
   withShimsFirst,
 };
+
+//# sourceURL=postroom:watch.cjs

@@ -4,21 +4,12 @@
 const watch = require("../watch.cjs");
 const parts = require("./parts.cjs");
 
-const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
-
-function measuredScriptsIn(folder) {
-  return watch.request().measure.filter((file) => file.startsWith(`${folder}/`) && SCRIPT.test(file));
-}
-
-/** Saves the measured files of the report that `read` returns, for a runner whose project is in `folder`. */
-function save(read, folder) {
+/** Saves the measured files of the report that `read` returns. */
+function save(read) {
   try {
     const report = read();
     const files = watch.request().measure.filter((file) => report[file]);
     parts.save(files.flatMap((file) => pointsOf(file, report[file].data || report[file])));
-    if (measuredScriptsIn(folder).some((file) => !report[file])) {
-      parts.saveProblem("the project's own coverage leaves out a changed file");
-    }
   } catch {
     parts.saveProblem("the test runner reported no coverage");
   }
@@ -37,4 +28,4 @@ function pointsOf(file, coverage) {
   return points;
 }
 
-module.exports = { measuredScriptsIn, save };
+module.exports = { save };

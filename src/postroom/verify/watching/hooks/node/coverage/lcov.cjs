@@ -3,10 +3,15 @@
 
 const parts = require("./parts.cjs");
 
+/** Each runner replaces the report. If parts arrive meanwhile, it may have replaced a newer one, and writes again. */
 function write() {
   try {
-    const files = Object.entries(parts.join());
-    parts.saveReport(["TN:\n", ...files.map(([file, lines]) => describeFile(file, lines))].join(""));
+    let names;
+    do {
+      names = parts.list();
+      const files = Object.entries(parts.join(names));
+      parts.saveReport(["TN:\n", ...files.map(([file, lines]) => describeFile(file, lines))].join(""));
+    } while (parts.list().length > names.length);
   } catch {
     parts.saveProblem("the coverage of Node could not be read");
   }

@@ -9,6 +9,7 @@ const path = require("path");
 const watch = require("../watch.cjs");
 
 const PARTS = path.join(watch.FOLDER, "node-coverage");
+const REPORTS = path.join(watch.FOLDER, "coverage");
 
 function save(points) {
   if (!points.length) return;
@@ -19,14 +20,18 @@ function save(points) {
     part[file][line] = part[file][line] || { hasRun, missed: [] };
     if (!hasRun) part[file][line].missed.push(column);
   }
-  publish(PARTS, ".json", JSON.stringify(part));
+  publish(PARTS, `${watch.uniqueName()}.json`, JSON.stringify(part));
 }
 
-/** Returns all parts as one. A point is missed only if every part that has its line has missed it. */
-function join() {
-  const joined = {};
+function list() {
   const names = watch.attempt(() => readdirSync(PARTS)) || [];
-  for (const name of names.filter((name) => name.endsWith(".json"))) {
+  return names.filter((name) => name.endsWith(".json"));
+}
+
+/** Returns some parts as one. A point is missed only if every part that has its line has missed it. */
+function join(names) {
+  const joined = {};
+  for (const name of names) {
     const part = JSON.parse(readFileSync(path.join(PARTS, name), "utf8"));
     for (const [file, lines] of Object.entries(part)) {
       joined[file] = joined[file] || {};
@@ -41,20 +46,22 @@ function join() {
 }
 
 function saveReport(text) {
-  publish(path.join(watch.FOLDER, "coverage"), ".lcov", text);
+  publish(REPORTS, "node.lcov", text);
 }
 
 /** `reason` is a short clause that says why lines may have run unseen. */
 function saveProblem(reason) {
-  watch.attempt(() => publish(path.join(watch.FOLDER, "coverage"), ".problem", reason));
+  watch.attempt(() => publish(REPORTS, "node.problem", reason));
 }
 
 /** Writes a file that no reader can see half written. */
-function publish(folder, suffix, text) {
+function publish(folder, name, text) {
   mkdirSync(folder, { recursive: true });
   const draft = path.join(folder, watch.uniqueName());
   writeFileSync(draft, text);
-  renameSync(draft, draft + suffix);
+  renameSync(draft, path.join(folder, name));
 }
 
-module.exports = { join, save, saveProblem, saveReport };
+module.exports = { join, list, save, saveProblem, saveReport };
+
+//# sourceURL=postroom:coverage/parts.cjs

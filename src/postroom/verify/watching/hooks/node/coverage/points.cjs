@@ -11,19 +11,24 @@ const COMMENT_OR_TOKEN = /\/\/.*|\/\*.*?(?:\*\/|$)|((["'`])(?:\\.|(?!\2).)*\2|[\
 /** Vitest puts this before the code, and its source maps do not allow for it. */
 const VITEST_WRAPPER = /^'use strict';async \([^)]*\)=>\{\{/;
 
-/** `script` has its `file`, the `source` that V8 has compiled, its `sourceMapURL`, and V8's `functions`. */
+/** `script` has its `file`, the `source` that V8 has compiled, its `sourceMapURL`, and V8's `url` and `functions`. */
 function pointsOf(script) {
   const { measure } = watch.request();
   const isMeasured = measure.includes(script.file);
   const hasRunAt = markRun(script);
   if (isMeasured && keepsPositions(script)) return plainPoints(script, hasRunAt);
-  if (!script.sourceMapURL) {
-    if (isMeasured) parts.saveProblem("a changed file is compiled without a source map");
+  const map = script.sourceMapURL && watch.attempt(() => sourceMap.read(script.sourceMapURL, script.file));
+  if (!map) {
+    if (isMeasured && hasOwnCode(script)) parts.saveProblem("a changed file is compiled without a source map");
     return [];
   }
-  const map = sourceMap.read(script.sourceMapURL, script.file);
   if (isMeasured && map.files.length === 1) map.files = [script.file];
   return map.files.some((file) => measure.includes(file)) ? mappedPoints(script, map, hasRunAt) : [];
+}
+
+/** Vite makes no source map for a file that has only types, or that is imported as text with `?raw`. */
+function hasOwnCode({ url, source }) {
+  return !url.includes("?") && tokenColumns(source.replace(VITEST_WRAPPER, "")).flat().length > 0;
 }
 
 /** Returns 1 for each character that has run. A range overrides those around it. */
@@ -81,3 +86,5 @@ function tokenColumns(text) {
 }
 
 module.exports = { pointsOf };
+
+//# sourceURL=postroom:coverage/points.cjs

@@ -59,3 +59,5 @@ function decode(text) {
 }
 
 module.exports = { read, segments };
+
+//# sourceURL=postroom:coverage/source-map.cjs

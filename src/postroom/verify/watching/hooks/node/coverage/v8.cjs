@@ -93,3 +93,5 @@ function post(method, parameters) {
 }
 
 module.exports = { measureProcess, save, start };
+
+//# sourceURL=postroom:coverage/v8.cjs
