@@ -27,7 +27,7 @@ test-quick: .venv/ready ## Run a cross-section of the tests (under a minute)
 
 test-setup: .venv/ready
 	@$(BIN)/python scripts/system_packages.py --optional
-	@$(MAKE) --silent tests/payloads/node_modules
+	@$(MAKE) --silent tests/payloads/node_modules tests/node_runners/node_modules
 
 test-agents: .venv/ready tmux npm ## Install the real agent programs (2 GB) and test against them offline
 	$(BIN)/python scripts/agent_programs.py $(BIN)/pytest -m agents tests $(ARGS)
@@ -112,6 +112,11 @@ PIN = $(UV) compile --universal --generate-hashes --python-version 3.11 --no-emi
 tests/payloads/node_modules: tests/payloads/package-lock.json
 	@cd tests/payloads && command -v npm >/dev/null && npm ci --silent --ignore-scripts || \
 	  { echo "npm ci did not succeed: the browser and GitHub payload tests cannot run." >&2; \
+	    test -z "$(filter-out 0 false,$(CI))"; }
+
+tests/node_runners/node_modules: tests/node_runners/package-lock.json
+	@cd tests/node_runners && command -v npm >/dev/null && npm ci --silent --ignore-scripts || \
+	  { echo "npm ci did not succeed: the tests of Vitest, Jest and Mocha cannot run." >&2; \
 	    test -z "$(filter-out 0 false,$(CI))"; }
 
 chromium npm postgresql tmux: .venv/ready

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from requirements import require
 from standins import small_pytest
+from verify.watching import node_projects
 
 PYTHON = shlex.quote(sys.executable)
 
@@ -115,6 +116,35 @@ CARGO = Sample(
     install=lambda root: require("cargo"),
 )
 
+
+def node_sample(runner: node_projects.NodeRunner) -> Sample:
+    cart = """describe('cart', () => {
+      it('c', () => { throw new Error('1 is not 2'); });
+      it('a', () => {});
+      it.skip('b', () => {});
+    });"""
+    rates = "globalThis.rate = () => {\n  return 19;\n};\nglobalThis.unused = () => {\n  return 7;\n};\n"
+    load = "import '../rates.js';" if runner is node_projects.VITEST else "require('../rates.js');"
+    command = runner.command if runner is node_projects.NODE else f"node_modules/.bin/{runner.command}"
+    return Sample(
+        command=command,
+        bail=f"{command} {runner.bail}",
+        files={
+            "package.json": "{}",
+            "rates.js": rates,
+            "test/cart.test.js": runner.test_file(cart),
+            "test/tax.test.js": runner.test_file(f"{load} it('rate', () => {{ rate(); }});"),
+        },
+        cart="test/cart.test.js",
+        tax="test/tax.test.js",
+        names=("cart > a", "cart > b", "cart > c", "rate"),
+        unloadable="require('absent');",
+        source="rates.js",
+        lines=(2, 5),
+        install=(lambda root: require("npm")) if runner is node_projects.NODE else node_projects.install,
+    )
+
+
 QUICK = {
     "pytest": Sample(command=f"{PYTHON} -m pytest", bail=f"{PYTHON} -m pytest -x", files=PYTEST_FILES, **PYTEST),
     "stand-in for pytest": Sample(
@@ -123,10 +153,14 @@ QUICK = {
         **PYTEST,
     ),
     "unittest": Sample(command=f"{PYTHON} -m unittest", bail=f"{PYTHON} -m unittest -f", **UNITTEST),
+    "node --test": node_sample(node_projects.NODE),
 }
 HEAVY = {
     "pytest with xdist": Sample(command=f"{PYTHON} -m pytest -p xdist -n 2", files=PYTEST_FILES, **PYTEST),
     "django": Sample(command=f"{PYTHON} manage.py test", bail=f"{PYTHON} manage.py test --failfast", **UNITTEST),
+    "vitest": node_sample(node_projects.VITEST),
+    "jest": node_sample(node_projects.JEST),
+    "mocha": node_sample(node_projects.MOCHA),
     "go": GO,
     "cargo": CARGO,
 }
