@@ -49,8 +49,8 @@ def test_tests_behind_a_new_failure_are_not_called_gone(shop):
     assert statuses(report)["test_tax"] == "not_compared"
 
 
-@pytest.mark.parametrize("option", ["", " --junitxml={report}"])
-def test_an_old_failure_of_one_subtest_excuses_no_other(shop, option):
+@pytest.mark.parametrize("check", [PYTEST, f"env -i {PYTEST} --junitxml={{report}}"], ids=["watched", "report file"])
+def test_an_old_failure_of_one_subtest_excuses_no_other(shop, check):
     test = """
 import cart, unittest
 class Cart(unittest.TestCase):
@@ -61,7 +61,7 @@ class Cart(unittest.TestCase):
 """
     (shop / "pytest.py").unlink()
     commit(shop, {"test_cart.py": test + "    def test_other(self): pass\n"})
-    report = check_change(shop, "echo 'total = 10' > cart.py", check=PYTEST + option)
+    report = check_change(shop, "echo 'total = 10' > cart.py", check=check)
     assert not report.has_passed
     assert statuses(report)["Cart::test_limits"] == "fails_differently"
 

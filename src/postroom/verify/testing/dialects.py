@@ -148,6 +148,9 @@ def _read_pytest(document: Document, builder: Builder) -> SuiteReport:
             outcome = "error" if mark.tag == "error" else outcome
             function = "::".join([*classes, function])
             builder.add(file, function, outcome, message, bracket + parameters, failed_attempt=_describe_attempt(entry))
+            for number, further in enumerate(entry.further_failures, 2):
+                message = text.message(further.reason, further.trace, innermost_last=True)
+                builder.add(file, function, "failed", message, f"{bracket}{parameters} #{number}", is_subtest=True)
     may_have_stopped = builder.ends_in_failure() and not _PYTEST_ENDED.search(builder.output)
     return builder.report(is_partial=is_interrupted or may_have_stopped or _PYTEST_STOPPED.search(builder.output))
 

@@ -61,6 +61,8 @@ class JunitCase(NamedTuple):
     """The first of each tag."""
     failed_attempt: Mark | None = None
     """The failure after which the runner has repeated the test."""
+    further_failures: tuple[Mark, ...] = ()
+    """pytest adds one for each subtest that fails after the first."""
 
 
 class Document:
@@ -77,6 +79,7 @@ class Document:
         self._open: list[tuple[str, dict[str, str]]] = []
         self._suites: tuple[str, ...] = ()
         self._marks: dict[str, Mark] = {}
+        self._further_failures: list[Mark] = []
         self._text: list[str] = []
         self._nodes = 0
         self._repeated = 0
@@ -129,14 +132,17 @@ class Document:
                 raise BadReport("the names of its suites are too long")
             self.entries.append(self._case(attributes))
             self._marks = {}
-        elif (
-            tag in _MARKS + _FLAKY_MARKS
-            and tag not in self._marks
-            and any(parent == "testcase" for parent, _ in self._open)
-        ):
+            self._further_failures = []
+        elif tag in _MARKS + _FLAKY_MARKS and any(parent == "testcase" for parent, _ in self._open):
             reason = _restore(attributes.get("message", ""))
             trace = _restore("".join(self._text))
-            self._marks[tag] = Mark(tag, attributes.get("type", ""), _POINTER.sub("", reason), trace)
+            mark = Mark(tag, attributes.get("type", ""), _POINTER.sub("", reason), trace)
+            if tag not in self._marks:
+                self._marks[tag] = mark
+            elif tag == "failure":
+                self._further_failures.append(mark)
+            if len(self._further_failures) > MAX_TESTS:
+                raise BadReport(f"it has more than {MAX_TESTS:,} tests")
 
     def _case(self, attributes: dict[str, str]) -> JunitCase:
         marks = {tag: mark for tag, mark in self._marks.items() if tag in _MARKS}
@@ -146,7 +152,8 @@ class Document:
             marks[tag] = Mark(tag, "", status, "")
         attempt = next((mark for tag, mark in self._marks.items() if tag in _FLAKY_MARKS), None)
         fields = {key: _restore(attributes.get(key, "")) for key in ("classname", "name", "file", "time")}
-        return JunitCase(suites=self._suites, marks=marks, failed_attempt=attempt, **fields)
+        further = tuple(self._further_failures)
+        return JunitCase(suites=self._suites, marks=marks, failed_attempt=attempt, further_failures=further, **fields)
 
     def _count(self, nodes: int) -> None:
         self._nodes += nodes
