@@ -42,7 +42,7 @@ def account(read_ci):
         survey = Survey(directory="", parts=[], test_files=files, jobs=jobs, task_definitions=tox, ci_notes=Notes())
         recipe = Recipe([Check(name="tests", command=command, **settings)], left_out=left_out or {})
         tallies = {"tests": Tally(SuiteReport(list(cases), [], False), {})}
-        return SuiteAccountant(survey, root, recipe, tallies).account(recipe.checks, needs_reports=True)
+        return SuiteAccountant(survey, root, recipe, tallies).account(recipe.checks)
 
     return run
 

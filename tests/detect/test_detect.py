@@ -113,7 +113,7 @@ def test_the_linter_of_a_part_without_tests_is_named(trial):
 def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     for name, script in {"mypy": LINT, "flake8": "echo error: too long; false", "pylint": "echo >> cart.py"}.items():
         trial.install(name, script)
-    trial.install("pytest", IMPORT_CART)
+    trial.install("pytest", f"exec {sys.executable} -B -m unittest")
     part = PYTHON | {"requirements.txt": ""}
     commands = [("api", "pytest"), *(("web", name) for name in ("pytest", "mypy", "flake8", "pylint"))]
     steps = [{"run": command, "working-directory": folder} for folder, command in commands]
@@ -125,7 +125,7 @@ def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     assert {result.origin for result in outcome.results} == {WORKFLOW}
     assert [result.linters for result in outcome.results] == [[], ["mypy"]]
     assert outcome.recipe.left_out == {
-        "flake8": "it fails on the base: error: too long",
+        "flake8": "it fails on the base, with output that cannot be compared: error: too long",
         "pylint": "it changes the files of the base",
     }
 
@@ -301,3 +301,58 @@ def test_an_unknown_step_and_tests_in_a_container_are_both_named(trial):
     assert outcome.verdict == "partial"
     assert "`lefthook run gate`, `docker compose run --rm api`" in outcome.reason
     assert "api_tests/test_orders.py, api_tests/vendors/test_list.py" in outcome.reason
+
+
+def node_test(title, body=""):
+    return f"require('../cart')\nrequire('node:test')('{title}', () => {{ {body} }})\n"
+
+
+def test_one_shard_of_four_is_partly_proved_and_all_four_are_proved(trial):
+    require("node")
+    tests = {f"test/{name}.test.js": node_test(name) for name in "abcd"}
+    tests["test/b.test.js"] = "require('../cart')\nconst { test } = require('node:test')\ntest('b', () => {})\n"
+    job = {
+        "strategy": {"matrix": {"shard": [1, 2, 3, 4]}},
+        "steps": [{"run": "node --test --test-shard=${{ matrix.shard }}/4"}],
+    }
+    files = {"package.json": "{}", "cart.js": "", WORKFLOW: json.dumps({"on": "push", "jobs": {"test": job}})}
+    trial.commit(files | tests)
+    trial.allows_ci = True
+    guessed = trial.run()
+    assert guessed.verdict == "partial"
+    assert sum(path in guessed.reason for path in tests) == 3
+    assert trial.run(checks=[{"command": f"node --test --test-shard={shard}/4"} for shard in "1234"]).is_complete
+
+
+def test_a_check_that_leaves_no_record_is_partly_proved(trial):
+    trial.commit(SHOP | PYTHON)
+    [gap] = trial.run(setup="", check="make test", left_out={"*": "they run"}).gaps
+    assert "left no record" in gap
+    assert "test_cart.py" in gap
+
+
+@pytest.mark.parametrize("option", ["", " --test-reporter=junit --test-reporter-destination={report}"])
+def test_a_check_is_not_blamed_for_a_file_that_it_was_not_seen_to_run(trial, option):
+    require("node")
+    cases = "".join(f"require('node:test')(`case ${{{number}}}`, () => {{}})\n" for number in range(20))
+    browser = "import { test } from '@playwright/test'\ntest('case 1', async () => {})\n"
+    files = {"test/cart.test.js": node_test("old", "throw Error('old')") + cases, "tests_ui/login.spec.js": browser}
+    trial.commit(files | {"package.json": "{}", "cart.js": ""})
+    outcome = trial.run(setup="", check=f"node --test{option} test/cart.test.js")
+    assert outcome.is_complete, outcome.reason
+    assert outcome.results[0].old_failures == ["old"]
+
+
+@pytest.mark.parametrize(
+    ("linter", "fault"),
+    [("ruff check", "import os\n"), pytest.param("mypy cart.py", "rate: int = ''\n", marks=pytest.mark.matrix)],
+)
+def test_a_linter_that_fails_on_the_base_is_kept(trial, linter, fault):
+    name = linter.split()[0]
+    trial.install(name, f'exec {sys.executable} -m {name} "$@"')
+    trial.commit(PYTHON | {"cart.py": fault} | workflow("python -m unittest", linter))
+    trial.allows_ci = True
+    outcome = trial.run()
+    assert outcome.is_complete
+    assert [check["name"] for check in outcome.settings["checks"]] == ["tests", name]
+    assert f"`{name}` fails on the base. It is kept, and only its new findings fail a change." in outcome.notes

@@ -3,6 +3,7 @@
 import os
 import re
 import sys
+import sysconfig
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import mkdtemp
@@ -16,7 +17,7 @@ from standins.forges.driver import git
 
 QUICK_PYTHON = f"""
 test "$2" = venv || exec {sys.executable} "$@"
-mkdir -p .venv/bin
+mkdir -p .venv/bin .venv/lib/python{sysconfig.get_python_version()}/site-packages
 ln -sf {os.path.realpath(sys.executable)} .venv/bin/python
 printf '#!/bin/sh' > .venv/bin/pip
 chmod +x .venv/bin/pip

@@ -1,10 +1,12 @@
 """A change gets the verdict that the project's own CI would give it, with the real installers and linters."""
 
 import json
+import sys
 
 import pytest
 
 from detect.projects import workflow
+from detect.trial import QUICK_PYTHON
 from runners.repositories import sh
 
 MANIFEST = """
@@ -65,3 +67,35 @@ def test_flake8_behind_tox_does_not_see_the_virtual_environment(check_change):
     assert result.returncode == 1, result.stderr
     assert "fails, and passes on `main`" in result.stdout
     assert "F401" in result.stdout
+
+
+UNITTEST = f"{sys.executable} -B -m unittest"
+CASE = "import unittest\n\n{}\n\nclass Cart(unittest.TestCase):\n    def test_total(self):\n        assert {}\n"
+
+
+@pytest.mark.parametrize(("added", "exit_code"), [("print(missing)\n", 1), ("print(1)\n", 0)])
+def test_only_the_new_findings_of_a_linter_fail_a_change(check_change, put_on_path, added, exit_code):
+    put_on_path("python3", QUICK_PYTHON)
+    base = {"cart.py": "import os\n", "test_cart.py": CASE.format("import cart", "cart")}
+    result = check_change(base | workflow("python -m unittest", "ruff check"), {"tax.py": added}, "--markdown")
+    assert result.returncode == exit_code, result.stderr
+    assert "`ruff`" in result.stdout
+    assert ("❌" in result.stdout) == bool(exit_code)
+    assert ("F821" in result.stdout) == bool(exit_code)
+
+
+@pytest.mark.parametrize("flags", [[], ["--setup", "", "--check", UNITTEST]], ids=["detected", "given"])
+def test_a_change_may_add_the_first_test_that_imports_a_source(check_change, put_on_path, flags):
+    put_on_path("python3", QUICK_PYTHON)
+    base = {"cart.py": "def total():\n    return 1\n", "test_placeholder.py": CASE.format("", "True")}
+    change = {"cart.py": "def total():\n    return 0\n", "test_cart.py": CASE.format("import cart", "not cart.total()")}
+    result = check_change(base, change, "--markdown", "--strict", *flags)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert "fails without the fix" in result.stdout
+
+
+def test_a_given_check_that_cannot_fail_is_refused_with_other_advice_than_to_give_one(check_change):
+    base = {"cart.py": "", "test_cart.py": CASE.format("import cart", "cart")}
+    result = check_change(base, {"cart.py": "broken"}, "--setup", "", "--check", f"{UNITTEST} || true")
+    assert result.returncode == 3
+    assert "exits with their result" in result.stderr

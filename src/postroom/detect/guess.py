@@ -48,7 +48,8 @@ class Guess:
             if entry.is_test:
                 continue
             if failure := base.failures.get(check.name):
-                self._drop(entry, f"it fails on the base: {find_error(failure.command.tail)}")
+                error = find_error(failure.command.tail)
+                self._drop(entry, f"it fails on the base, with output that cannot be compared: {error}")
             elif base.verification.edits and self._prover.base.run(recipe, only=check.name).verification.edits:
                 self._drop(entry, "it changes the files of the base")
             elif check.name != hook.NAME and self._prover.judge_check(recipe, base, check).verdict == "blind":

@@ -87,6 +87,8 @@ class PartResult:
     """The tests that fail on the base. They do not keep a check from being proved."""
     linters: list[str] = field(default_factory=list)
     """The names of its further checks, which pass."""
+    awaits_tests: bool = False
+    """Whether it is `blind` while no test imports a source file. A change may add the first that does."""
 
     @property
     def has_passed(self) -> bool:
@@ -95,7 +97,8 @@ class PartResult:
     @property
     def rank(self) -> tuple[int, int]:
         """A sort key that puts better results first."""
-        return get_args(TrialVerdict).index(self.verdict), len(self.old_failures)
+        verdict = "partial" if self.awaits_tests else self.verdict
+        return get_args(TrialVerdict).index(verdict), len(self.old_failures)
 
 
 def best_of(results: Iterable[PartResult]) -> PartResult:

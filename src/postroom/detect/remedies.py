@@ -45,6 +45,8 @@ def find_remedy(result: PartResult, *, missing: Sequence[str] = (), packages: Se
         sentences.append(describe_missing(result, packages))
     if any(sentences):
         return " ".join(filter(None, sentences))
+    if result.awaits_tests:
+        return "No test imports a source file. Add one that does, and run: postroom init --update"
     if result.verdict == "no_check" and not result.name:
         return f"Name the commands: {_NAME_A_CHECK}"
     return _DEFAULT_REMEDIES.get(result.verdict, "")

@@ -1,5 +1,7 @@
 """What the base's files say before anything runs: its parts, its tests and its CI."""
 
+import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from posixpath import basename, join
 from typing import Self
@@ -15,6 +17,7 @@ from postroom.verify.ci_record import OTHER_CI_PATHS
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.recipe import Recipe, is_test
 
+_TEST_SUFFIX = re.compile(r"\.(test|spec)\.\w+$")
 _TASK_FILES = ("tox.", "noxfile.", "hatch.", "Makefile", "justfile", "Taskfile", "Dockerfile", "docker-compose")
 
 
@@ -27,6 +30,8 @@ class Survey:
     parts: list[ProjectPart]
     test_files: dict[str, str]
     """The text of each file that declares tests."""
+    unparsed_test_files: Sequence[str] = ()
+    """Those that are named like `cart.test.js`, and declare no test in a known way."""
     jobs: list[ResolvedJob]
     """All that CI runs for a change."""
     task_definitions: str
@@ -48,10 +53,14 @@ class Survey:
             tests=[join(entry.directory, glob) for entry in recipe.entries for glob in entry.tests],
         )
         tasks = [path for path in tracked if basename(path).startswith(_TASK_FILES) or path.startswith(OTHER_CI_PATHS)]
+        texts = _read_test_files(steps, recipe)
+        test_files = {path: text for path, text in texts.items() if declares_tests(path, text)}
+        named = [path for path, text in texts.items() if text.strip() and _TEST_SUFFIX.search(path)]
         return cls(
             directory=recipe.directory,
             parts=parts,
-            test_files=_read_test_files(steps, recipe),
+            test_files=test_files,
+            unparsed_test_files=[path for path in named if path not in test_files],
             jobs=jobs,
             task_definitions="\n".join(map(steps.root.text, sorted(tasks))),
             ci_notes=notes,
@@ -65,4 +74,4 @@ def _read_test_files(steps: TrialSteps, recipe: Recipe) -> dict[str, str]:
         if is_code and is_within(path, recipe.directory) and is_test(path, recipe):
             blobs[path] = entry.id
     texts = objects.read_texts(steps.git, list(blobs.values()))
-    return {path: text for path, text in zip(blobs, texts, strict=True) if declares_tests(path, text)}
+    return dict(zip(blobs, texts, strict=True))

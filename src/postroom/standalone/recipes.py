@@ -76,6 +76,8 @@ class RecipeChooser:
         if searches:
             self._require_check(outcome)
         recipe = replace(outcome.recipe, base=recipe.base)
+        if _awaits_tests(outcome):  # the change's own evidence shows what its tests run
+            recipe = replace(recipe, unchecked=self.recipe.unchecked)
         if not remembered and outcome.verdict != "no_setup":
             self._remember(outcome)
         if outcome.verdict != "proved":
@@ -124,17 +126,17 @@ class RecipeChooser:
         return outcome
 
     def _require_check(self, outcome: TrialOutcome) -> None:
-        """Raise CannotCheck if nothing was found. A check that fails on the base will do: the change may repair it."""
+        """Raise CannotCheck if nothing was found. The change may repair a failing check, or add the first real test."""
         is_mistyped = self.completes and any(_NOT_FOUND.search(result.output) for result in outcome.results)
-        if outcome.has_passed or (outcome.verdict == "red" and not is_mistyped):
+        if outcome.has_passed or _awaits_tests(outcome) or (outcome.verdict == "red" and not is_mistyped):
             return
         for result in outcome.results:
             if result.output:
                 self.dialog.quote("\n".join(result.output.splitlines()[-SHOWN_LINES:]))
-        raise CannotCheck(
-            f"on {self.base.name}, {outcome.reason}",
-            hint=f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base",
-        )
+        hint = f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base"
+        if self.completes and outcome.verdict in ("blind", "unsound"):
+            hint = "give --check a command that runs the tests on this checkout's code, and exits with their result"
+        raise CannotCheck(f"on {self.base.name}, {outcome.reason}", hint=hint)
 
     def _recall(self) -> tuple[str, TrialOutcome] | None:
         """Return the commit and the outcome of an earlier trial that still holds."""
@@ -187,3 +189,7 @@ class RecipeChooser:
             self.config.wrapper,
         )
         return self.folder / f"{key}.json"
+
+
+def _awaits_tests(outcome: TrialOutcome) -> bool:
+    return outcome.verdict == "blind" and any(result.awaits_tests for result in outcome.results)

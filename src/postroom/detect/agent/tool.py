@@ -78,7 +78,7 @@ class RecipeTool:
 
     def _prove(self, project: Project) -> TrialOutcome:
         recipe = Recipe.of(project)
-        proof = self._prover.prove(recipe, needs_reports=True)
+        proof = self._prover.prove(recipe)
         proof.gaps += written_commands.find_faults(self._prover, recipe) + recipe.typos
         outcome = conclude(self._prover, project, proof)
         outcome = replace(outcome, is_from_agent=True, missing=self._guessed.missing)

@@ -112,6 +112,17 @@ class Probes:
         fault = f"the report of {self._label} does not show" if run.has_failed else f"{self._label} passes in spite of"
         return Judgement("unsound", f"{fault} a failing test in {list_names(chosen)}", run.result.command.tail)
 
+    def break_all_tests(self, test_files: Sequence[str]) -> Judgement:
+        """See that a report which names no file comes from any of these. No single one need be in it."""
+        if not (test_files and all(map(mutation.can_add_test, test_files))):
+            return Judgement()
+        for edit in (mutation.failing_test, mutation.failing_line):
+            run = self._run(edit, test_files)
+            if _failed_files(run) and run.has_marker:
+                return Judgement()
+        reason = f"the report of {self._label} shows no failure, although every test file is broken"
+        return Judgement("unsound", reason, run.result.command.tail)
+
     def break_syntax(self) -> Judgement:
         """See that a linter, or any other check without tests, can fail."""
         covered = [path for path in self._steps.workspace.tracked if covers(self._check, path)]

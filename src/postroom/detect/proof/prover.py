@@ -10,14 +10,13 @@ from postroom.detect.model import PartResult, best_of
 from postroom.detect.parts import ProjectPart, folder_of, is_within
 from postroom.detect.proof import ci_steps
 from postroom.detect.proof.account import list_files, list_names
-from postroom.detect.proof.base import BaseRun, BaseRuns, describe_failure, essence_of
+from postroom.detect.proof.base import BaseRun, BaseRuns, describe_failure, essence_of, tally_of
 from postroom.detect.proof.imports import find_importers
 from postroom.detect.proof.probes import Judgement, Probes
 from postroom.detect.proof.suite import SuiteAccountant
 from postroom.detect.remedies import as_sentence
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
-from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import Recipe, covers
 from postroom.verify.results import digest
@@ -42,7 +41,7 @@ class Prover:
         self.base = BaseRuns(steps)
         self._judgements: dict[str, Judgement] = {}
 
-    def prove(self, recipe: Recipe, *, needs_reports: bool = False) -> Proof:
+    def prove(self, recipe: Recipe) -> Proof:
         if not recipe.checks:
             results = [describe_failure("", failure) for _, failure in self.steps.set_up(recipe)]
             return Proof(results[:1] or [PartResult(name="", verdict="no_check", reason="there is no check")])
@@ -55,9 +54,11 @@ class Prover:
         for name, check_result in base.results.items():
             if check_result.report_problem and name not in base.failures:
                 proof.notes.append(f"The test report of `{name}` is not used: {check_result.report_problem}.")
+            if _count_findings(check_result) and name not in base.failures:
+                proof.notes.append(f"`{name}` fails on the base. It is kept, and only its new findings fail a change.")
         if not base.failures and best_of(proof.results).has_passed:
             self._judge_other_checks(proof, recipe, base)
-            self._account(proof, recipe, base, needs_reports=needs_reports)
+            self._account(proof, recipe, base)
         return proof
 
     def judge_part(self, recipe: Recipe, base: BaseRun, part: ProjectPart) -> PartResult:
@@ -77,7 +78,9 @@ class Prover:
         for check in sorted(tests, key=lambda check: check.directory != part.directory):
             judgement = self._judge_tests(recipe, base, check, part.sources)
             others = [self._name_beside(other, base, part) for other in checks if other is not check]
-            results.append(replace(self.describe(check, base, judgement), name=part.name, linters=others))
+            awaits_tests = judgement.verdict == "blind" and self._awaits_tests(check, base, part)
+            result = self.describe(check, base, judgement)
+            results.append(replace(result, name=part.name, linters=others, awaits_tests=awaits_tests))
             if judgement.verdict == "proved":
                 break
         return best_of(results)
@@ -113,17 +116,26 @@ class Prover:
             probes = Probes(self.steps, recipe, check, result)
             judgement = probes.break_sources(sources, self.find_importers(result, sources))
             if judgement.verdict in ("proved", "unproved"):
-                of_report = probes.break_tests(self._passing_files(result) or self._covered_files(check, result))
+                of_report = self._judge_report(probes, check, result)
                 if of_report.reason:
                     judgement = of_report
                 self._judgements[_key(recipe, check, ())] = of_report
             self._judgements[key] = judgement
         return self._judgements[key]
 
+    def _judge_report(self, probes: Probes, check: Check, result: CheckResult) -> Judgement:
+        if files := self._passing_files(result):
+            return probes.break_tests(files)
+        tally = tally_of(result)
+        if tally and not any(tally.files):
+            files = [*self.survey.test_files, *self.survey.unparsed_test_files]
+            return probes.break_all_tests([path for path in files if covers(check, path)])
+        return Judgement()
+
     def _find_tampering(self, base: BaseRun, result: CheckResult) -> str:
         if edited := sorted(self.survey.test_files.keys() & set(base.modified)):
             return f"the recipe edits tests: {list_files(edited)}"
-        tally = self._tally(result)
+        tally = tally_of(result)
         if tally and result.has_passed and len(tally.failing) > tally.passed:
             return f"check `{result.script}` exits with 0, although most of its tests fail"
         return ""
@@ -136,16 +148,14 @@ class Prover:
                 is_users_own = check.name == hook.NAME  # it may look for what is not planted, such as secrets
                 (proof.notes if is_users_own else proof.gaps).append(as_sentence(reason))
 
-    def _account(self, proof: Proof, recipe: Recipe, base: BaseRun, *, needs_reports: bool) -> None:
+    def _account(self, proof: Proof, recipe: Recipe, base: BaseRun) -> None:
         rewritten_tests = self.survey.test_files.keys() & set(base.verification.edits)
         if changed := sorted({*base.modified, *rewritten_tests}):
             proof.gaps.append(f"The recipe changes tracked files: {list_files(changed)}.")
 
-        tallies = {name: tally for name, result in base.results.items() if (tally := self._tally(result))}
+        tallies = {name: tally for name, result in base.results.items() if (tally := tally_of(result))}
         tests = [check for check in recipe.checks if self._runs_tests(check, base)] or recipe.checks
-        files = SuiteAccountant(self.survey, self.steps.root, recipe, tallies).account(
-            tests, needs_reports=needs_reports
-        )
+        files = SuiteAccountant(self.survey, self.steps.root, recipe, tallies).account(tests)
         for problem, paths in files.gaps.items():
             proof.gaps.append(f"{problem}: {list_files(paths)}.")
         for reason, paths in files.excused.items():
@@ -158,7 +168,7 @@ class Prover:
             proof.notes.append(f"CI steps that Postroom does not run ({reason}): {list_names(names)}.")
 
     def describe(self, check: Check, base: BaseRun, judgement: Judgement) -> PartResult:
-        tally = self._tally(base.results[check.name])
+        tally = tally_of(base.results[check.name])
         tools = [
             f"{tool.title() if tool in TOOLS else tool} {version}".removesuffix(" *")
             for tool, version in check.tools.items()
@@ -181,9 +191,10 @@ class Prover:
     def _name_beside(self, check: Check, base: BaseRun, part: ProjectPart) -> str:
         """Name a further check of a part, with the number of its tests."""
         name = check.name.removeprefix(f"{part.name} ")
-        tally = self._tally(base.results[check.name])
+        tally = tally_of(base.results[check.name])
         if not tally:
-            return name
+            count = _count_findings(base.results[check.name])
+            return f"{name} (no new findings; {count:,} on the base)" if count else name
         failing = f", {len(tally.failing)} failing on the base" if tally.failing else ""
         return f"{name} ({tally.passed:,} passed{failing})"
 
@@ -200,21 +211,18 @@ class Prover:
         languages = self._purpose(check).languages
         return not languages or part.language in languages
 
+    def _awaits_tests(self, check: Check, base: BaseRun, part: ProjectPart) -> bool:
+        """Return whether a check starts a test runner, but no test of the project imports a source file yet."""
+        return self._runs_tests(check, base) and not find_importers(self.survey.test_files, set(part.sources))
+
     def _runs_tests(self, check: Check, base: BaseRun) -> bool:
         return bool(base.results[check.name].report) or self._purpose(check).role == "test"
 
     def _passing_files(self, result: CheckResult) -> list[str]:
-        tally = self._tally(result)
+        tally = tally_of(result)
         if not tally:
             return []
         return sorted(self.survey.test_files.keys() & +tally.count("passed", "file"))
-
-    def _covered_files(self, check: Check, result: CheckResult) -> list[str]:
-        """Return the files that a report may come from, if it names none."""
-        return [path for path in self.survey.test_files if covers(check, path)] if result.report else []
-
-    def _tally(self, result: CheckResult) -> Tally | None:
-        return Tally(result.report, self.survey.test_files) if result.report else None
 
     def _purpose(self, check: Check) -> Purpose:
         return examine(check.command, folder_of(self.steps.root, check.directory))
@@ -223,6 +231,11 @@ class Prover:
 def is_about(check: Check, part: ProjectPart) -> bool:
     """Return whether a check runs in or above a part's folder, or covers one of its files."""
     return is_within(part.directory, check.directory) or any(covers(check, path) for path in part.sources)
+
+
+def _count_findings(result: CheckResult) -> int:
+    """Return how much a linter that fails has found."""
+    return sum(bool(diagnostic.file) for diagnostic in result.diagnostics or ())
 
 
 def _key(recipe: Recipe, check: Check, sources: Sequence[str]) -> str:

@@ -1,7 +1,7 @@
-"""Account for each test file: it is in a report, or left out with a reason. Nothing is executed.
+"""Account for each test file: it is in a record, or left out with a reason. Nothing is executed.
 
-No reason excuses a unit test that CI runs. CI cannot be asked, so a test that did not run here counts as one that
-CI does not run only if the checks select their tests with the same words as CI's commands.
+No reason excuses a unit test that CI runs. CI cannot be asked, so a reason counts only if the checks select their
+tests with the same words as CI's commands.
 """
 
 import re
@@ -25,6 +25,8 @@ from postroom.verify.evidence.tally import Tally
 from postroom.verify.recipe import Recipe, reason_to_leave_out
 
 UNEXPLAINED = "Test files that no check was seen to run, and that have no reason in `left_out`"
+UNRECORDED = "Their check left no record of its test files, so it is not known whether these ran"
+NARROWER = "CI may run more tests of these files than the checks do"
 FEW_SKIPPED_SHARE = 0.1
 """More skipped tests need a reason, since a service or a variable may be missing."""
 MAX_SKIPPED_SHARE = 0.5
@@ -73,7 +75,7 @@ class SuiteAccountant:
         self._suggested_words = cache(lambda directory: _find_suggested_words(folder_of(root, directory)))
         self._is_test_path = cache(lambda path: any(is_within(file, path) for file in survey.test_files))
 
-    def account(self, test_checks: Sequence[Check], *, needs_reports: bool) -> Account:
+    def account(self, test_checks: Sequence[Check]) -> Account:
         account = Account()
         checks = [self._of_check(check) for check in test_checks]
         has_run = self._tests_that_ran()
@@ -88,24 +90,29 @@ class SuiteAccountant:
                 account.excused["end-to-end tests"].append(path)
             elif _NOT_OWN.search(path) and not (is_reported or self._may_run_in_ci(path, reaching)):
                 account.excused["examples, fixtures or vendored code"].append(path)
-            elif needs_reports and reaching and not any(check.name in self._tallies for check in reaching):
-                account.gaps["Their check writes no test report, so it is not known whether these ran"].append(path)
+            elif reaching and not any(self._recorded_files(check.name) for check in reaching):
+                account.gaps[UNRECORDED].append(path)
             elif difference := self._find_difference(path, reaching):
-                account.gaps[f"CI may run more tests of these files than the checks do, because {difference}"].append(
-                    path
-                )
+                account.gaps[f"{NARROWER}, because {difference}"].append(path)
             elif not is_reported:
-                self._explain(account, path, reaching)
+                self._explain(account, path)
+        self._account_for_unparsed(account, checks)
         self._account_for_skipped(account)
         return account
 
-    def _explain(self, account: Account, path: str, checks: list[_Selection]) -> None:
-        """Account for a file that is in no report, although the checks do not differ from CI."""
-        tallies = [self._tallies.get(check.name) for check in checks]
+    def _account_for_unparsed(self, account: Account, checks: list[_Selection]) -> None:
+        """Such a file may have no tests. It is missed only by a check that selects other tests than CI."""
+        for path in self._survey.unparsed_test_files:
+            reaching = [check for check in checks if check.reaches(path) and self._recorded_files(check.name)]
+            if not reaching or self._recipe_reports(path) or _END_TO_END_PATH.search(path) or _NOT_OWN.search(path):
+                continue
+            if difference := self._find_difference(path, reaching):
+                account.gaps[f"{NARROWER}, because {difference}"].append(path)
+
+    def _explain(self, account: Account, path: str) -> None:
+        """Account for a file that is in no record, although the checks do not differ from CI."""
         if reason := reason_to_leave_out(self._recipe, path):
             account.excused[reason].append(path)
-        elif any(tally is None or "" in tally.files for tally in tallies):
-            account.excused["their check has no report that names its files"].append(path)
         elif steps := [step.name for step in self._opaque_steps if self._may_select(step, path)]:
             account.gaps[f"{UNEXPLAINED}, although {list_names(steps)} may run them"].append(path)
         else:
@@ -125,7 +132,7 @@ class SuiteAccountant:
                 in_file = names.setdefault(test.file, [])
                 if counts.passed or counts.bad:
                     in_file.append(test.function)
-        return {path: in_file + names.get("", []) for path, in_file in names.items()}
+        return names
 
     def _account_for_skipped(self, account: Account) -> None:
         excused = {path for paths in account.excused.values() for path in paths}
@@ -182,13 +189,15 @@ class SuiteAccountant:
             return f"`{name}` has {_quote(extra)}, unlike {step.name}"
         return f"`{name}` lacks {_quote(missing)} of {step.name}" if missing else ""
 
+    def _recorded_files(self, check: str) -> set[str]:
+        return self._tallies[check].files - {""} if check in self._tallies else set()
+
     def _recipe_reports(self, path: str) -> bool:
         return any(path in tally.files for tally in self._tallies.values())
 
     def _of_check(self, check: Check) -> _Selection:
         purpose = examine(check.command, folder_of(self._root, check.directory))
-        tally = self._tallies.get(check.name)
-        reported = frozenset(map(candidates.language_of, tally.files - {""})) if tally else None
+        reported = frozenset(map(candidates.language_of, self._recorded_files(check.name)))
         words = arguments.words_of(check.command) | arguments.variables_of(purpose.text, check.environment)
         all_words = words | arguments.words_of(purpose.text)
         return _Selection(
