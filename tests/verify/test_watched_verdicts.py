@@ -63,7 +63,7 @@ class Cart(unittest.TestCase):
     commit(shop, {"test_cart.py": test + "    def test_other(self): pass\n"})
     report = check_change(shop, "echo 'total = 10' > cart.py", check=check)
     assert not report.has_passed
-    assert statuses(report)["Cart::test_limits"] == "fails_differently"
+    assert "Cart::test_limits fails differently here than on main" in report.explanation
 
 
 def test_a_linter_that_fails_on_the_base_is_judged_by_its_new_findings(shop):
