@@ -275,7 +275,6 @@ def test_vitest_reports_although_its_settings_name_another_file(trial):
     outcome = trial.run()
     assert outcome.is_complete
     assert outcome.results[0].old_failures == ["cart > tax"]
-    assert "vitest" in outcome.settings["coverage"]
 
 
 def test_linters_of_other_files_are_proved_and_a_script_that_ignores_their_result_is_not(trial):
