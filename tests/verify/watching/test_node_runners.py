@@ -41,6 +41,7 @@ def test_a_file_that_cannot_be_loaded_is_named_and_never_hidden(root, runner):
     [unloaded] = watched.report.unloaded
     assert unloaded.file == "test/bad.test.js"
     assert "absent" in unloaded.message
+    assert ".cjs" not in unloaded.message
     assert watched.code != 0
 
 
@@ -109,6 +110,21 @@ def test_a_selection_adds_no_file_that_the_command_leaves_out(root, runner):
     assert watched.results == []
     assert not watched.report.is_partial
     assert watched.code == 0
+
+
+@each_runner(VITEST, JEST)
+def test_a_package_that_may_have_no_tests_has_a_whole_record(root, runner):
+    write_project(root, {})
+    watched = run_watched(root, f"{runner.command} --passWithNoTests")
+    assert not watched.report.is_partial
+    assert watched.code == 0
+
+
+def test_a_jest_that_a_test_calls_in_its_own_process_is_left_alone(root):
+    calls = "it('calls Jest', () => require('jest').runCLI({ passWithNoTests: true }, ['inner'])).timeout(0);"
+    write_tests(root, MOCHA, outer=calls)
+    write_project(root, {"inner/package.json": {}, "inner/a.test.js": TAX})
+    assert run_watched(root, "mocha").results == [("test/outer.test.js", "calls Jest", "passed")]
 
 
 @each_runner(VITEST, JEST)

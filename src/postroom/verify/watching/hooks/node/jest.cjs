@@ -11,6 +11,8 @@ const SUITE_FAILED = "Test suite failed to run";
 
 /** The run in progress: its `record`, `globalConfig` and `results`. */
 let run = null;
+/** A script may run Jest several times, one after the other. */
+let hasClaimed = false;
 
 /** Returns what a module gets instead of the exports of one of Jest's packages. */
 function attach({ request, parent, exports }) {
@@ -31,8 +33,10 @@ function replace(exports, name, replacement) {
 
 async function runCLI(original, argv, ...rest) {
   const runsNoTests = ["listTests", "showConfig", "clearCache", "collectTests"].some((option) => argv[option]);
-  const record = run || runsNoTests ? null : watch.attempt(() => new Record("jest"));
+  const isOutermost = !run && (hasClaimed || watch.isOutermost());
+  const record = isOutermost && !runsNoTests && watch.attempt(() => new Record("jest"));
   if (!record) return original(argv, ...rest);
+  hasClaimed = true;
 
   const current = { record, globalConfig: null, results: null };
   // At a bail, and if it finds no tests, Jest ends the process instead of returning.

@@ -1,6 +1,7 @@
 // Mocha. The hook listens to the runner's events, beside the project's reporter.
 "use strict";
 
+const { createRequire } = require("module");
 const { REPEATED, Record } = require("./record.cjs");
 const watch = require("./watch.cjs");
 
@@ -10,7 +11,8 @@ let outermost = null;
 /** The script may be a launcher that starts another process, so the record waits until Mocha loads or runs tests. */
 function attach(script) {
   const folder = script.slice(0, script.lastIndexOf("/mocha/") + "/mocha/".length);
-  const { prototype } = watch.attempt(() => require(`${folder}lib/mocha.js`)) || require(`${folder}lib/mocha.cjs`);
+  const load = createRequire(script); // so that this file is not in the "require stack" of errors
+  const { prototype } = watch.attempt(() => load(`${folder}lib/mocha.js`)) || load(`${folder}lib/mocha.cjs`);
   wrap(prototype, "loadFiles", loadFiles);
   wrap(prototype, "loadFilesAsync", loadFilesAsync);
   wrap(prototype, "run", run);

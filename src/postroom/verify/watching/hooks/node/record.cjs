@@ -84,10 +84,18 @@ class Record {
 }
 
 function describe(error) {
-  if (typeof error === "string") return { reason: "", trace: error.slice(0, MAX_TEXT) };
+  if (typeof error === "string") return { reason: "", trace: withoutHooks(error.slice(0, MAX_TEXT)) };
   const reason = typeof error?.message === "string" ? error.message : inspect(error);
   const trace = typeof error?.stack === "string" ? error.stack : "";
-  return { reason: reason.slice(0, MAX_TEXT), trace: trace.slice(0, MAX_TEXT) };
+  return { reason: reason.slice(0, MAX_TEXT), trace: withoutHooks(trace.slice(0, MAX_TEXT)) };
+}
+
+/** The hooks' frames would make the same failure look different in each run, since their folder changes. */
+function withoutHooks(trace) {
+  const folder = path.basename(watch.FOLDER);
+  const isOwnFrame = (line) => /^\s+at /.test(line) && (line.includes(folder) || /[( ]postroom:/.test(line));
+  const lines = trace.split("\n").filter((line) => !isOwnFrame(line));
+  return lines.join("\n");
 }
 
 /** The `failedAttempt` of a test whose runner does not keep the message. */

@@ -49,7 +49,10 @@ async function watchRun(vitest, record, start) {
   const run = { fileCount: 0, hasReturned: false, isCancelled: false, coverageReport: "" };
   record.guard(() => prepare(vitest, run));
   // If they find no tests, old versions end the process.
-  const onExit = () => record.guard(() => finish(vitest, record, run));
+  const onExit = (code) => {
+    run.hasReturned = code === 0 && run.fileCount === 0;
+    record.guard(() => finish(vitest, record, run));
+  };
   process.prependListener("exit", onExit);
   try {
     const result = await start();
