@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from enum import StrEnum
 from fnmatch import fnmatchcase
-from posixpath import join
+from posixpath import join, normpath
 from typing import Any, Self
 
 from postroom.core.checks import Check, find_typos, port_of
@@ -223,6 +223,13 @@ def patterns_for_tests(path: str, recipe: Recipe) -> list[str]:
     """
     entries = [entry for entry in recipe.entries if covers(entry, path)] or recipe.entries
     return [join(entry.directory, pattern) for entry in entries for pattern in entry.tests]
+
+
+def scripts_of(recipe: Recipe) -> set[str]:
+    """Return the paths that the words of the checks' commands may stand for."""
+    commands = " ".join(f"{check.prepare} {check.command}" for check in recipe.checks)
+    words = set(re.findall(r"[\w./@+-]+", commands))
+    return {normpath(join(check.directory, word)) for check in recipe.checks for word in words}
 
 
 def is_checked(recipe: Recipe, path: str) -> bool:

@@ -3,13 +3,12 @@
 import re
 from collections import Counter
 from collections.abc import Collection
-from posixpath import join, normpath
 
 from postroom.verify.evidence import manifests
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import find_edited_inline_tests, has_lost_assertions, is_source
 from postroom.verify.evidence.model import Finding, Kind
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipe import Recipe, scripts_of
 from postroom.verify.setups import is_manifest
 
 _BLANK_OR_IMPORT = re.compile(r"$|import |from \S+ import |(const|let|var) .*= require\(")
@@ -69,7 +68,7 @@ class _Reading:
 
     def __init__(self, changes: Changes, recipe: Recipe) -> None:
         self.configuration = {path for path in changes.all if _CONFIGURATION.fullmatch(path)}
-        self.configuration |= changes.code.keys() & _scripts_of(recipe)
+        self.configuration |= changes.code.keys() & scripts_of(recipe)
         self.dependencies: set[str] = set()
         self.knows_dependencies = True
         """Whether all new direct dependencies are named."""
@@ -119,10 +118,3 @@ class _Reading:
             self.dependencies.add(path)
         if before.settings != after.settings:
             self.configuration.add(path)
-
-
-def _scripts_of(recipe: Recipe) -> set[str]:
-    """Return the paths that the words of the checks' commands may stand for."""
-    commands = " ".join(f"{check.prepare} {check.command}" for check in recipe.checks)
-    words = set(re.findall(r"[\w./@+-]+", commands))
-    return {normpath(join(check.directory, word)) for check in recipe.checks for word in words}

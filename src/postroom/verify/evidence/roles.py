@@ -12,7 +12,7 @@ from postroom.git.repository import Git
 from postroom.verify.coverage.languages import is_auxiliary
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.evidence.imports import Imports
-from postroom.verify.recipe import Recipe, is_test, patterns_for_tests
+from postroom.verify.recipe import Recipe, is_test, patterns_for_tests, scripts_of
 
 _PLAINLY_TESTS = re.compile(r"(^|/)(tests|__tests__)/|[._](test|spec)\.\w+$")
 """If such a file has tests, nothing is searched for its importers."""
@@ -52,6 +52,7 @@ class _Commit:
         self._git = git
         self._commit = commit
         self._recipe = recipe
+        self._check_scripts = scripts_of(recipe)
 
     def divide(self, blobs: Mapping[str, str]) -> tuple[set[str], set[str]]:
         """Return the paths that are source, and the others that have tests."""
@@ -94,6 +95,8 @@ class _Commit:
 
     def _is_code(self, path: str) -> bool:
         """Whether a file belongs to the product. Tools, examples and the tests' own setup may import any helper."""
+        if path in self._check_scripts:
+            return False
         return is_source(path) and not (is_test(path, self._recipe) or is_auxiliary(path) or _STARTS_TESTS.search(path))
 
     def _is_in_folder_without_tests(self, path: str) -> bool:
