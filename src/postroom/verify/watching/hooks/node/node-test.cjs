@@ -43,7 +43,7 @@ function listenToStream(listener) {
   };
 }
 
-/** An event names the file that has called `test`, which may be a helper. This notes the test file that it came from. */
+/** An event names the file that has called `test`, which may be a helper. This notes its test file. */
 function trackFiles(entryFiles) {
   const hook = createHook({
     init(_id, type, _trigger, resource) {
@@ -104,7 +104,8 @@ class Run {
   }
 
   isFile(data) {
-    return data.nesting === 0 && !this.entryFiles.has(data) && path.resolve(data.name) === path.resolve(data.file || "");
+    if (data.nesting > 0 || this.entryFiles.has(data)) return false;
+    return path.resolve(data.name) === path.resolve(data.file || "");
   }
 
   /** Node reports a file as a test if it has no tests, or if its process has failed although they have not. */

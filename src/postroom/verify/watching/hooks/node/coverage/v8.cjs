@@ -64,7 +64,7 @@ function fileOf(url) {
 function mayHoldMeasuredCode(file) {
   const { measure, root } = watch.request();
   if (measure.includes(file)) return true;
-  return file.startsWith(`${root}/`) && Boolean(watch.attempt(() => readFileSync(file).includes("# sourceMappingURL=")));
+  return file.startsWith(`${root}/`) && watch.attempt(() => readFileSync(file).includes("# sourceMappingURL="));
 }
 
 /** Only the debugger knows the code that a compiler has handed to V8. */
