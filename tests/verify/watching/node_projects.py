@@ -31,9 +31,15 @@ class NodeRunner:
         return f"{self.header}\nconst assert = require('assert');\n{body}\n"
 
 
-VITEST = NodeRunner("vitest", "vitest run", "import { describe, it, beforeEach, afterAll } from 'vitest';", "--bail=1")
-JEST = NodeRunner("jest", "jest", "", "--bail --runInBand")
-MOCHA = NodeRunner("mocha", "mocha", "const afterAll = after;", "--bail")
+PATIENCE_MS = PATIENCE_S * 1000
+VITEST = NodeRunner(
+    "vitest",
+    f"vitest run --testTimeout={PATIENCE_MS}",
+    "import { describe, it, beforeEach, afterAll } from 'vitest';",
+    "--bail=1",
+)
+JEST = NodeRunner("jest", f"jest --testTimeout={PATIENCE_MS}", "", "--bail --runInBand")
+MOCHA = NodeRunner("mocha", f"mocha --timeout={PATIENCE_MS}", "const afterAll = after;", "--bail")
 NODE = NodeRunner("node", "node --test", "const { describe, it, beforeEach, after: afterAll } = require('node:test');")
 RUNNERS = [VITEST, JEST, MOCHA, NODE]
 

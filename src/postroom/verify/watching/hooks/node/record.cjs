@@ -19,6 +19,7 @@ class Record {
     this.isWhole = false;
     this.hidesFailure = false;
     this.isBroken = false;
+    this.isClosed = false;
     this.write({ event: "start", runner, folder: process.cwd() });
     this.flush();
     watch.claim();
@@ -48,6 +49,7 @@ class Record {
     this.isWhole = isWhole;
     process.on("uncaughtExceptionMonitor", (error) => {
       this.guard(() => this.add({ name: "Unhandled error", outcome: "error", error }));
+      this.close(); // Mocha throws it again, and Node then ends without its exit event
     });
     if (this.isBroken) return false;
     this.hidesFailure = Boolean(!select && keepsGoing && isWhole && failsOnlyByTests && this.hasFailedTest);
@@ -65,6 +67,8 @@ class Record {
   }
 
   close() {
+    if (this.isClosed) return;
+    this.isClosed = true;
     if (watch.isMeasuring()) watch.attempt(() => require("./coverage/lcov.cjs").write());
     if (!this.isBroken) {
       this.write({ event: "end", is_whole: this.isWhole, hides_failure: this.hidesFailure });
