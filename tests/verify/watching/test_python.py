@@ -125,8 +125,8 @@ def test_a_wrapper_that_passes_on_only_some_variables_is_watched(project):
     wrapper = """
 import os, subprocess, sys
 variables = {name: os.environ[name] for name in ("PATH", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")}
-for _ in range(2):
-    subprocess.check_call([sys.executable, "-m", "pytest"], env=variables)
+subprocess.check_call([sys.executable, "-m", "pytest"], env=variables)
+os.execvpe(sys.executable, [sys.executable, "-m", "pytest"], variables)
 """
     project.write(PASSES | {"tasks.py": wrapper})
     assert outcomes(project.run(f"{PYTHON} tasks.py")) == SEEN | {("test_cart.py", "test_a (run 2)"): "passed"}

@@ -1,8 +1,9 @@
-"""Keep the hooks in the children of a wrapper that chooses their variables, as tox does."""
+"""Keep the hooks in the programs that a wrapper starts with variables of its own choice, as tox and pipx do."""
 
 from __future__ import annotations
 
 import functools
+import os
 
 from . import HOOKS, TYPE_CHECKING, is_watched
 
@@ -12,13 +13,23 @@ if TYPE_CHECKING:
 
 def patch(subprocess: Any) -> None:
     start = subprocess.Popen.__init__
+    execute = os.execve
 
     @functools.wraps(start)
     def start_with_hooks(*arguments: Any, **options: Any) -> None:
-        environment = options.get("env")
-        if environment and isinstance(environment.get("PATH"), str) and is_watched(environment):
-            python_path = environment.get("PYTHONPATH")
-            options["env"] = {**environment, "PYTHONPATH": f"{HOOKS}:{python_path}" if python_path else HOOKS}
+        if "env" in options:
+            options["env"] = _with_hooks(options["env"])
         start(*arguments, **options)
 
+    def execute_with_hooks(path: Any, argv: Any, env: Any) -> Any:
+        execute(path, argv, _with_hooks(env))
+
     subprocess.Popen.__init__ = start_with_hooks
+    os.execve = execute_with_hooks
+
+
+def _with_hooks(environment: Any) -> Any:
+    if not (environment and isinstance(environment.get("PATH"), str) and is_watched(environment)):
+        return environment
+    python_path = environment.get("PYTHONPATH")
+    return {**environment, "PYTHONPATH": f"{HOOKS}:{python_path}" if python_path else HOOKS}
