@@ -56,7 +56,7 @@ class Oracle:
         self.repository, self._results = repository, {}
 
     def run(self, check, commit, *, tests_of=None, files=()):
-        """Check a commit, perhaps with the test files of another. With `only`, just the given files run.
+        """Check a commit, perhaps with the test files of another. If there are `files`, just those run.
 
         An idle file has no test for pytest, which would fail for that reason alone. A check in the root also
         covers the test files of other parts, but does not run them.
@@ -72,7 +72,10 @@ class Oracle:
             tree = sh(clone, f"git rev-parse $(git write-tree):{check.directory}")
             paths = [os.path.relpath(file, check.directory or ".") for file in files]
             named = " ".join(path for path in paths if path.startswith("tests/") and "idle" not in path)
-            command = check.only.replace("{files}", named) if check.only and named else check.command
+            command = check.command
+            if named and check.has_report:
+                only = check.only or f"{check.command} --continue-on-collection-errors {{files}}"
+                command = only.replace("{files}", named)
             if (key := (check, tree, command)) not in self._results:
                 self._results[key] = _check(Path(temporary), check, command)
             return self._results[key]
@@ -84,6 +87,7 @@ def _check(folder, check, command):
     hide_git = f"export GIT_DIR={os.devnull}"
     steps = filter(None, [SETUP, hide_git, check.prepare, command.replace("{report}", str(report))])
     variables = {"PATH": os.defpath, "HOME": str(folder / "home"), **check.environment}
+    variables["PYTEST_ADDOPTS"] = f"--junitxml={report}"
     with log.open("w") as output:
         options = {"env": variables, "stdout": output, "stderr": output, "start_new_session": True}
         shell = subprocess.Popen(" && ".join(steps), shell=True, cwd=folder / "clone" / check.directory, **options)

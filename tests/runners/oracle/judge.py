@@ -196,7 +196,7 @@ class Judge:
             return False
         if kind in (true_paths := self._paths()):
             return bool(paths) and paths <= true_paths[kind]
-        if kind in ("lines_not_measured", "lines_on_import", "new_dependencies"):
+        if kind in ("lines_not_measured", "lines_on_import", "single_lines_not_run", "new_dependencies"):
             return paths <= change.code
         if kind == "other_files_not_run":
             return not any(short_name(path) in facts.head.files for path in paths for facts in self.facts)

@@ -25,7 +25,8 @@ class Check:
 
     @property
     def has_report(self):
-        return "{report}" in self.command
+        """Postroom watches pytest, whether or not it writes a file."""
+        return "pytest" in self.command
 
     @property
     def label(self):
