@@ -235,3 +235,10 @@ def test_node_counts_nested_tests_and_those_of_helpers_for_their_test_file(root)
 def test_tests_that_node_filters_out_leave_the_record_whole(root):
     write_tests(root, NODE, cart=CART, tax=TAX)
     assert not run_watched(root, "node --test --test-name-pattern=added").report.is_partial
+
+
+@pytest.mark.parametrize(("method", "code"), [("onRunComplete() {}", 0), ("getLastError() { return new Error() }", 1)])
+def test_the_error_of_a_jest_reporter_is_not_hidden_with_the_failed_tests(root, method, code):
+    test = JEST.test_file("it('fails', () => { assert(false); });")
+    write_project(root, {"test/old.test.js": test, "reporter.cjs": f"module.exports = class {{ {method} }};"})
+    assert run_watched(root, "jest --reporters default --reporters ./reporter.cjs", keeps_going=True).code == code

@@ -114,11 +114,19 @@ function finish({ record, globalConfig, results }, { hasReturned }) {
   }
   const hasThreshold = globalConfig.collectCoverage && Object.keys(globalConfig.coverageThreshold || {}).length > 0;
   const hasObsoleteSnapshot = results.snapshot.failure && (results.snapshot.unchecked || results.snapshot.filesRemoved);
-  const hasOtherFailure = haveOwnFailure.includes(true) || hasThreshold || hasObsoleteSnapshot || results.runExecError;
+  const hasOwnRule = hasThreshold || (watch.request().keeps_going && (globalConfig.reporters || []).some(mayFailRun));
+  const hasOtherFailure = haveOwnFailure.includes(true) || hasOwnRule || hasObsoleteSnapshot || results.runExecError;
   return record.finish({
     isWhole: !results.wasInterrupted && suites.length === results.numTotalTestSuites,
     failsOnlyByTests: hasReturned && !results.success && globalConfig.testFailureExitCode !== 0 && !hasOtherFailure,
   });
+}
+
+/** A reporter of the project's can fail the run through `getLastError`. Jest's own are given by name, not by path. */
+function mayFailRun([reporter]) {
+  if (!path.isAbsolute(reporter)) return false;
+  const exports = watch.attempt(() => require(reporter));
+  return !exports || Boolean((exports.default || exports).prototype?.getLastError);
 }
 
 /** Adds the tests of one file, and returns whether that file has failed outside of them. */
