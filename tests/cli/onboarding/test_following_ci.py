@@ -17,7 +17,7 @@ from processes import wait_until
 from requirements import require
 from standins.forges.driver import git
 
-RUN = f"{sys.executable} -SB -m unittest tests/test_cart.py"
+RUN = f"{sys.executable} -B -m unittest tests/test_cart.py"
 TEST = "import os, socket, unittest, cart\nclass Cart(unittest.TestCase):\n    def test_total(self): {}\n"
 RECIPE = f"""\
 [[checks]]

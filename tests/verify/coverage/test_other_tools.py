@@ -1,7 +1,6 @@
 """The account of changed lines with the real Go, c8, Jest and Vitest."""
 
 import json
-import re
 
 import pytest
 
@@ -125,8 +124,7 @@ def test_node_without_c8(shop):
 def test_jest_which_does_not_measure_subprocesses(shop):
     test = "test('total', () => { require('./cart').total(1); require('child_process').execSync('node cli.js') })"
     config = json.dumps({"collectCoverage": True})
-    cart = re.sub(r"(\? price|: 0) // \w+", r"\1 // not_measured", JAVASCRIPT)  # its report has no lines for arms
-    sources = {"cart.js": cart, "cli.js": "console.log(1)"}
+    sources = {"cart.js": JAVASCRIPT, "cli.js": "console.log(1)"}
     shop.commit(package("jest", jest="30.5.2") | sources | {"cart.test.js": test, "jest.config.json": config})
     files = account_with_npm(shop)
     shop.assert_as_marked(files["cart.js"])
