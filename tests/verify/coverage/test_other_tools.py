@@ -121,14 +121,14 @@ def test_node_without_c8(shop):
     assert files["new.js"].not_run == [(1, 1)]
 
 
-def test_jest_which_does_not_measure_subprocesses(shop):
+def test_jest_and_a_process_that_its_test_starts(shop):
     test = "test('total', () => { require('./cart').total(1); require('child_process').execSync('node cli.js') })"
     config = json.dumps({"collectCoverage": True})
     sources = {"cart.js": JAVASCRIPT, "cli.js": "console.log(1)"}
     shop.commit(package("jest", jest="30.5.2") | sources | {"cart.test.js": test, "jest.config.json": config})
     files = account_with_npm(shop)
     shop.assert_as_marked(files["cart.js"])
-    assert files["cli.js"].not_measured == [(1, 1)]
+    assert files["cli.js"].run == [(1, 1)]
     assert shop.log.failed_measurements == []
 
 
