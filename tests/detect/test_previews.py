@@ -29,9 +29,9 @@ def propose(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize(("files", "command", "port"), [(DJANGO, "runserver", 8000), (VITE, "npm run dev", 4000)])
 def test_a_server_that_shows_its_start_page_is_proposed(propose, files, command, port):
-    preview = propose(files).preview
-    assert command in preview["command"]
-    assert preview["port"] == port
+    preview = propose(files).recipe.preview
+    assert command in preview.command
+    assert preview.port == port
 
 
 def test_a_server_with_an_error_page_is_only_named(propose):
