@@ -38,7 +38,7 @@ def write_python_project(project: Project, python: str) -> tuple[str, str]:
     source = "def add(a, b):\n    return a + b\ndef total(count):\n    result = 0\n"
     source += "    for number in range(count):\n        result = add(result, number)\n    return result\n"
     for module in range(FILES):
-        tests = "".join(f"def test_{number}():\n    assert total(50_000)\n" for number in range(TESTS))
+        tests = "".join(f"def test_{number}():\n    assert total(10_000)\n" for number in range(TESTS))
         project.write({f"part{module}.py": source, f"test_{module}.py": f"from part{module} import total\n{tests}"})
     variables = os.environ | {"UV_SYSTEM_CERTS": "true", "VIRTUAL_ENV": ".venv"}
     for arguments in (["venv", "--python", python], ["pip", "install", "--compile-bytecode", "pytest"]):
@@ -57,7 +57,7 @@ def write_node_project(project: Project, package: str, command: str) -> tuple[st
         tests = f"import {{ total }} from {path}\n" if is_module else f"const {{ total }} = require({path})\n"
         if not package:
             tests += "const { it } = require('node:test')\n"
-        tests += "".join(f"it('adds {number}', () => {{ total(50000) }})\n" for number in range(TESTS))
+        tests += "".join(f"it('adds {number}', () => {{ total(10000) }})\n" for number in range(TESTS))
         project.write({f"part{module}.js": source, f"test/part{module}.test.js": tests})
     project.write({"package.json": json.dumps({"private": True})})
     if package:
