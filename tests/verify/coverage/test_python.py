@@ -144,7 +144,15 @@ def test_diff_cover_agrees_on_each_line_that_it_knows(shop, kind):
     assert set(theirs["covered_lines"]) - set(lines_in(file.run)) <= no_code
 
 
-@pytest.mark.parametrize("settings", [WITH_SCRIPT, {"check": f"{sys.executable} -m unittest"}], ids=["own", "watched"])
+@pytest.mark.parametrize(
+    "settings",
+    [
+        WITH_SCRIPT,
+        {"check": f"{sys.executable} -m unittest"},
+        {"check": f"{sys.executable} -m coverage run -m unittest"},
+    ],
+    ids=["coverage setting", "watched", "beside coverage.py"],
+)
 def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop, settings):
     source = "def total(other):\n    other.switch()\n    return 1\ndef unused():\n" + "    1 / 0\n" * 3
     test = """
@@ -163,4 +171,6 @@ def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop, set
         Cart().test_total()
     """
     shop.commit({"cart.py": source, "test_cart.py": test})
-    assert {5, 6, 7} <= set(lines_in(shop.account(settings)["cart.py"].not_run))
+    file = shop.account(settings)["cart.py"]
+    assert file.run == [(1, 4)]
+    assert file.not_run == [(5, 7)]

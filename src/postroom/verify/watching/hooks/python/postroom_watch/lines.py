@@ -45,6 +45,11 @@ def patch(coverage: Any) -> None:
     data_class = coverage.CoverageData
     add_lines = data_class.add_lines
     add_arcs = data_class.add_arcs
+    start_measuring = coverage.Coverage.start
+
+    def start_with_greenlets(measurement: Any) -> None:
+        _follow_greenlets(measurement)
+        start_measuring(measurement)
 
     def copy_lines(data: Any, lines: dict[str, Any]) -> None:
         for file in lines:
@@ -58,6 +63,16 @@ def patch(coverage: Any) -> None:
 
     data_class.add_lines = copy_lines
     data_class.add_arcs = copy_arcs
+    coverage.Coverage.start = start_with_greenlets
+
+
+def _follow_greenlets(measurement: Any) -> None:
+    """Tell coverage.py about greenlets. Otherwise it credits the lines of one to the file that another was in."""
+    from importlib.util import find_spec
+
+    concurrency = measurement.get_option("run:concurrency") or []
+    if {"greenlet", "gevent", "eventlet"}.isdisjoint(concurrency) and find_spec("greenlet"):
+        measurement.set_option("run:concurrency", sorted({*concurrency, "greenlet", "thread"}))
 
 
 def _take_over(file: str, lines: set[int]) -> None:
