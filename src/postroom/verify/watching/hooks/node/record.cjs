@@ -15,6 +15,7 @@ class Record {
     mkdirSync(folder, { recursive: true });
     this.path = path.join(folder, `${Date.now()}-${watch.uniqueName()}.jsonl`);
     this.lines = [];
+    this.realPaths = new Map();
     this.hasFailedTest = false;
     this.isWhole = false;
     this.hidesFailure = false;
@@ -28,7 +29,8 @@ class Record {
 
   /** Adds a result. `error` and `failedAttempt` are anything that was thrown, or text. */
   add({ file, name, outcome, error, failedAttempt }) {
-    const line = { event: "test", file: file ? watch.realPath(file) : "", name, outcome };
+    if (!this.realPaths.has(file)) this.realPaths.set(file, file ? watch.realPath(file) : "");
+    const line = { event: "test", file: this.realPaths.get(file), name, outcome };
     if (outcome !== "passed" && outcome !== "skipped") {
       Object.assign(line, describe(error));
       this.hasFailedTest = true;

@@ -8,6 +8,9 @@ const FOLDER = path.dirname(__dirname);
 const BIN = path.join(FOLDER, "bin");
 const PRELOAD_OPTION = `--require "${path.join(__dirname, "preload.cjs")}"`;
 
+/** Tests may replace it later. Loading `crypto` instead would slow down every process. */
+const random = Math.random;
+
 let cachedRequest;
 
 /** Returns `root`, `select`, `keeps_going` and `measure`. */
@@ -57,9 +60,9 @@ function realPath(file) {
   return attempt(() => realpathSync(file)) || path.resolve(file);
 }
 
-/** Returns a name that no other process uses. Tests may have replaced `Math.random` by then. */
+/** Returns a name that no other process uses. */
 function uniqueName() {
-  return require("crypto").randomBytes(8).toString("hex");
+  return `${process.pid}-${random().toString(36).slice(2)}`;
 }
 
 /** Returns the result of `action`, or undefined if it throws. A hook's error must not reach the runner. */

@@ -23,6 +23,8 @@ class Instructions:
         """By offset."""
         self.stray: set[int] = set()
         """The offsets of the instructions that do not show that their line has run."""
+        self.body: set[int] = set()
+        """The lines that can run. The first line of a function belongs to the code that defines it."""
         starts = dict(dis.findlinestarts(code))
         jumps = []
         loading_lines = set()
@@ -35,6 +37,8 @@ class Instructions:
             offsets.append(instruction.offset)
             if name == "EXTENDED_ARG":  # belongs to the next instruction
                 continue
+            if line and name != "RESUME":
+                self.body.add(line)
             if "_IF_" in name or name in ("NOT_TAKEN", "RETURN_VALUE"):
                 self.stray.update(offsets)
             elif instruction.opcode in _JUMPS:

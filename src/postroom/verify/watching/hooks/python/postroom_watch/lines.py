@@ -119,7 +119,11 @@ def _trace() -> None:
     cache = bytecode.InstructionCache()
 
     def on_call(frame: Any, event: str, argument: Any) -> Any:
-        return None if lines_of(frame.f_code.co_filename) is None else on_line
+        code = frame.f_code
+        lines = lines_of(code.co_filename)
+        if lines is None or cache.of(code).body <= lines:
+            return None
+        return on_line
 
     def on_line(frame: Any, event: str, argument: Any) -> Any:
         lines = lines_of(frame.f_code.co_filename)
