@@ -58,6 +58,8 @@ class Shell:
     """Gets all that `run` prints. A result has only the end."""
     prelude: str = ""
     """Shell code that `run` puts before its command, but not before a `prepare`. It is not logged."""
+    defers_end: bool = False
+    """Whether the caller of `run` logs the end of a step that has reached its command, to correct the result first."""
 
     def folder(self, directory: str) -> Path:
         return self.area.folder(directory)
@@ -86,7 +88,8 @@ class Shell:
             result = CommandResult(1, str(error), "", stage="service")
         if step:
             self.log.begin(step, script)
-            self.log.end(step, result)
+            if self._logs_end(result):
+                self.log.end(step, result)
         return result
 
     def look_up(self, command: str, directory: str = "", tools: Mapping[str, str] | None = None) -> str | None:
@@ -156,7 +159,7 @@ class Shell:
         """Run the `prepare` of each check by itself, and return the first failure."""
         for check in checks:
             needs = Needs(environment=check.environment, tools=check.tools)
-            shell = replace(self, prelude="")
+            shell = replace(self, prelude="", defers_end=False)
             result = shell.run(check.prepare, step=_prepare_step(step), directory=check.directory, needs=needs)
             if result.failure:
                 return result._replace(stage="prepare") if result.stage == "command" else result
@@ -198,8 +201,12 @@ class Shell:
             refusal="\n".join(filter(None, refusals)),
             stage="prepare" if observer.is_preparing else "command",
         )
-        observer.end(result)
+        if self._logs_end(result):
+            observer.end(result)
         return result
+
+    def _logs_end(self, result: CommandResult) -> bool:
+        return not (self.defers_end and result.stage == "command")
 
     def _invocation(self, request: ExecuteRequest, launch: Launch) -> Invocation:
         """Build the request's command. An agent program also gets the checks' variables."""

@@ -50,7 +50,7 @@ class CheckCommand:
         self._instrument = instrument
         self._check = check
         self._output: list[str] = []
-        self._shell = replace(shell, copy_output=self._output.append)
+        self._shell = replace(shell, copy_output=self._output.append, defers_end=True)
         self._root = shell.area.root
         self._paths = Paths(self._root, check.directory, tracked)
         self._test_files = test_files
@@ -66,12 +66,19 @@ class CheckCommand:
         """Run the command, under the name `step` in the log."""
         with open_watch(self._request, area=self._shell.area, directory=self._check.directory) as watch:
             result = self._run_watched(step, watch)
+            self._log_end(step, result)
             if self._instrument:
                 return replace(result, coverage=self._instrument.read(watch.folder))
             if self._request != WatchRequest() or not _may_be_disturbed(result):
                 return result
             plain = replace(result, command=self._execute(step, watch, prelude=""))
+            self._log_end(step, plain)
         return flaky.passed_unwatched(result, plain) if plain.has_passed else result
+
+    def _log_end(self, step: str, result: CheckResult) -> None:
+        """Log what the records show, since the hooks may have held back a runner's exit code."""
+        if step and result.command.stage == "command":
+            self._shell.log.end(step, result.command)
 
     def _run_watched(self, step: str, watch: Watch) -> CheckResult:
         folder = self._shell.folder(self._check.directory)

@@ -5,6 +5,7 @@ import os
 from postroom.core.checks import Check
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.isolation import Area
+from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.unconfined import Unconfined
@@ -18,6 +19,8 @@ class Project:
         self.root = folder / "my shop"
         self.root.mkdir()
         self.tracked = set()
+        self.progress = {}
+        """The last line of each kind that the user was shown."""
 
     def write(self, files):
         for name, text in files.items():
@@ -28,8 +31,9 @@ class Project:
     def run(self, command, *, only="", is_quiet=False, **options):
         config = SandboxConfig(data=str(self.root.parent), repository=str(self.root))
         isolation = Unconfined(config=config, variables=os.environ | VARIABLES, home=self.root.parent)
-        shell = Shell(isolation=isolation, area=Area(self.root, [self.root], []), redactor=Redactor({}))
-        result = CheckCommand(Check(command=command, only=only), shell, tracked=self.tracked, **options).run("")
+        log = Progress(self.progress.__setitem__)
+        shell = Shell(isolation=isolation, area=Area(self.root, [self.root], []), redactor=Redactor({}), log=log)
+        result = CheckCommand(Check(command=command, only=only), shell, tracked=self.tracked, **options).run("check")
         if not is_quiet:
             print(result.command.tail, result.report_problem)
         return result

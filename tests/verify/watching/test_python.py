@@ -80,6 +80,13 @@ def test_a_run_that_stops_at_a_failure_is_partial(project):
     assert project.run(f"{PYTEST} -x").report.is_partial
 
 
+@pytest.mark.parametrize("options", [{"keeps_going": True}, {"test_files": ["test_cart.py"]}])
+def test_a_failure_that_the_hook_holds_back_is_not_shown_as_a_pass(project, options):
+    project.write({"test_cart.py": SUBTESTS})
+    project.run(f"{PYTHON} -m unittest", **options)
+    assert project.progress["result"].startswith("exit code 1")
+
+
 def test_a_missed_threshold_is_not_hidden_with_the_failed_tests(project):
     plugin = "import pytest\n@pytest.hookimpl(wrapper=True)\ndef pytest_runtestloop(session):\n"
     plugin += "    yield\n    session.testsfailed += 1"  # as pytest-cov does
