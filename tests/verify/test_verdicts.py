@@ -17,7 +17,7 @@ def test_old_failures_are_excused_unless_the_command_may_fail_for_another_reason
     report = check_change(shop, FIX)
     assert report.has_passed
     assert lines(report)[:2] == [
-        "▫️ `tests`: 1 test passes, and every failing test also fails on `main`",
+        "▫️ `tests`: 1 test passes, and 1 fails as on `main`",
         "▫️ `test_printer` fails here and on `main`",
     ]
     assert check_change(shop, FIX, checks=checks_with(f"{PYTEST} && true")).has_passed

@@ -78,7 +78,8 @@ def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
     verb = "passes" if len(commands) == 1 else "pass"
     sentence = f"The todo is done only if {listed} {verb} afterwards."
     if start.may_answer:
-        sentence = f"If you change files, {listed} must pass afterwards. `verify` tells you if a failure is not yours."
+        sentence = f"If you change files, {listed} must pass afterwards."
+    sentence += " `verify` tells you which failures the base has too, and whether you have to fix them."
     return sentence + _CLEAN if is_clean else sentence
 
 

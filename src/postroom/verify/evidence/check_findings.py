@@ -1,6 +1,7 @@
 """Turn one check's comparison, and the accounts of its tests, into findings. No I/O."""
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from typing import Any
 
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
@@ -92,9 +93,12 @@ class CheckFindings:
         on_head = self._head.tally
         if linter := self._comparison.linter:
             return self._verdict_on_linter(linter)
-        if result.has_passed or self._comparison.is_excused:
-            counts = {"number": on_head.passed, "skipped": on_head.skipped} if on_head else {}
-            return self._finding("check_passes" if result.has_passed else "check_excused", (), **counts)
+        counts = {"number": on_head.passed, "skipped": on_head.skipped} if on_head else {}
+        if result.has_passed:
+            return self._finding("check_passes", (), **counts)
+        if on_head and self._comparison.is_excused:
+            failed_cases = sum(on_head[test].bad for test in on_head.failing)
+            return replace(self._finding("check_excused", (), **counts), count=failed_cases)
         reason = "" if result.step == "check" else result.reason
         tests = on_head.names(on_head.failing | on_head.unloaded_files) if on_head else []
         return self._finding("check_fails", tests=tests, reason=reason, output=self._head.output)

@@ -177,7 +177,7 @@ class Finding:
     paths: list[str] = field(default_factory=list)
     """The first 50 of the files concerned."""
     count: int = 0
-    """How many `tests` or `names` are concerned or, without either, how many files."""
+    """How many `tests` or `names` are concerned or, without either, how many files or excused tests."""
     output: str = ""
     """The failed tests' messages, the end of a failed check's output, or the reviewer's remarks. Untrusted."""
     reason: str = ""
@@ -248,6 +248,7 @@ class Finding:
             "paths": names,
             "tests": names,
             "names": names,
+            "count": f"{self.count:,}",
             "total": f"{self.total:,}",
             "reason": literal(self.reason) if self.reason else "",
             "check": literal(self.check) if self.check else unnamed_check,
@@ -294,6 +295,8 @@ class Finding:
             return "failure", "{check} has findings that {base} does not have: {names}"
         if self.kind == "check_excused" and self.total:
             return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
+        if self.kind == "check_excused" and self.count:
+            return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
         if self.kind == "gone_tests" and self.number:
             return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
         if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6
