@@ -59,7 +59,8 @@ def test_a_reason_does_not_hide_a_step(omitted):
 
 def test_what_cannot_be_read_is_named_and_a_deployment_is_not(omitted):
     jobs = {
-        "shared": {"uses": "acme/shared/.github/workflows/lint.yml@v1"},
+        "shared": {"uses": "acme/shared/.github/workflows/test-and-publish.yml@v1"},
+        "npm": {"uses": "acme/shared/.github/workflows/publish.yml@v1"},
         "types": {"steps": [{"uses": "jakebailey/pyright-action@v2"}]},
         "site": {"steps": [{"run": "mkdocs build"}, {"uses": "actions/deploy-pages@v4"}]},
     }
