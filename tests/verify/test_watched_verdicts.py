@@ -83,11 +83,30 @@ def test_a_linter_that_fails_on_the_base_is_judged_by_its_new_findings(shop):
 
 def test_a_red_linter_says_what_it_may_hide_or_that_it_cannot_be_compared(shop):
     commit(shop, {"cart.py": "import os\ntotal = 1\n", "lint.sh": RUFF})
-    assert "later_linters_unobserved" in kinds(check_change(shop, "echo >> cart.py", check="sh lint.sh"))
+    checks = [{"name": "lint", "command": "sh lint.sh"}, {"name": "tests", "command": PYTEST}]
+    assert "later_linters_unobserved" in kinds(check_change(shop, "echo >> cart.py", checks=checks))
 
     report = check_change(shop, "echo >> cart.py", check="sh lint.sh >/dev/null")
     assert not report.has_passed
     assert lines(report)[0].endswith("`main` fails too, perhaps for another reason: the outputs cannot be compared")
+
+
+def test_a_red_linter_in_front_of_the_only_tests_is_not_excused(shop):
+    commit(shop, {"cart.py": "import os\ntotal = 1\n", "Makefile": f"lint:\n\t{RUFF}\ntest:\n\t{PYTEST}\n"})
+    report = check_change(shop, "echo 'total = 99' >> cart.py", check="make lint test")
+    assert not report.has_passed
+    assert "later steps may not have run" in report.explanation
+
+
+def test_a_red_formatter_is_excused_only_for_the_files_that_are_not_edited(shop):
+    commit(shop, {"cart.py": "total=1\n", "tax.py": "rate=1\n"})
+    check = f"{sys.executable} -m ruff format --isolated --no-cache --check"
+    report = check_change(shop, "echo 'fee=1' >> cart.py", check=check)
+    assert not report.has_passed
+    assert kinds(report)["linter_unclear"] == ["cart.py"]
+    assert "Fix all of them" in report.explanation
+
+    assert check_change(shop, FIX + "git mv tax.py rates.py", check=check).has_passed
 
 
 def test_a_crash_inside_the_old_code_is_a_failure_without_the_fix(shop):

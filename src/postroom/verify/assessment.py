@@ -33,6 +33,7 @@ _EXPLAINED_KINDS = (
     "gone_tests",
     "skipped_tests",
     "rest_unobserved",
+    "linter_unclear",
 )
 
 
@@ -267,23 +268,28 @@ class Assessment:
         """Name a check's failed tests, and show its output if that may have another reason."""
         result = comparison.head.result
         tally = comparison.head.tally
+        sentences = [
+            f"{finding.describe()}."
+            for finding in self._check_findings
+            if finding.check == comparison.check and finding.kind in _EXPLAINED_KINDS
+        ]
         parts = [result.reason]
         if tally and (tally.failing or tally.unloaded):
             new_failures = tally.failing - comparison.old_failures
             parts.append(tally.messages(new_failures or comparison.old_failures, with_unloaded=True))
-            for finding in self._check_findings:
-                if finding.check == comparison.check and finding.kind in _EXPLAINED_KINDS:
-                    parts.append(f"{finding.describe()}.")
+            parts += sentences
             if not result.is_runner_alone:
                 parts.append("\nThe end of the output:")
                 parts += result.command.tail.splitlines()[-SHOWN_TAIL_LINES:]
         else:
             parts.append(result.command.tail)
-            if comparison.linter:
+            if comparison.linter and comparison.linter.new:
                 parts.append("\nOf these findings, only the following are new, and have to be fixed:")
-                parts += [f"{file}: {message}" for file, message in comparison.linter.new[:MAX_EXPLAINED_FINDINGS]]
+                parts += [diagnostic.describe() for diagnostic in comparison.linter.new[:MAX_EXPLAINED_FINDINGS]]
                 if len(comparison.linter.new) > MAX_EXPLAINED_FINDINGS:
                     parts.append(f"and {len(comparison.linter.new) - MAX_EXPLAINED_FINDINGS:,} more")
+            if comparison.linter:
+                parts += sentences
         parts.append(result.command.refusal)
         return "\n".join(filter(None, parts))
 

@@ -41,7 +41,7 @@ def printed(layout, file, messages):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_only_a_new_message_counts_wherever_the_lines_have_moved(layout, file):
     base = printed(layout, file, {1: "os is unused", 9: "re is unused"})
-    assert compare_linter(printed(layout, file, {14: "os is unused"}), base, renamed={}) == ([], 1)
+    assert compare_linter(printed(layout, file, {14: "os is unused"}), base, renamed={}, edited=FILES) == ([], 1, [])
 
     head = printed(layout, file, {2: "os is unused", 9: "fee is undefined"})
     [new] = compare_linter(head, base, renamed={}).new
@@ -59,13 +59,30 @@ def test_findings_follow_a_renamed_file_but_no_other():
 
 
 @pytest.mark.parametrize(
+    "output",
+    [
+        "web/cart.js",
+        "[warn] web/cart.js",
+        "would reformat /checkout/web/cart.js",
+        "unformatted: File would be reformatted\n --> web/cart.js:1:2",
+        "Diff in /checkout/web/cart.js:12:",
+    ],
+)
+def test_a_finding_about_a_whole_file_is_old_only_while_that_file_is_not_edited(output):
+    result = failed(output)
+    assert compare_linter(result, result, renamed={}, edited=["README.md"]).unclear_files == []
+    assert compare_linter(result, result, renamed={}, edited=FILES).unclear_files == ["web/cart.js"]
+
+
+@pytest.mark.parametrize(
     ("base", "head"),
     [
         (failed("3 problems"), failed("3 problems")),
         (failed("README.md:1: teh"), failed("README.md:1: teh", code=2)),
         (failed("README.md:1: teh\ntypes....Passed"), failed("README.md:1: teh\ntypes....Failed")),
+        (failed("README.md:1: teh\nFound 2 errors."), failed("README.md:1: teh\nFound 3 errors.")),
     ],
-    ids=["no file", "another exit code", "another complaint"],
+    ids=["no file", "another exit code", "another complaint", "only the first findings"],
 )
 def test_output_that_cannot_be_compared(base, head):
     assert compare_linter(head, base, renamed={}) is None

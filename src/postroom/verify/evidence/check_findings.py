@@ -104,9 +104,9 @@ class CheckFindings:
         return self._finding("check_fails", tests=tests, reason=reason, output=self._head.output)
 
     def _verdict_on_linter(self, linter: LinterComparison) -> Finding:
-        if not linter.new:
+        if self._comparison.is_excused:
             return self._finding("check_excused", total=linter.old_count)
-        names = [f"{file}: {message}".removesuffix(": ") for file, message in linter.new]
+        names = [diagnostic.describe() for diagnostic in linter.new]
         files = {diagnostic.file for diagnostic in linter.new}
         return self._finding("check_fails", files, names=names, output=self._head.output)
 
@@ -120,10 +120,16 @@ class CheckFindings:
             return [self._finding("base_passes")]
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
-        if self._comparison.linter:
-            may_have_stopped = self._comparison.is_excused and not is_one_linter(self._head.result.script)
-            return [self._finding("later_linters_unobserved")] if may_have_stopped else []
-        return [self._finding("base_fails", output=base.output)]
+        linter = self._comparison.linter
+        if not linter:
+            return [self._finding("base_fails", output=base.output)]
+        findings = []
+        if linter.unclear_files:
+            findings.append(self._finding("linter_unclear", linter.unclear_files))
+        if not (linter.new or is_one_linter(self._head.result.script)):
+            kind: Kind = "rest_unobserved" if self._comparison.may_hide_tests else "later_linters_unobserved"
+            findings.append(self._finding(kind))
+        return findings
 
     def _about_old_tests(self, on_base: Tally, on_head: Tally) -> list[Finding]:
         comparison = self._comparison

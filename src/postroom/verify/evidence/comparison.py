@@ -8,6 +8,7 @@ from postroom.verify.evidence.declarations import Body, Declarations
 from postroom.verify.evidence.linter_findings import LinterComparison, compare_linter
 from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.model import CheckResult
+from postroom.verify.testing.linters import is_one_linter
 
 SHOWN_LINES = 30
 FEW_FAILURES = 3
@@ -55,6 +56,10 @@ class Comparison:
     """The test files that the change adds, edits or deletes."""
     moved: Mapping[str, str] = field(default_factory=dict)
     """The new paths of the files that the change renames, by their old ones."""
+    edited: Collection[str] = ()
+    """The files whose content the change edits."""
+    has_other_tests: bool = True
+    """Whether another check may run the tests of this one's folder."""
     old_declarations: Declarations = field(default_factory=lambda: Declarations({}))
     new_declarations: Declarations = field(default_factory=lambda: Declarations({}))
     excuses_many: bool = True
@@ -83,7 +88,14 @@ class Comparison:
     @cached_property
     def linter(self) -> LinterComparison | None:
         """The findings of a linter that fails on both trees, if they can be compared."""
-        return compare_linter(self.head.result, self.base.result, renamed=self.moved) if self.base else None
+        if not self.base:
+            return None
+        return compare_linter(self.head.result, self.base.result, renamed=self.moved, edited=self.edited)
+
+    @property
+    def may_hide_tests(self) -> bool:
+        """Whether a linter that fails may have kept the folder's only tests from running, as in `make lint test`."""
+        return not (self.has_other_tests or is_one_linter(self.head.result.script))
 
     @property
     def has_only_old_failures(self) -> bool:
@@ -94,7 +106,7 @@ class Comparison:
     def is_excused(self) -> bool:
         """Whether only what fails on the base fails here, and nothing else can hide behind the exit code."""
         if self.linter:
-            return not self.linter.new
+            return not (self.linter.new or self.linter.unclear_files or self.may_hide_tests)
         on_base = self.base_tally
         on_head = self.head.tally
         if not (self.base and on_base and on_head):

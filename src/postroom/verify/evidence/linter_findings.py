@@ -1,7 +1,7 @@
 """Compare what a failed linter has found on the change with what it finds on the base. No I/O."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from postroom.verify.model import CheckResult
@@ -14,16 +14,35 @@ class LinterComparison(NamedTuple):
     new: list[Diagnostic]
     old_count: int
     """How many the base has too."""
+    unclear_files: list[str]
+    """The edited files in which an old finding may hide a new mistake."""
 
 
-def compare_linter(head: CheckResult, base: CheckResult, *, renamed: Mapping[str, str]) -> LinterComparison | None:
+def compare_linter(
+    head: CheckResult, base: CheckResult, *, renamed: Mapping[str, str], edited: Collection[str] = ()
+) -> LinterComparison | None:
     """Return None if the outputs cannot be compared. `renamed` has the new paths of files by their old ones."""
     if not (head.diagnostics and base.diagnostics):
         return None
-    before = Counter(Diagnostic(renamed.get(file, file), message) for file, message in base.diagnostics)
-    now = Counter(head.diagnostics)
+    before = _count(base.diagnostics, renamed)
+    now = _count(head.diagnostics, {})
     added = list((now - before).elements())
     new = [diagnostic for diagnostic in added if diagnostic.file]
-    if not new and (added or head.command.code != base.command.code):  # it may have failed for another reason
+    may_have_other_reason = added or head.command.code != base.command.code
+    if not new and (may_have_other_reason or _has_unlisted(head.diagnostics)):
         return None
-    return LinterComparison(new, sum(count for diagnostic, count in (now & before).items() if diagnostic.file))
+    old = [diagnostic for diagnostic in (now & before).elements() if diagnostic.file]
+    unclear_files = {diagnostic.file for diagnostic in old if diagnostic.is_vague and diagnostic.file in edited}
+    return LinterComparison(new, len(old), sorted(unclear_files))
+
+
+def _count(diagnostics: Sequence[Diagnostic], renamed: Mapping[str, str]) -> Counter[Diagnostic]:
+    return Counter(
+        diagnostic._replace(file=renamed.get(diagnostic.file, diagnostic.file), total=0) for diagnostic in diagnostics
+    )
+
+
+def _has_unlisted(diagnostics: Sequence[Diagnostic]) -> bool:
+    """Return whether a linter counts more findings than were read. Any of the others may be new."""
+    listed = sum(bool(diagnostic.file) for diagnostic in diagnostics)
+    return any(diagnostic.total > listed for diagnostic in diagnostics)

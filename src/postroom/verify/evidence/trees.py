@@ -14,6 +14,7 @@ from postroom.verify.evidence.tally import Tally
 from postroom.verify.flaky import after, with_flaky_tests
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
+from postroom.verify.testing.scripts import only_lints
 from postroom.verify.verifier import FULL_DISK, Selection, Verifier
 
 WITHOUT_FIX = "the code without the fix"
@@ -48,7 +49,9 @@ class Trees:
         old_declarations = Declarations(self._changes.old_texts if base else {})
         new_declarations = Declarations(self._changes.new_texts if base else {})
         has_red_linter = any(result.diagnostics for result in on_base.results.values())
-        moved = self._list_moved_files() if has_red_linter else {}
+        diffs = read_diff(self._changes.git, self._changes.base, self._changes.head) if has_red_linter else []
+        moved = {file.old_path: file.path for file in diffs}
+        edited = {file.path for file in diffs if file.blob != file.old_blob}
         comparisons = {}
         for name, result in self._tally_all(self._first_head).items():
             comparison = Comparison(
@@ -58,6 +61,8 @@ class Trees:
                 base_name=base.name if base else "",
                 changed=self._changes.tests.keys(),
                 moved=moved,
+                edited=edited,
+                has_other_tests=self._has_other_tests(name),
                 old_declarations=old_declarations,
                 new_declarations=new_declarations,
                 excuses_many=not self._recipe.ci,
@@ -83,9 +88,15 @@ class Trees:
             return comparison
         return replace(comparison, head=self._tally(after(first, second)))
 
-    def _list_moved_files(self) -> dict[str, str]:
-        changes = self._changes
-        return {file.old_path: file.path for file in read_diff(changes.git, changes.base, changes.head)}
+    def _has_other_tests(self, name: str) -> bool:
+        """Return whether a check that is no linter runs in, above or below the folder of this one."""
+        checks = {check.name: check for check in self._recipe.checks}
+        check = checks.pop(name)
+        for other in checks.values():
+            overlaps = covers(other, f"{check.directory}/") or covers(check, f"{other.directory}/")
+            if overlaps and (self._first_head.results[other.name].report or not only_lints(other.command)):
+                return True
+        return False
 
     @cached_property
     def full_comparisons(self) -> dict[str, Comparison]:

@@ -17,6 +17,9 @@ _BELOW_HEADING = re.compile(r"\s+\d+(:\d+)?:?\s+(?P<message>[^\s|│].*)")
 _EXCERPT = re.compile(r"\s*>?\s*\d*\s*[|│┃]|\s*\d+\s+[+-]")
 _REFERENCE_TO_LINE = re.compile(r"(?i)\b(line|ln)s? \d+|(?<=\w):\d+(:\d+)?\b")
 _COMPLAINT = re.compile(r"(?i)error|fail|exception|fatal|not found|[✖✗×]")  # noqa: RUF001
+_ABOUT_LAYOUT = re.compile(r"(?i)reformat|unformatted|not (\w+ )?formatted|^diff in")
+"""A formatter may give a position, but reports all mistakes of a file or passage as one."""
+_TOTAL = re.compile(r"(?i)\b(\d{1,9}) (?:error|problem|issue)")
 _LAUNCHER = re.compile(r"-.*|uvx?|poetry|pdm|pipenv|python[\d.]*|npx|bunx|cargo|go")
 _RUNS_PROGRAM = re.compile(r"\b((uv|poetry|pipenv) run|(npm|pnpm|yarn) exec)\b")
 
@@ -27,6 +30,13 @@ class Diagnostic(NamedTuple):
     file: str
     """Empty for a line that complains about something else, or sums up."""
     message: str
+    is_vague: bool = False
+    """Whether it may stand for any number of mistakes in its file, as `would reformat` does."""
+    total: int = 0
+    """The number of findings in a line that sums up. A linter may list only the first ones."""
+
+    def describe(self) -> str:
+        return f"{self.file}: {self.message}" if self.message else self.file
 
 
 def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
@@ -40,16 +50,16 @@ def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
             continue
         file, rest, has_position = _split_at_file(line, paths)
         if heading and (listed := _BELOW_HEADING.match(line)):
-            diagnostics.append(Diagnostic(heading, _normalize(listed["message"])))
+            diagnostics.append(_as_finding(heading, listed["message"], has_position=True))
         elif file and re.search(r"[^\W\d]", rest):
-            diagnostics.append(Diagnostic(file, _normalize(rest)))
+            diagnostics.append(_as_finding(file, rest, has_position=has_position))
         elif file and has_position:  # as Ruff and rustc print it: the message, and the position below
             if diagnostics[-1:] == [_as_complaint(previous)]:
                 diagnostics.pop()
-            diagnostics.append(Diagnostic(file, _normalize(previous)))
+            diagnostics.append(_as_finding(file, previous, has_position=True))
         elif file:
             heading = file
-            diagnostics.append(Diagnostic(file, ""))
+            diagnostics.append(_as_finding(file, "", has_position=False))
         elif _COMPLAINT.search(line):
             diagnostics.append(_as_complaint(line))
         previous = line
@@ -85,6 +95,13 @@ def _normalize(message: str) -> str:
     return text.name(" ".join(message.split()).strip(" :-"))
 
 
+def _as_finding(file: str, message: str, *, has_position: bool) -> Diagnostic:
+    message = _normalize(message)
+    return Diagnostic(file, message, is_vague=not has_position or bool(_ABOUT_LAYOUT.search(message)))
+
+
 def _as_complaint(line: str) -> Diagnostic:
-    """Leave out what changes with the number of findings, as in `Found 2 errors`."""
-    return Diagnostic("", _normalize(re.sub(r"[\d.]+|(?<=\w)s\b", "", line)))
+    """Keep what changes with the number of findings out of the message, as in `Found 2 errors`."""
+    message = _normalize(re.sub(r"[\d.]+|(?<=\w)s\b", "", line))
+    total = _TOTAL.search(line)
+    return Diagnostic("", message, total=int(total[1]) if total else 0)
