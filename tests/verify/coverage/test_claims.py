@@ -132,7 +132,10 @@ def test_the_hook_tells_which_arms_have_run(shop):
 
 def test_the_projects_own_coverage_makes_no_untaken_arm_count_as_run(shop):
     shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
-    file = shop.account(WITH_SCRIPT | {"check": f"{COVERAGE} run test_cart.py"})["cart.py"]
+    without_greenlet = "import sys; sys.modules['greenlet'] = None; import coverage.__main__"
+    file = shop.account(WITH_SCRIPT | {"check": f'{sys.executable} -c "{without_greenlet}" run test_cart.py'})[
+        "cart.py"
+    ]
     untaken = {number for number, line in enumerate(ARMS.strip().splitlines(), 1) if line.endswith("not_run")}
     assert untaken <= set(lines_in(file.not_run + file.not_measured))
     assert 13 in lines_in(file.run)

@@ -45,6 +45,9 @@ CART = '''
             return price / 0  # not_run
 '''
 TEST = "import cart\ndef test_total():\n    assert cart.total([1]) == 1\n"
+OWN_MEASUREMENT = (
+    "import coverage; own = coverage.Coverage(branch=True); own.start(); cart.total([]); own.stop(); own.save()"
+)
 SMALL = "def total(prices):\n    return sum(prices)\n"
 
 
@@ -78,7 +81,8 @@ def test_the_changed_tests_suffice_if_they_run_all_that_can_be_measured(shop):
         "subprocess.check_call([sys.executable, '-c', CODE])",
         "import os; cart.total([]); os.execvp('true', ['true'])",
         "multiprocessing.get_context('fork').Process(target=cart.total, args=[[]]).start()",
-        "import coverage; own = coverage.Coverage(branch=True); own.start(); cart.total([]); own.stop(); own.save()",
+        OWN_MEASUREMENT,
+        f"sys.modules['greenlet'] = None; {OWN_MEASUREMENT}",
     ],
 )
 def test_other_processes_and_the_projects_own_measurement_count(shop, call):

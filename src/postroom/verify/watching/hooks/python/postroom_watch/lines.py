@@ -39,17 +39,31 @@ def start() -> None:
 
 
 def patch(coverage: Any) -> None:
-    """Take over the lines of the project's own coverage.py, whose tracer replaces ours before Python 3.12."""
+    """Get along with the project's own coverage.py. Before Python 3.12, only one of the two can trace."""
+    from importlib.util import find_spec
+
     if hasattr(sys, "monitoring"):
         return
-    data_class = coverage.CoverageData
+    if find_spec("greenlet"):
+        _keep_tracing(coverage.Coverage)
+    else:
+        _copy_results(coverage.CoverageData)
+
+
+def _keep_tracing(coverage_class: Any) -> None:
+    """Displace its tracer. After a switch of greenlets, that credits lines to the wrong file, whatever its settings."""
+    start_measuring = coverage_class.start
+
+    def start_and_displace(measurement: Any) -> None:
+        start_measuring(measurement)
+        _trace()
+
+    coverage_class.start = start_and_displace
+
+
+def _copy_results(data_class: Any) -> None:
     add_lines = data_class.add_lines
     add_arcs = data_class.add_arcs
-    start_measuring = coverage.Coverage.start
-
-    def start_with_greenlets(measurement: Any) -> None:
-        _follow_greenlets(measurement)
-        start_measuring(measurement)
 
     def copy_lines(data: Any, lines: dict[str, Any]) -> None:
         for file in lines:
@@ -63,16 +77,6 @@ def patch(coverage: Any) -> None:
 
     data_class.add_lines = copy_lines
     data_class.add_arcs = copy_arcs
-    coverage.Coverage.start = start_with_greenlets
-
-
-def _follow_greenlets(measurement: Any) -> None:
-    """Tell coverage.py about greenlets. Otherwise it credits the lines of one to the file that another was in."""
-    from importlib.util import find_spec
-
-    concurrency = measurement.get_option("run:concurrency") or []
-    if {"greenlet", "gevent", "eventlet"}.isdisjoint(concurrency) and find_spec("greenlet"):
-        measurement.set_option("run:concurrency", sorted({*concurrency, "greenlet", "thread"}))
 
 
 def _take_over(file: str, lines: set[int]) -> None:
