@@ -27,6 +27,7 @@ from postroom.verify.results import digest
 
 MAX_WAIT_S = 4 * 3600
 _BASE_TROUBLE = ("base_fails", "base_unobserved")
+_NEED_THE_CHANGE = ("fails_without_fix", "unloaded_without_fix")
 _JOB_FILES = ("GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STATE", "GITHUB_STEP_SUMMARY")
 """Some test runners write to these, which would fail in the sandbox."""
 
@@ -92,7 +93,7 @@ class BranchCheck:
         self.dialog.say(f"Checking {revisions.name} against {revisions.base.name}, {place}:")
         self._approve(_list_commands(chosen.recipe))
         with self.dialog.waiting("preparing the workspace"):
-            return verify(
+            report = verify(
                 config,
                 base=revisions.base,
                 head=revisions.head,
@@ -102,6 +103,9 @@ class BranchCheck:
                 merge=True,
                 quarantine=revisions.subject,
             )
+        if chosen.awaits_tests and report.has_passed:
+            _require_real_test(report)
+        return report
 
     def _approve(self, commands: str) -> None:
         if not self._obstacle:
@@ -162,6 +166,21 @@ def require_verdict(report: ChangeReport) -> None:
         raise CannotCheck(
             f"the failing checks do not pass on {report.base.name} either, so the change cannot be judged",
             hint="repair the base or this machine, or name other commands with --setup and --check",
+        )
+
+
+def _require_real_test(report: ChangeReport) -> None:
+    """Raise CannotCheck unless the change shows what the base could not: that the checks depend on the code."""
+    kinds = {finding.kind for finding in report.findings}
+    if "ignored_failures" in kinds:
+        raise CannotCheck(
+            "the check exits with 0 although tests fail",
+            hint="give --check a command that runs the tests, and exits with their result",
+        )
+    if kinds.isdisjoint(_NEED_THE_CHANGE) and not any(file.run for file in report.lines):
+        raise CannotCheck(
+            f"no test on {report.base.name} imports a source file, and no test was seen to run the changed code",
+            hint="add a test that calls the changed code",
         )
 
 

@@ -38,6 +38,8 @@ class ChosenRecipe(NamedTuple):
     recipe: Recipe
     hosts: list[str]
     is_from_earlier_base: bool = False
+    awaits_tests: bool = False
+    """Whether its checks pass on broken code, since no test of the base imports any."""
 
 
 @dataclass(kw_only=True)
@@ -76,13 +78,16 @@ class RecipeChooser:
         if searches:
             self._require_check(outcome)
         recipe = replace(outcome.recipe, base=recipe.base)
-        if _awaits_tests(outcome):  # the change's own evidence shows what its tests run
+        awaits_tests = searches and _awaits_tests(outcome)
+        if awaits_tests:  # the change's own evidence has to show what its tests run
             recipe = replace(recipe, unchecked=self.recipe.unchecked)
         if not remembered and outcome.verdict != "no_setup":
             self._remember(outcome)
         if outcome.verdict != "proved":
             self.dialog.warn(outcome.reason)
-        return ChosenRecipe(recipe, outcome.reached, is_from_earlier_base=commit != self.base.commit)
+        return ChosenRecipe(
+            recipe, outcome.reached, is_from_earlier_base=commit != self.base.commit, awaits_tests=awaits_tests
+        )
 
     def _run_trial(self, *, searches: bool) -> TrialOutcome:
         """Run a trial in the emptied check workspace, so that the change finds it set up."""
