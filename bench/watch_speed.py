@@ -7,6 +7,7 @@ import statistics
 import subprocess
 import sys
 import time
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -22,57 +23,65 @@ FILES = 10
 TESTS = 50
 UV = Path(sys.executable).with_name("uv")
 NODE_RUNNERS = {
-    "Vitest": ("vitest@3", "npx vitest run --globals"),
-    "Jest": ("jest@30", "npx jest"),
-    "Mocha": ("mocha@11", "npx mocha"),
-    "node --test": ("", "node --test"),
+    "Vitest": (
+        "vitest@3 @vitest/coverage-v8@3",
+        "npx vitest run --globals",
+        "npx vitest run --globals --coverage --coverage.include=part0.js --coverage.reporter=lcovonly",
+    ),
+    "Jest": ("jest@30", "npx jest", "npx jest --coverage --collectCoverageFrom=part0.js --coverageReporters=lcovonly"),
+    "Mocha": ("mocha@11 c8@10", "npx mocha", "npx c8 --include=part0.js --reporter=lcovonly mocha"),
+    "node --test": ("", "node --test", "node --test --experimental-test-coverage"),
 }
+"""The packages, the command, and the peer's command."""
 ABOUT = f"""\
 Each project has {FILES} modules, each with {TESTS} tests that call a small function in a loop. *Plain* is the command
 in a shell. The other columns are ratios to that, and include preparing the hooks and reading their records. Coverage
-measures one module. Each figure is the median of alternating rounds.
+measures one module, and its peer is coverage.py or the runner's usual tool. The tests do nothing but call functions,
+which is the worst case for the trace function that Python needs before 3.12.
 """
 
 
-def write_python_project(project: Project, python: str) -> tuple[str, str]:
+def write_python_project(project: Project, python: str) -> tuple[str, str, str]:
     source = "def add(a, b):\n    return a + b\ndef total(count):\n    result = 0\n"
     source += "    for number in range(count):\n        result = add(result, number)\n    return result\n"
     for module in range(FILES):
         tests = "".join(f"def test_{number}():\n    assert total(10_000)\n" for number in range(TESTS))
         project.write({f"part{module}.py": source, f"test_{module}.py": f"from part{module} import total\n{tests}"})
     variables = os.environ | {"UV_SYSTEM_CERTS": "true", "VIRTUAL_ENV": ".venv"}
-    for arguments in (["venv", "--python", python], ["pip", "install", "--compile-bytecode", "pytest"]):
+    for arguments in (["venv", "--python", python], ["pip", "install", "--compile-bytecode", "pytest", "coverage"]):
         subprocess.run([UV, "--quiet", *arguments], cwd=project.root, env=variables, check=True, timeout=300)
-    return ".venv/bin/pytest -q", "part0.py"
+    return ".venv/bin/pytest -q", ".venv/bin/coverage run --include=part0.py -m pytest -q", "part0.py"
 
 
-def write_node_project(project: Project, package: str, command: str) -> tuple[str, str]:
+def write_node_project(project: Project, packages: str, command: str, peer: str) -> tuple[str, str, str]:
     source = "function add(a, b) {\n  return `${a}${b}`.length\n}\nfunction total(count) {\n  let result = 0\n"
     source += "  for (let number = 0; number < count; number++) {\n    result += add(result, number)\n  }\n"
     source += "  return result\n}\n"
-    is_module = "vitest" in package
+    is_module = "vitest" in packages
     source += "export { total }\n" if is_module else "module.exports = { total }\n"
     for module in range(FILES):
         path = f"'../part{module}.js'"
         tests = f"import {{ total }} from {path}\n" if is_module else f"const {{ total }} = require({path})\n"
-        if not package:
+        if not packages:
             tests += "const { it } = require('node:test')\n"
         tests += "".join(f"it('adds {number}', () => {{ total(10000) }})\n" for number in range(TESTS))
         project.write({f"part{module}.js": source, f"test/part{module}.test.js": tests})
     project.write({"package.json": json.dumps({"private": True})})
-    if package:
-        subprocess.run(["npm", "install", "--silent", package], cwd=project.root, check=True, timeout=300)
-    return command, "part0.js"
+    if packages:
+        subprocess.run(["npm", "install", "--silent", *packages.split()], cwd=project.root, check=True, timeout=300)
+    return command, peer, "part0.js"
 
 
-def measure(project: Project, command: str, source: str, rounds: int) -> list[float]:
+def measure(project: Project, command: str, peer: str, source: str, rounds: int) -> list[str]:
     def read(watch: Path) -> object:
         reader = CoverageReader(Paths(project.root, "", project.tracked), {source: 99}, {})
         return read_watched(reader, UntrustedFolder(watch))
 
-    def run_plain() -> None:
+    def run_plain(script: str = command) -> None:
         variables = os.environ | VARIABLES
-        subprocess.run(command, shell=True, cwd=project.root, env=variables, capture_output=True, check=True)
+        subprocess.run(
+            script, shell=True, cwd=project.root, env=variables, capture_output=True, check=True, timeout=300
+        )
 
     def run_watched() -> None:
         assert len(project.run(command, is_quiet=True).report.cases) == FILES * TESTS
@@ -82,33 +91,39 @@ def measure(project: Project, command: str, source: str, rounds: int) -> list[fl
         assert project.run(command, is_quiet=True, instrument=instrument).coverage.run[source]
 
     run_plain()  # fills the runner's caches
-    samples = []
+    runs = [run_plain, run_watched, run_measured, partial(run_plain, peer)]
+    times = {run: [] for run in runs}
     for _ in range(rounds):
-        times = []
-        for run in (run_plain, run_watched, run_measured):
+        for run in runs:
             started = time.monotonic()
             run()
-            times.append(time.monotonic() - started)
-        plain, watched, measured = times
-        samples.append([plain, watched / plain, measured / plain])
-    return [statistics.median(column) for column in zip(*samples, strict=True)]
+            times[run].append(time.monotonic() - started)
+        runs.reverse()
+    plain, *others = times.values()
+    return [f"{statistics.median(plain):.2f}", *(describe_ratios(other, plain) for other in others)]
+
+
+def describe_ratios(times: list[float], plain: list[float]) -> str:
+    ratios = [time_s / plain_s for time_s, plain_s in zip(times, plain, strict=True)]
+    return f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--python", nargs="+", default=["3.11", "3.13"], help="versions or paths, as uv takes them")
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--rounds", type=int, default=7)
     parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
     writers = {f"pytest, Python {python}": (write_python_project, python) for python in options.python}
     writers |= {name: (write_node_project, *arguments) for name, arguments in NODE_RUNNERS.items()}
-    rows = [["runner", "plain, seconds", "watched", "with coverage"]]
+    rows = [["runner", "plain, seconds", "watched", "with coverage", "peer's coverage"]]
     for name, (write, *arguments) in writers.items():
         with TemporaryDirectory(prefix="postroom-") as folder:
             project = Project(Path(folder))
             figures = measure(project, *write(project, *arguments), options.rounds)
-        rows.append([name, *(f"{figure:.2f}" for figure in figures)])
-    text = f"{ABOUT}\n{report.to_markdown(rows)}"
+        rows.append([name, *figures])
+    method = f"Each figure is the median of {options.rounds} alternating rounds, with its range."
+    text = f"{ABOUT}{method}\n\n{report.to_markdown(rows)}"
     print(text)
     if options.write:
         report.write("Watching the tests", "make bench NAME=watch ARGS=--write", text)
