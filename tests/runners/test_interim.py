@@ -1,6 +1,7 @@
 """An agent asks for the report on its work before it completes."""
 
 import asyncio
+import sys
 
 import pytest
 
@@ -53,6 +54,18 @@ async def test_a_failure_on_the_base_that_was_seen_costs_no_turn(rig):
     assert run.rounds == 1
     assert run.outcome == "failed"
     assert checked_trees(rig) == (rig.folder / "before").read_text().split()
+
+
+async def test_the_agent_learns_whether_the_findings_of_a_red_linter_are_its_own(rig):
+    sh(rig.shop, "commit cart.py 'import os'")
+    check = f"{sys.executable} -m ruff check --isolated --no-cache --select F"
+    script = f"echo 'import re' > tax.py; {VERIFY} > $RIG/new; echo pass > tax.py; {VERIFY} > $RIG/old"
+    await rig.configure(script, check=check, **CLEAN)
+    await rig.finish()
+    with_new_finding = (rig.folder / "new").read_text()
+    assert "have to be fixed" in with_new_finding
+    assert "also fails without your work" not in with_new_finding
+    assert "Your work passes" in (rig.folder / "old").read_text()
 
 
 @pytest.mark.parametrize("asks_again", [True, False])

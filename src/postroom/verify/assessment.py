@@ -64,6 +64,9 @@ class Assessment:
 
     @property
     def has_new_failures(self) -> bool:
+        linters = [comparison.linter for comparison in self._failed if comparison.linter]
+        if any(linter.new or linter.unclear_files for linter in linters):
+            return True
         return any(finding.kind in ("new_failures", "different_failures") for finding in self._check_findings)
 
     @property

@@ -175,7 +175,7 @@ class Verified:
     base_failure: str | None = None
     """The output on the base, if every check that fails does so there too."""
     has_new_failures: bool = False
-    """Whether tests are known to fail that do not fail on the base."""
+    """Whether the change has failed tests or linter findings that the base's failure does not explain."""
     is_inherited: bool = False
     """Whether the person's commit that the work builds on fails in the same way."""
     was_seen: bool = False
