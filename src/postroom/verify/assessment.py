@@ -258,7 +258,7 @@ class Assessment:
         findings = []
         for comparison in self._comparisons:
             result = comparison.head.result
-            is_explained = result.report or result.report_problem or only_lints(result.script)
+            is_explained = result.report or result.report_problem or result.diagnostics or only_lints(result.script)
             if self._covered(comparison, paths) and not is_explained:
                 findings.append(Finding("no_test_seen", check=comparison.check))
         return findings

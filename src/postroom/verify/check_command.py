@@ -13,7 +13,7 @@ from postroom.sandbox.shell import Shell
 from postroom.verify import flaky
 from postroom.verify.model import CheckResult, Measurement
 from postroom.verify.recipe import needs_of
-from postroom.verify.testing import linters, reports, scripts
+from postroom.verify.testing import linters, reports
 from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, without_report
 from postroom.verify.testing.model import BadReport, Case, SuiteReport
 from postroom.verify.testing.paths import Paths
@@ -101,9 +101,10 @@ class CheckCommand:
             report = result.report
             report = report._replace(cases=self._sanitize(report.cases), unloaded=self._sanitize(report.unloaded))
             return replace(result, report=report)
-        if command.failure and not command.was_killed and scripts.only_lints(self._script):
+        if command.failure and not command.was_killed:
             output = self._shell.redactor.text("".join(self._output))
-            return replace(result, diagnostics=linters.read_diagnostics(output, self._paths))
+            if linters.is_linter(self._script, output):
+                return replace(result, diagnostics=linters.read_diagnostics(output, self._paths))
         return result
 
     def _execute(self, step: str, watch: Watch, *, prelude: str) -> CommandResult:

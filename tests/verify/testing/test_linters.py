@@ -7,7 +7,7 @@ import pytest
 from postroom.sandbox.model import CommandResult
 from postroom.verify.evidence.linter_findings import compare_linter
 from postroom.verify.model import CheckResult
-from postroom.verify.testing.linters import is_one_linter, read_diagnostics
+from postroom.verify.testing.linters import is_linter, is_one_linter, read_diagnostics
 from postroom.verify.testing.paths import Paths
 
 FILES = ["shop/cart.py", "shop/my tax.py", "web/cart.js", "README.md"]
@@ -102,3 +102,18 @@ def test_output_that_cannot_be_compared(base, head):
 )
 def test_a_wrapper_may_stop_before_later_linters(command, expected):
     assert is_one_linter(command) is expected
+
+
+@pytest.mark.parametrize(
+    ("command", "output", "expected"),
+    [
+        ("mypy .", "", True),
+        ("npm run check", "> shop@1.0.0 check\n> biome check src", True),
+        ("yarn types", "$ tsc --noEmit", True),
+        ("npm run check", "> eslint-plugin-shop@1.0.0 check\n> node check.js", False),
+        ("npm run lint", "> eslint . && jest", False),
+        ("biome check", "> 12 | jest.mock()", True),
+    ],
+)
+def test_a_script_counts_as_what_its_package_manager_says_that_it_runs(command, output, expected):
+    assert is_linter(command, output) is expected

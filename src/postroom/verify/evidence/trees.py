@@ -94,7 +94,9 @@ class Trees:
         check = checks.pop(name)
         for other in checks.values():
             overlaps = covers(other, f"{check.directory}/") or covers(check, f"{other.directory}/")
-            if overlaps and (self._first_head.results[other.name].report or not only_lints(other.command)):
+            result = self._first_head.results[other.name]
+            is_linter = result.diagnostics or (only_lints(other.command) and not result.report)
+            if overlaps and not is_linter:
                 return True
         return False
 

@@ -20,6 +20,8 @@ _COMPLAINT = re.compile(r"(?i)error|fail|exception|fatal|not found|[✖✗×]") 
 _ABOUT_LAYOUT = re.compile(r"(?i)reformat|unformatted|not (\w+ )?formatted|^diff in")
 """A formatter may give a position, but reports all mistakes of a file or passage as one."""
 _TOTAL = re.compile(r"(?i)\b(\d{1,9}) (?:error|problem|issue)")
+_ECHOED_SCRIPT = re.compile(r"(?m)^[>$] (?!\S+@|\s*\d)(.+)")
+"""A package manager prints each script that it runs, after the package's name and version."""
 _LAUNCHER = re.compile(r"-.*|uvx?|poetry|pdm|pipenv|python[\d.]*|npx|bunx|cargo|go")
 _RUNS_PROGRAM = re.compile(r"\b((uv|poetry|pipenv) run|(npm|pnpm|yarn) exec)\b")
 
@@ -37,6 +39,11 @@ class Diagnostic(NamedTuple):
 
     def describe(self) -> str:
         return f"{self.file}: {self.message}" if self.message else self.file
+
+
+def is_linter(command: str, output: str) -> bool:
+    """Return whether a command, or a script that it was seen to start, names a linter, and none names a test runner."""
+    return scripts.only_lints("\n".join([command, *_ECHOED_SCRIPT.findall(plain(output))]))
 
 
 def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
@@ -92,7 +99,7 @@ def _split_at_file(line: str, paths: Paths) -> tuple[str, str, bool]:
 
 def _normalize(message: str) -> str:
     message = _REFERENCE_TO_LINE.sub("", message)
-    return text.name(" ".join(message.split()).strip(" :-"))
+    return text.name(" ".join(message.split()).strip(" :-━"))
 
 
 def _as_finding(file: str, message: str, *, has_position: bool) -> Diagnostic:
