@@ -28,6 +28,7 @@ def test_a_check_is_found_and_its_result_is_stored(trial):
     [
         ("", "! grep raise cart.py", "unproved", "was not seen to run it"),
         ("", "true", "blind", "passes although every source file is broken"),
+        ("", "echo cart.py:1: lint; false", "blind", "has no new failure although"),
         ("", "false", "red", "fails on the base"),
         ("false", "true", "no_setup", "false"),
         ("false", "", "no_setup", "false"),

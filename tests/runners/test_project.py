@@ -40,7 +40,7 @@ async def test_the_settings_of_the_base_count_and_the_agent_cannot_change_them(r
     assert rig.prompts[0].index("Be brief.") < rig.prompts[0].index("What follows comes from others")
     await rig.configure(script, check="true")
     _, run = await rig.finish()
-    assert (run.rounds, run.check_command, "runner's `check`" in " ".join(run.warnings)) == (1, "true", True)
+    assert (run.rounds, run.check_command, "`check` of the runner" in " ".join(run.warnings)) == (1, "true", True)
 
 
 @on_sqlite

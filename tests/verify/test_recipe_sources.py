@@ -82,8 +82,8 @@ def test_each_setting_of_the_file_that_is_not_used_gets_a_warning():
     in_file = Project(setup="install", check="theirs", only="theirs {files}", from_ci=CI_IDS)
     recipe = resolve_recipe(in_file, {"setup": "install", "check": "mine"})
     assert recipe.warnings == [
-        "The runner's `check` is used instead of the one in .postroom.toml.",
-        "`only` in .postroom.toml is not used, since the runner names its own check.",
+        "The `check` of the runner or command line is used instead of the one in .postroom.toml.",
+        "`only` in .postroom.toml is not used, since the runner or --check names another check.",
     ]
 
 

@@ -86,6 +86,10 @@ def test_a_red_linter_says_what_it_may_hide_or_that_it_cannot_be_compared(shop):
     checks = [{"name": "lint", "command": "sh lint.sh"}, {"name": "tests", "command": PYTEST}]
     assert "later_linters_unobserved" in kinds(check_change(shop, "echo >> cart.py", checks=checks))
 
+    report = check_change(shop, "echo 'import re' >> cart.py", check="sh lint.sh | sed -n '1,2p;/^Found/p'; false")
+    assert not report.has_passed
+    assert "linter_cut" in kinds(report)
+
     report = check_change(shop, "echo >> cart.py", check="sh lint.sh >/dev/null")
     assert not report.has_passed
     assert lines(report)[0].endswith("`main` fails too, perhaps for another reason: the outputs cannot be compared")

@@ -129,6 +129,8 @@ def _describe_preview(preview: Preview) -> Rows:
 
 def _describe_result(result: PartResult) -> Rows:
     headline = VERDICTS.get(result.verdict, f"✗ {result.verdict}")
+    if result.old_failures:
+        headline = headline.replace("passes", "passes apart from old failures")
     command = _shorten(result.command)
     if command:
         headline += f": {command}"

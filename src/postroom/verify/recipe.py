@@ -144,9 +144,9 @@ class Recipe:
         warnings = self.typos
         for name in self.overridden:
             if name in self.origins:
-                warnings.append(f"The runner's `{name}` is used instead of the one in {FILE}.")
+                warnings.append(f"The `{name}` of the runner or command line is used instead of the one in {FILE}.")
             else:
-                warnings.append(f"`{name}` in {FILE} is not used, since the runner names its own check.")
+                warnings.append(f"`{name}` in {FILE} is not used, since the runner or --check names another check.")
         return warnings
 
     def as_run(self, check: Check) -> Check:

@@ -162,9 +162,9 @@ def test_a_report_is_adopted_and_old_failures_are_named(update):
     outcome, _, runner = update(found)
     assert runner["check"] == "mine {report}"
     assert runner["clean_check"]
-    assert ("", "already failing on the base, as pull requests will say: test_printer") in summary.describe_checks(
-        outcome, Recipe([])
-    )
+    rows = summary.describe_checks(outcome, Recipe([]))
+    assert ("check", "✓ passes apart from old failures, and fails on broken code") in rows
+    assert ("", "already failing on the base, as pull requests will say: test_printer") in rows
 
 
 def test_settings_with_checks_stay_editable(file):

@@ -49,6 +49,7 @@ class Probes:
         self._check = check
         self._base = base
         self._label = f"check `{without_report(check.command)}`"
+        self._passes = "passes" if base.has_passed else "has no new failure"
         self._random = Random(digest(steps.commit, essence_of(check)))
         if check.prepare:  # its failure, such as that of a migration, would say nothing about the tests
             recipe = recipe.with_check(replace(check, prepare=f"({check.prepare}\n) >/dev/null 2>&1 || true"))
@@ -86,7 +87,7 @@ class Probes:
         run = self._run_on_sources(sources)
         output = run.result.command.tail
         if not run.has_failed:
-            return Judgement("blind", f"{self._label} passes although every source file is broken", output)
+            return Judgement("blind", f"{self._label} {self._passes} although every source file is broken", output)
         if run.has_marker or not mutation.can_print_marker(sources):
             return Judgement()
         reason = f"{self._label} fails on broken code, but was not seen to run it, so it may only be a linter"
@@ -130,7 +131,7 @@ class Probes:
             if paths and self._run_in_place(mutation.nonsense, paths).has_failed:
                 return Judgement()
         return Judgement(
-            "blind", f"{self._label} passes with errors in all code, documents and data, so it cannot be used"
+            "blind", f"{self._label} {self._passes} with errors in all code, documents and data, so it cannot be used"
         )
 
     def _run_on_sources(self, paths: Sequence[str], test_files: Sequence[str] = ()) -> _BrokenRun:

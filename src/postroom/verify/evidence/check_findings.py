@@ -6,7 +6,7 @@ from typing import Any
 
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
-from postroom.verify.evidence.linter_findings import LinterComparison
+from postroom.verify.evidence.linter_findings import LinterComparison, has_unlisted
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.testing.linters import is_one_linter
@@ -121,9 +121,12 @@ class CheckFindings:
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
         linter = self._comparison.linter
-        if not linter:
-            return [self._finding("base_fails", output=base.output)]
         findings = []
+        if not linter:
+            findings.append(self._finding("base_fails", output=base.output))
+            if has_unlisted(self._head.result.diagnostics or ()):
+                findings.append(self._finding("linter_cut"))
+            return findings
         if linter.unclear_files:
             findings.append(self._finding("linter_unclear", linter.unclear_files))
         if not (linter.new or is_one_linter(self._head.result.script)):

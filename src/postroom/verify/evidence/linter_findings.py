@@ -29,7 +29,7 @@ def compare_linter(
     added = list((now - before).elements())
     new = [diagnostic for diagnostic in added if diagnostic.file]
     may_have_other_reason = added or head.command.code != base.command.code
-    if not new and (may_have_other_reason or _has_unlisted(head.diagnostics)):
+    if not new and (may_have_other_reason or has_unlisted(head.diagnostics)):
         return None
     old = [diagnostic for diagnostic in (now & before).elements() if diagnostic.file]
     unclear_files = {diagnostic.file for diagnostic in old if diagnostic.is_vague and diagnostic.file in edited}
@@ -42,7 +42,7 @@ def _count(diagnostics: Sequence[Diagnostic], renamed: Mapping[str, str]) -> Cou
     )
 
 
-def _has_unlisted(diagnostics: Sequence[Diagnostic]) -> bool:
+def has_unlisted(diagnostics: Sequence[Diagnostic]) -> bool:
     """Return whether a linter counts more findings than were read. Any of the others may be new."""
     listed = sum(bool(diagnostic.file) for diagnostic in diagnostics)
     return any(diagnostic.total > listed for diagnostic in diagnostics)

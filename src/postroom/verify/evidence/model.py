@@ -23,7 +23,7 @@ Kind = Literal[
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
-    "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear",
+    "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
@@ -97,12 +97,17 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
         "note",
         "The failures on {base} do not excuse {check}: something else fails too, or later steps may not have run",
     ),
-    "later_linters_unobserved": ("warning", "If {check} stops at its first failure, its later steps have not run"),
+    "later_linters_unobserved": (
+        "warning",
+        "If {check} stops at its first failure, its later steps have not run. "
+        "To be sure, make each linter's own command a check",
+    ),
     "linter_unclear": (
-        "note",
+        "failure",
         "{check} objects to {paths} on {base} too, but its output does not tell old mistakes from new ones. "
         "Fix all of them in the files that this change edits",
     ),
+    "linter_cut": ("note", "{check} counts more findings than it lists. To have them compared, let it list all"),
     "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
     "other_files_not_run": ("note", "No check has reported results for these unchanged test files: {paths}"),
     "uncovered": ("warning", "No check covers {paths}"),
