@@ -42,6 +42,14 @@ def test_a_wrapper_that_stops_at_an_old_failure_hides_no_later_one(shop):
     assert statuses(report)["test_zero"] == "newly_fails"
 
 
+def test_an_old_failure_is_excused_although_the_setup_of_another_check_fails(shop):
+    commit(shop, {"test_old.py": "def test_old(): assert 0", "web/index.html": ""})
+    checks = [{"name": "tests", "command": PYTEST}, {"name": "web", "directory": "web", "setup": ":", "command": ":"}]
+    report = check_change(shop, "git mv web site", checks=checks)
+    assert not report.has_passed
+    assert lines(report)[0] == "▫️ `tests`: 1 test passes, and 1 fails as on `main`"
+
+
 def test_tests_behind_a_new_failure_are_not_called_gone(shop):
     script = f"set -e\n{PYTEST} test_cart.py\n{PYTEST} test_tax.py"
     commit(shop, {"test_tax.py": "def test_tax(): pass", "check.sh": script})

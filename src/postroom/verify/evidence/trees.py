@@ -83,7 +83,12 @@ class Trees:
             return comparison
         name = comparison.check
         verifier = self._verifier.past_failed_tests({name: first})
-        second = verifier.verify(self._changes.head, name=PAST_OLD_FAILURES, only={name: ()}).results[name]
+        # A failed setup counts against this check unless its own checks are selected too. Those do not start.
+        without_setup = [
+            other for other, result in self._first_head.results.items() if result.step in ("setup", "tool")
+        ]
+        only = dict.fromkeys([name, *without_setup], ())
+        second = verifier.verify(self._changes.head, name=PAST_OLD_FAILURES, only=only).results[name]
         if second.has_passed or not second.is_watched:
             return comparison
         return replace(comparison, head=self._tally(after(first, second)))
