@@ -1,6 +1,7 @@
 """An agent asks for the report on its work before it completes."""
 
 import asyncio
+import json
 import sys
 
 import pytest
@@ -86,6 +87,25 @@ async def test_a_long_check_outlasts_a_call_but_not_the_turn(rig, monkeypatch, a
     _, run = await rig.finish(id)
     assert run.rounds == (1 if asks_again else 2)
     assert "flaky" not in [finding.kind for finding in run.evidence]
+
+
+@pytest.mark.parametrize(("repeat_s", "answer"), [(0, "still running"), (600, "Checked by Postroom")])
+async def test_the_bridge_repeats_a_call_for_as_long_as_its_program_waits(rig, monkeypatch, repeat_s, answer):
+    monkeypatch.setattr(verifying, "WAIT_S", 0)
+    ask_supervisor = verifying.ReportRequests.ask
+
+    def wait_from_the_next_call_on(requests, pages):
+        monkeypatch.setattr(verifying, "WAIT_S", 50)
+        return ask_supervisor(requests, pages)
+
+    monkeypatch.setattr(verifying.ReportRequests, "ask", wait_from_the_next_call_on)
+    call = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "verify"}})
+    client = f"echo '{call}'; until test -s $RIG/answer; do sleep 0.05; done"
+    bridge = f'POSTROOM_TOOL_REPEAT_S={repeat_s} "$PYTHON" -m postroom mcp'
+    await rig.configure(f"touch cart.py; ({client}) | {bridge} > $RIG/answer", check="true", **CLEAN)
+    await rig.finish()
+    [content] = json.loads((rig.folder / "answer").read_text())["result"]["content"]
+    assert answer in content["text"]
 
 
 @pytest.mark.journey

@@ -181,14 +181,13 @@ async def test_an_agent_waits_for_its_report_and_knows_its_base_and_its_owner(si
     """The check takes longer than the minute after which some programs give up on a tool."""
     site.use_gateway()
     site.home.run("git branch --move master")
-    steps = [site.shell("echo full > cart"), ("verify", {}), ("verify", {}), COMPLETE, "It is fixed."]
+    steps = [site.shell("echo full > cart"), ("verify", {}), COMPLETE, "It is fixed."]
     play(site, steps, {0: "Use a mutex"})
     async with site.serving(check="test ! -e cart || sleep 65", clean_check=True):
         todo, run = await site.work()
     assert todo["state"] == "done"
     assert site.errors(run) == []
     assert "for whom you work]\nUse a mutex" in shown(site, 1)
-    assert "still running" in shown(site, 2)
-    assert "Checked by Postroom" in shown(site, 3)
+    assert "Checked by Postroom" in shown(site, 2)
     if site.program == "claude":
         assert "for PRs): master" in shown(site, 0)

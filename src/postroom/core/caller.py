@@ -12,6 +12,10 @@ from urllib.parse import quote
 
 from postroom.core.process import Process, lineage, read_directory, read_process
 
+STILL_RUNNING = "postroom/running"
+"""In the `_meta` of a tool's result: the same call has to be repeated."""
+REPEAT_VARIABLE = "POSTROOM_TOOL_REPEAT_S"
+"""For how many seconds `postroom mcp` repeats such a call, before it leaves that to the model."""
 TRIAL_RUN = "trial"
 """The value of POSTROOM_RUN in a trial, which has no daemon."""
 PROGRAMS = re.compile(

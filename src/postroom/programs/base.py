@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import ClassVar
 
+from postroom.core.caller import REPEAT_VARIABLE
 from postroom.core.untrusted import UntrustedFolder
 from postroom.programs.events import Event
 from postroom.programs.model import NO_USAGE, Account, Denial, EntryKind, Login, TranscriptEntry, Usage
@@ -18,8 +19,9 @@ from postroom.sandbox.profile import SandboxProfile, StateFolder
 
 MCP_COMMAND = [sys.executable, "-P", "-m", "postroom", "mcp"]
 """Postroom's MCP server. `-P` keeps the workspace's Python files from shadowing its imports."""
-MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN")
+MCP_VARIABLES = ("POSTROOM_TOKEN", "POSTROOM_URL", "POSTROOM_AGENT", "POSTROOM_DATA", "POSTROOM_RUN", REPEAT_VARIABLE)
 """The variables that the MCP server inherits from the program."""
+LONG_TOOL_TIMEOUT_S = 3600
 
 
 class Program(ABC):
@@ -42,6 +44,8 @@ class Program(ABC):
     """The option that ends a turn at a cost in dollars, if the program has one."""
     long_command_variables: ClassVar[Mapping[str, str]] = {}
     """What lets the agent's shell commands take ten minutes."""
+    tool_timeout_s: ClassVar[int] = 60
+    """How long the program waits for one of Postroom's tools, as `invocation` starts it."""
     resume_options: ClassVar[Sequence[str]] = ()
     """What opens the conversation `{}` at a terminal. Empty if the program cannot do that."""
 

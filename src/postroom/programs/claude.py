@@ -10,7 +10,7 @@ from typing import ClassVar
 
 from postroom.programs import claude_settings, mail
 from postroom.programs.arguments import option_value, without_options
-from postroom.programs.base import MCP_COMMAND, Program
+from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, Program
 from postroom.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
 from postroom.programs.events import Event, describe_call, describe_content
 from postroom.programs.model import (
@@ -147,11 +147,17 @@ class ClaudeCode(Program):
     budget_option = "--max-budget-usd"
     long_command_variables: ClassVar[Mapping[str, str]] = {"BASH_DEFAULT_TIMEOUT_MS": "600000"}
     key = "ANTHROPIC_API_KEY"
+    tool_timeout_s = LONG_TOOL_TIMEOUT_S
     resume_options = ("--resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""
-        server = {"command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "alwaysLoad": True}
+        server = {
+            "command": MCP_COMMAND[0],
+            "args": MCP_COMMAND[1:],
+            "alwaysLoad": True,
+            "timeout": 1000 * self.tool_timeout_s,
+        }
         arguments, variables = self._with_permissions(environment)
         command = [self.executable, "-p"]
         command += ["--mcp-config", json.dumps({"mcpServers": {"postroom": server}})]

@@ -13,7 +13,7 @@ from pathlib import Path
 from postroom.core.untrusted import UntrustedFolder
 from postroom.programs import codex_settings, mail
 from postroom.programs.arguments import option_value, without_options
-from postroom.programs.base import MCP_COMMAND, MCP_VARIABLES, Program
+from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABLES, Program
 from postroom.programs.events import Event, describe_arguments, describe_content
 from postroom.programs.model import Account, EntryKind, Login, TranscriptEntry, Usage
 from postroom.programs.parser import Parser
@@ -94,6 +94,7 @@ class Codex(Program):
         variable="CODEX_HOME",
     )
     key = "CODEX_API_KEY"
+    tool_timeout_s = LONG_TOOL_TIMEOUT_S
     resume_options = ("resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -107,6 +108,7 @@ class Codex(Program):
             "mcp_servers.postroom_run.args": MCP_COMMAND[1:],
             "mcp_servers.postroom_run.env_vars": MCP_VARIABLES,  # Codex passes on only the variables named here
             "mcp_servers.postroom_run.default_tools_approval_mode": "approve",
+            "mcp_servers.postroom_run.tool_timeout_sec": self.tool_timeout_s,
             # Or a turn starts without the tools of a slow server. `required` would stop a reviewer, which gets none.
             "mcp_optional_startup_grace_ms": 30_000,
             "mcp_servers.postroom.enabled": False,

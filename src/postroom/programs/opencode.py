@@ -7,7 +7,7 @@ from typing import Any
 
 from postroom.programs import mail, opencode_settings
 from postroom.programs.arguments import option_value
-from postroom.programs.base import MCP_COMMAND, MCP_VARIABLES, Program
+from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABLES, Program
 from postroom.programs.events import Event, describe_call
 from postroom.programs.model import Account, Denial, EntryKind, Login, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.opencode_settings import CONFIG
@@ -116,13 +116,20 @@ class Opencode(Program):
         subfolder="opencode",
     )
     key = "the provider's API key"
+    tool_timeout_s = LONG_TOOL_TIMEOUT_S
     resume_options = ("--session", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""
         # The values are explicit, because opencode merges in the user's entry, with any token in it.
         variables = {name: f"{{env:{name}}}" for name in MCP_VARIABLES}
-        server = {"type": "local", "command": MCP_COMMAND, "environment": variables, "enabled": True}
+        server = {
+            "type": "local",
+            "command": MCP_COMMAND,
+            "environment": variables,
+            "enabled": True,
+            "timeout": 1000 * self.tool_timeout_s,
+        }
         try:
             config = json.loads(environment.get(CONFIG) or "{}")
             config.setdefault("mcp", {})["postroom"] = server

@@ -7,9 +7,11 @@ from mcp_types import CallToolResult, ContentBlock, ImageContent, TextContent
 from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
+from postroom.core.caller import STILL_RUNNING
 from postroom.core.http.mcp import request_of
 from postroom.core.http.services import services_of
 from postroom.queue.todos.requests import Pages
+from postroom.runners.report_requests import WorkReport
 from postroom.runners.service import Runners
 from postroom.runners.verifying import request_report
 
@@ -17,17 +19,21 @@ from postroom.runners.verifying import request_report
 async def verify(caller: Caller, context: Context) -> CallToolResult:
     """Check your files, committed or not, in a clean checkout, and get the reviewer's report. Can take minutes."""
     report = await request_report(services_of(request_of(context)).find(Runners).data, caller)
-    return CallToolResult(content=[TextContent(type="text", text=report.text)])
+    return _as_result(report)
 
 
 async def screenshot(caller: Caller, context: Context, pages: Annotated[Pages, Field(min_length=1)]) -> CallToolResult:
     """See pages of the application with your present files, if your task offers screenshots. Changes nothing."""
     report = await request_report(services_of(request_of(context)).find(Runners).data, caller, pages)
+    return _as_result(report)
+
+
+def _as_result(report: WorkReport) -> CallToolResult:
     content: list[ContentBlock] = [TextContent(type="text", text=report.text)]
     for page, picture in report.pictures.items():
         content.append(TextContent(type="text", text=page))
         content.append(ImageContent(type="image", data=picture, mime_type="image/png"))
-    return CallToolResult(content=content)
+    return CallToolResult(content=content, _meta={STILL_RUNNING: True} if report.state == "running" else None)
 
 
 TOOLS: list[Any] = [verify, screenshot]

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
+from postroom.core.caller import REPEAT_VARIABLE
 from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage, program_for
 from postroom.programs.turn import Turn, TurnRequest, take_turn
 from postroom.runners.job import Job
@@ -20,6 +21,8 @@ from postroom.verify.recipe import Recipe
 
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""
+LAST_CALL_S = 90
+"""What a tool's last repeat, and the model's answer, may take before a limit is reached."""
 EXIT_TIMEOUT_S = 60.0
 """How long a program may go on after the agent has reported an outcome."""
 
@@ -72,6 +75,7 @@ class AgentConversation:
         policy = self._job.policy
         proposals = self._heartbeat.directive.proposals
         default_silence_limit_s = SILENCE_LIMIT_S if self._program.is_known else None
+        tool_limit_s = min(self._program.tool_timeout_s, policy.silence_limit_s or SILENCE_LIMIT_S)
         request = TurnRequest(
             prompt=prompt,
             directory=recipe.directory,
@@ -81,7 +85,10 @@ class AgentConversation:
             silence_limit_s=policy.silence_limit_s or default_silence_limit_s,
             session=self._session,
             spent=self._session_usage,
-            variables={"POSTROOM_PROPOSALS": str(proposals)},  # after one more, hooks bring no mail
+            variables={
+                "POSTROOM_PROPOSALS": str(proposals),  # after one more, hooks bring no mail
+                REPEAT_VARIABLE: str(max(0, tool_limit_s - LAST_CALL_S)),
+            },
             begin_prepare=workspace.begin_prepare,
         )
         turn = take_turn(
