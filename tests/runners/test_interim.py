@@ -39,10 +39,11 @@ async def test_a_finding_that_was_seen_costs_no_turn_and_no_tree_is_checked_twic
         assert await ask(agent) == report
     assert report["state"] == "passed"
     assert "also passes without the fix" in report["text"]
+    assert "Adds cart.py" not in report["text"]
     trees = checked_trees(rig)
     rig.let_go()
     _, run = await rig.finish(id)
-    assert "call `verify`" in rig.prompts[0]
+    assert "need not call `verify`" in rig.prompts[0]
     assert run.rounds == 1
     assert run.summary.splitlines() == ["A  cart.py", "?? test_new.py"]
     assert "passes_without_fix" in [finding.kind for finding in run.evidence]
@@ -61,8 +62,9 @@ async def test_the_agent_learns_whether_the_findings_of_a_red_linter_are_its_own
     sh(rig.shop, "commit cart.py 'import os'")
     check = f"{sys.executable} -m ruff check --isolated --no-cache --select F"
     script = f"echo 'import re' > tax.py; {VERIFY} > $RIG/new; echo pass > tax.py; {VERIFY} > $RIG/old"
-    await rig.configure(script, check=check, **CLEAN)
+    await rig.configure(script, check=check, check_rounds=1, **CLEAN)
     await rig.finish()
+    assert "call `verify` before `complete`" in rig.prompts[0]
     with_new_finding = (rig.folder / "new").read_text()
     assert "have to be fixed" in with_new_finding
     assert "also fails without your work" not in with_new_finding

@@ -146,12 +146,12 @@ class InterimReports:
         else:
             evidence = self._checks.gather_evidence(commit)
             findings = self._checks.caused_by_agent(commit, evidence)
-            advice = [advise(finding) for finding in findings]
+            advice = [f"{advise(finding)}\n{finding.output}".strip() for finding in findings if advise(finding)]
             if any(finding.kind == "check_excused" for finding in evidence):
                 advice.append(_EXCUSED)
         if verified.needs_target:
             advice.append(f"{verified.needs_target} {_TARGET_FOLLOWS}")
-        report = render(evidence, commit=commit, verbose=True)
+        report = render(evidence, commit=commit, verbose=bool(verified.objection))
         text = "\n\n".join(filter(None, [_IS_DATA, *advice, report]))
         if len(text) > MAX_REPORT:
             text = f"{text[:MAX_REPORT]}\n[cut: run the checks yourself for their whole output]"

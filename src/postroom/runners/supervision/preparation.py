@@ -291,7 +291,9 @@ class Preparation:
         if self._job.is_quarantined:
             rules.append(_QUARANTINE)
         is_clean = self._placement_class.is_clean
-        rules += describe_recipe(recipe, self._job.start, is_clean=is_clean, is_set_up=is_set_up)
+        rules += describe_recipe(
+            recipe, self._job.start, is_clean=is_clean, is_set_up=is_set_up, check_rounds=self._job.policy.check_rounds
+        )
         rules.append(recipe.instructions)
         rules.append(self._program.local_instructions(shell.folder(recipe.directory)))
         return [rule.strip() for rule in rules if rule]

@@ -13,9 +13,13 @@ from postroom.verify.testing.commands import without_report
 _CLEAN = " The checks run in a clean checkout of your commit, without ignored files or anything you installed."
 _VERIFY = (
     "Once you have changed files, call `verify` before `complete`, in place of running all checks yourself. It gives "
-    "you the report that a reviewer will see: fix what it finds in your work, or explain that in your result. "
-    "If you change, skip or remove an existing test, name it in your result and say why."
+    "you the report that a reviewer will see: fix what it finds in your work, or explain that in your result."
 )
+_JUST_COMPLETE = (
+    "Run only the tests that concern your change, and then call `complete`. You need not call `verify` or run all "
+    "checks first: Postroom runs them after your turn, and gives you another turn if there is something to fix."
+)
+_NAME_TESTS = "If you change, skip or remove an existing test, name it in your result and say why."
 _SCREENSHOTS = (
     "If your change shows in the browser, give `complete` up to four paths of the application in `screenshots`. Steps "
     "may follow a path: `/items/new -> fill Title = Tea -> click Save -> press Escape -> /items`. Name elements by "
@@ -26,13 +30,14 @@ _SET_UP = "The project's dependencies are installed. If you change a manifest, s
 _NOT_SET_UP = "Setup has failed in your workspace, so you may have to install dependencies. Its output is below."
 
 
-def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: bool) -> list[str]:
+def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: bool, check_rounds: int) -> list[str]:
     """Return sentences for the agent's prompt."""
     sentences = []
     if recipe.checks:
         sentences.append(_describe_checks(recipe, start, is_clean=is_clean))
         if not start.is_review:
-            sentences.append(_VERIFY)
+            sentences.append(_JUST_COMPLETE if check_rounds > 1 else _VERIFY)
+            sentences.append(_NAME_TESTS)
     if recipe.setups:
         sentences.append(_SET_UP if is_set_up else _NOT_SET_UP)
     if recipe.needs.services:
@@ -79,7 +84,7 @@ def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
     sentence = f"The todo is done only if {listed} {verb} afterwards."
     if start.may_answer:
         sentence = f"If you change files, {listed} must pass afterwards."
-    sentence += " `verify` tells you which failures the base has too, and whether you have to fix them."
+    sentence += " Postroom compares any failure with the base, and tells you if you have to fix it."
     return sentence + _CLEAN if is_clean else sentence
 
 
