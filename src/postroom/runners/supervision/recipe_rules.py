@@ -84,7 +84,7 @@ def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
     sentence = f"The todo is done only if {listed} {verb} afterwards."
     if start.may_answer:
         sentence = f"If you change files, {listed} must pass afterwards."
-    sentence += " Postroom compares any failure with the base, and tells you if you have to fix it."
+    sentence += " As an exception, Postroom may excuse failures that were there before your work."
     return sentence + _CLEAN if is_clean else sentence
 
 
