@@ -48,7 +48,7 @@ def main(arguments):
     for file in files:
         name = file.removesuffix(".py")
         try:
-            if not record or record.request.is_selected(file):
+            if not record or record.request.is_selected(file) or record.request.sample is not None:
                 modules.append(__import__(name))
         except ImportError as error:
             cases.append((name, "", "unloaded", f"{type(error).__name__}: {error}"))
@@ -58,6 +58,8 @@ def main(arguments):
     else:
         for module in modules:
             names = [name for name in vars(module) if name.startswith("test_")]
+            if record and record.request.select is not None:
+                names = [name for name in names if record.keep_or_list(module.__file__, name)]
             cases += [(module.__name__, name, *run(getattr(module, name))) for name in names]
         failures = sum(outcome == "failed" for _, _, outcome, _ in cases)
         print(f"[100%]\n{failures} failed in 0.01s")

@@ -53,7 +53,7 @@ def test_an_old_failure_is_excused_although_the_setup_of_another_check_fails(sho
 def test_tests_behind_a_new_failure_are_not_called_gone(shop):
     script = f"set -e\n{PYTEST} test_cart.py\n{PYTEST} test_tax.py"
     commit(shop, {"test_tax.py": "def test_tax(): pass", "check.sh": script})
-    report = check_change(shop, "echo 'total = 99' > cart.py", check="sh check.sh")
+    report = check_change(shop, "echo 'import absent' > cart.py", check="sh check.sh")
     assert statuses(report)["test_tax"] == "not_compared"
 
 

@@ -104,6 +104,8 @@ class CommandResult(NamedTuple):
     """The port of the service that has failed, if that is known."""
     is_over_limit: bool = False
     """Whether it was cut off for its memory or its processes."""
+    duration_s: float = 0
+    """With its services and their `prepare`."""
 
     @property
     def was_killed(self) -> bool:

@@ -2,6 +2,7 @@
 
 import re
 import shlex
+import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
@@ -177,6 +178,7 @@ class Shell:
         observer = _ScriptObserver(
             script, step=step, needs=needs, log=self.log if step else Log(), copy_output=self.copy_output
         )
+        started_at = time.monotonic()
         observer.begin()
         execution = self.execute(request, observer)
 
@@ -200,6 +202,7 @@ class Shell:
             is_over_limit=bool(excess),
             refusal="\n".join(filter(None, refusals)),
             stage="prepare" if observer.is_preparing else "command",
+            duration_s=time.monotonic() - started_at,
         )
         if self._logs_end(result):
             observer.end(result)

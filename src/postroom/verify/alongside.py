@@ -73,7 +73,7 @@ def _in_second_workspace(verifier: Verifier, workspace: CheckWorkspace, cancelle
         log=Log(),
         interruption=lambda: "ended" if cancelled.is_set() else first.interruption(),
     )
-    return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell)
+    return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell, instruments={})
 
 
 def _gather(verifier: Verifier, commit: str, base: Base) -> None:

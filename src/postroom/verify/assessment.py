@@ -20,7 +20,6 @@ from postroom.verify.evidence.trees import Trees
 from postroom.verify.model import Verification
 from postroom.verify.recipe import covers, is_checked
 from postroom.verify.report import ChangeReport, TestEntry
-from postroom.verify.testing.scripts import only_lints
 from postroom.verify.verifier import Verifier
 
 SHOWN_TAIL_LINES = 15
@@ -258,7 +257,7 @@ class Assessment:
         findings = []
         for comparison in self._comparisons:
             result = comparison.head.result
-            is_explained = result.report or result.report_problem or result.diagnostics or only_lints(result.script)
+            is_explained = result.report or result.report_problem or result.is_linter
             if self._covered(comparison, paths) and not is_explained:
                 findings.append(Finding("no_test_seen", check=comparison.check))
         return findings

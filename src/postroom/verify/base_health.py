@@ -19,8 +19,8 @@ def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> 
     if trusts_store and not find_breakage(verifier.verify(base.commit, name="the base")):
         return ""
     verifier.workspace.forget_setup()
-    verification = verifier.run(base.commit, name="the base")
-    verifier.results.put(verifier.key(base.commit, None), verification)
+    verification = verifier.run_to_end(base.commit, name="the base")
+    verifier.store(base.commit, verification)
     breakage = find_breakage(verification)
     if not breakage:
         return ""

@@ -3,7 +3,8 @@
 Runs, reviews, rechecks and `verify()` differ only in the `Placement` that they pass, and in what they do next.
 """
 
-from contextlib import nullcontext
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Protocol
@@ -15,6 +16,8 @@ from postroom.sandbox import secret_files
 from postroom.sandbox.shell import Shell
 from postroom.verify.alongside import check_with_evidence
 from postroom.verify.assessment import Assessment
+from postroom.verify.coverage.lines import list_instruments
+from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.model import Verification
 from postroom.verify.verifier import Enclosure, Verifier
@@ -100,11 +103,26 @@ def check_change(
     """
     placement.warm_caches(change.base.commit)
     check = partial(placement.check, change.commit, keep_edits=keep_edits)
-    if compare and not is_background:
-        verification = check_with_evidence(check, placement.preferred, change.commit, change.base)
-    else:
-        verification = check(nullcontext)
+    with _measuring(placement.preferred, change) if compare else nullcontext():
+        if compare and not is_background:
+            verification = check_with_evidence(check, placement.preferred, change.commit, change.base)
+        else:
+            verification = check(nullcontext)
     return CheckedChange(change, placement.verifier_of(verification), verification, compare)
+
+
+@contextmanager
+def _measuring(verifier: Verifier, change: ChangeToCheck) -> Iterator[None]:
+    """Let the block's checks measure the changed lines."""
+    base = change.base.commit
+    code = Changes.read(verifier.git, base, change.commit, verifier.recipe).code
+    verifier.instruments = list_instruments(
+        verifier, base=base, commit=change.commit, numbered_as=change.merge_of, misnamed=code
+    )
+    try:
+        yield
+    finally:
+        verifier.instruments = {}
 
 
 def merge_change(git: Repository, shell: Shell, commit: str, tip: Base, *, revision: str) -> ChangeToCheck:

@@ -19,9 +19,11 @@ from postroom.verify.testing.model import BadReport, Case, SuiteReport
 from postroom.verify.testing.paths import Paths
 from postroom.verify.testing.report_files import ConventionalReports
 from postroom.verify.watching.records import Recording, read_records
-from postroom.verify.watching.watch import PREFIX, Watch, WatchRequest, open_watch
+from postroom.verify.watching.watch import PREFIX, Sample, Watch, WatchRequest, open_watch
 
 _REPORT_FILE = "report.xml"
+MAX_REPEATED_FILES = 10
+"""More failing files than these are no accident, so the others are not run again."""
 
 
 class Instrument(NamedTuple):
@@ -46,6 +48,8 @@ class CheckCommand:
         test_files: Sequence[str] = (),
         keeps_going: bool = False,
         instrument: Instrument | None = None,
+        sample: Sample | None = None,
+        keeps_exit_code: bool = False,
     ) -> None:
         self._instrument = instrument
         self._check = check
@@ -54,12 +58,14 @@ class CheckCommand:
         self._root = shell.area.root
         self._paths = Paths(self._root, check.directory, tracked)
         self._test_files = test_files
-        uses_only = bool(test_files and check.only)
+        uses_only = bool(test_files and check.only) and sample is None and not keeps_exit_code
         self._script = check.only if uses_only else check.command
         self._request = WatchRequest(
             select=() if uses_only else test_files,
             keeps_going=keeps_going,
             measure=instrument.sources if instrument else (),
+            sample=sample,
+            keeps_exit_code=keeps_exit_code,
         )
 
     def run(self, step: str) -> CheckResult:
@@ -68,12 +74,35 @@ class CheckCommand:
             result = self._run_watched(step, watch)
             self._log_end(step, result)
             if self._instrument:
-                return replace(result, coverage=self._instrument.read(watch.folder))
+                coverage = self._instrument.read(watch.folder)
+                return replace(result, coverage=coverage, measured=list(self._instrument.sources))
             if self._request != WatchRequest() or not _may_be_disturbed(result):
                 return result
             plain = replace(result, command=self._execute(step, watch, prelude=""))
             self._log_end(step, plain)
         return flaky.passed_unwatched(result, plain) if plain.has_passed else result
+
+    def confirm(self, result: CheckResult, step: str) -> CheckResult:
+        """Mark a failure as repeated or as doubtful, by running its test files without coverage.
+
+        Their runner then keeps its exit code, since the command may ignore that, or try the tests again.
+        """
+        if result.has_passed or result.is_doubtful:
+            return result
+        if _may_be_disturbed(result) or (self._instrument and result.report_problem):
+            return replace(result, is_doubtful=True)
+        failed = _list_failed(result)
+        if not (failed and (result.is_watched or result.is_runner_alone)):
+            return result
+        files = sorted({file for file, _ in failed})[:MAX_REPEATED_FILES]
+        if "" in files:
+            return replace(result, is_doubtful=True)
+        plain = CheckCommand(
+            self._check, self._shell, tracked=self._paths.tracked, test_files=files, keeps_exit_code=True
+        ).run(step)
+        expected = {(file, function) for file, function in failed if file in files}
+        is_same = not plain.has_passed and expected <= _list_failed(plain)
+        return replace(result, is_repeated=is_same, is_doubtful=not is_same)
 
     def _log_end(self, step: str, result: CheckResult) -> None:
         """Log what the records show, since the hooks may have held back a runner's exit code."""
@@ -101,10 +130,12 @@ class CheckCommand:
             report = result.report
             report = report._replace(cases=self._sanitize(report.cases), unloaded=self._sanitize(report.unloaded))
             return replace(result, report=report)
+        output = self._shell.redactor.text("".join(self._output))
+        if not linters.is_linter(self._script, output):
+            return result
+        result = replace(result, is_linter=True, is_runner_alone=linters.runs_alone(self._script, output))
         if command.failure and not command.was_killed:
-            output = self._shell.redactor.text("".join(self._output))
-            if linters.is_linter(self._script, output):
-                return replace(result, diagnostics=linters.read_diagnostics(output, self._paths))
+            return replace(result, diagnostics=linters.read_diagnostics(output, self._paths))
         return result
 
     def _execute(self, step: str, watch: Watch, *, prelude: str) -> CommandResult:
@@ -137,20 +168,22 @@ class CheckCommand:
         try:
             recording = read_records(watch.folder, self._paths)
         except BadReport as error:
-            if result.has_passed and (self._request.keeps_going or self._request.select):
-                result = _with_failure(result)  # that record may have told of one
+            if result.has_passed and (self._request.keeps_going or self._request.is_narrowed):
+                result = replace(_with_failure(result), is_doubtful=True)  # that record may have told of one
             return result if result.report else replace(result, report_problem=str(error))
         if not recording:
             return result
         result = self._restore_exit_code(result, recording)
         if result.report and not _files_of(result.report) <= _files_of(recording.report):
             return result
-        return replace(result, report=recording.report, report_problem="", is_watched=True)
+        return replace(result, report=recording.report, report_problem="", is_watched=True, listed=recording.listed)
 
     def _restore_exit_code(self, result: CheckResult, recording: Recording) -> CheckResult:
         """Let a result fail where the hooks have made a runner exit with 0."""
         report = recording.report
-        if self._request.select:
+        if self._request.keeps_exit_code:
+            return result
+        if self._request.is_narrowed:
             if report.unloaded or any(case.outcome in ("failed", "error") for case in report.cases):
                 return _with_failure(result)
             if not report.is_partial and _files_of(report).issuperset(self._request.select):
@@ -172,6 +205,11 @@ def _with_failure(result: CheckResult) -> CheckResult:
 
 def _files_of(report: SuiteReport) -> set[str]:
     return {case.file for case in report.cases} - {""}
+
+
+def _list_failed(result: CheckResult) -> set[tuple[str, str]]:
+    cases = [*result.report.cases, *result.report.unloaded] if result.report else []
+    return {(case.file, case.function) for case in cases if case.outcome in ("failed", "error")}
 
 
 def _may_be_disturbed(result: CheckResult) -> bool:

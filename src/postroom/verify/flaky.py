@@ -50,6 +50,18 @@ def best_of(first: CheckResult, second: CheckResult) -> CheckResult:
     return after(first, replace(second, report=second.report._replace(cases=cases)))
 
 
+def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
+    """Combine a failure that the hooks may have caused with a run in which they have only watched."""
+    failed = {case.file for case in _cases(doubtful) if case.outcome in ("failed", "error")}
+    if not (failed or doubtful.is_watched):
+        return plain
+    if not failed <= {case.file for case in _cases(plain)} | {""}:  # a wrapper's cache may have answered
+        return doubtful
+    if plain.has_passed and any(case.outcome in ("failed", "error") for case in _cases(plain)):
+        return plain  # the command ignores failures, or has tried again
+    return best_of(plain, doubtful)
+
+
 def _mark(result: CheckResult, failures: list[Case]) -> CheckResult:
     if not (result.report and failures):
         return result

@@ -1,6 +1,6 @@
 """What a recipe says about one tree, and the workspace in which it is run."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, Protocol
 
@@ -45,13 +45,23 @@ class CheckResult:
     is_watched: bool = False
     """Whether the report comes from the records of watched test runners."""
     is_runner_alone: bool = False
-    """Whether only failed tests have caused the exit code, and all the rest of the command has run."""
+    """Whether only failed tests or one linter have caused the exit code, and all the rest of the command has run."""
     diagnostics: list[Diagnostic] | None = None
     """The findings of a linter that has failed, if its output can be compared."""
     earlier_failure: str | None = None
     """The output of a failure on the same tree, if the check passes now."""
     coverage: Measurement | None = None
     """Only for a run in which lines were measured."""
+    measured: list[str] = field(default_factory=list)
+    """The files that the hooks were asked to measure."""
+    is_linter: bool = False
+    """Whether no test was seen, and the command or a script that it has echoed names a linter."""
+    is_repeated: bool = False
+    """Whether its failure has been seen twice."""
+    is_doubtful: bool = False
+    """Whether the hooks may have caused its failure, by measuring lines or by holding back an exit code."""
+    listed: dict[str, list[str]] | None = None
+    """By file, the function of each case that was only collected. None if its runners cannot list their tests."""
 
     @property
     def has_passed(self) -> bool:
@@ -99,12 +109,12 @@ class Verification:
     """By the name of the check."""
     edits: list[str] = field(default_factory=list)
     """The tracked files that the checks have written."""
-    is_repeated: bool = False
-    """Whether its failures have been seen twice."""
     is_clean: bool = False
     """Whether the checks ran in a clean checkout."""
     reuses_setup: bool = False
     """Whether they used the work of an earlier setup."""
+    follows: str = ""
+    """In the store, which has one for each check: a digest of the checks that passed before it, in its workspace."""
 
     @property
     def failures(self) -> dict[str, CheckResult]:
@@ -123,6 +133,20 @@ class Verification:
             [result] = results.values()
             return result.command.tail
         return "\n\n".join(f"{name}:\n{result.command.tail}" for name, result in results.items())
+
+    def with_prerequisites(self, names: Collection[str], order: Sequence[str]) -> list[str]:
+        """Return these checks, and those before them in `order` whose files they may need, such as a build.
+
+        Neither a test suite nor a linter is taken to need an earlier test suite.
+        """
+        needed = set(names)
+        for name in names:
+            result = self.results.get(name)
+            may_need_suite = result is not None and not (result.report or result.is_linter)
+            for earlier in order[: order.index(name)]:
+                if earlier in self.results and (may_need_suite or not self.results[earlier].report):
+                    needed.add(earlier)
+        return [name for name in order if name in needed]
 
     @property
     def has_setup_error(self) -> bool:

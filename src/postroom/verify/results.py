@@ -1,4 +1,4 @@
-"""Remember what a recipe has said about a tree, for the trial and all runs on this machine."""
+"""Remember what a check has said about a tree, for the trial and all runs on this machine."""
 
 import hashlib
 import json
@@ -32,6 +32,7 @@ class Results:
             results = {name: CheckResult.from_json(result) for name, result in values["results"].items()}
             verification = Verification(**values | {"results": results})
             if time.time() - file.stat().st_mtime < (KEEP_FAILURE_S if verification.failures else KEEP_PASS_S):
+                self._own[key] = verification  # it must not expire while it is in use
                 return verification
         return None
 

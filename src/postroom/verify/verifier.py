@@ -3,9 +3,9 @@
 import errno
 import os
 import shutil
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from postroom.core.checks import Check
@@ -22,6 +22,7 @@ from postroom.verify.model import CheckResult, Verification, VerifierWorkspace
 from postroom.verify.recipe import Recipe, needs_of, relies_on
 from postroom.verify.results import Results, digest
 from postroom.verify.testing.commands import without_report
+from postroom.verify.watching.watch import Sample
 
 Selection = Mapping[str, Sequence[str]]
 """The checks to run by name, each with the test files to run, or none for all its tests."""
@@ -39,7 +40,10 @@ class Verifier:
     shell: Shell
     """Its area is replaced by that of the workspace."""
     results: Results
-    instrument: Instrument | None = None
+    instruments: Mapping[str, Instrument] = field(default_factory=dict)
+    """By the name of the check whose lines are measured."""
+    samples: Mapping[str, Sample] = field(default_factory=dict)
+    """For the checks that list the tests which they do not run."""
     keeps_going: Collection[str] = ()
     """The checks whose commands go on after failed tests. See `past_failed_tests`."""
 
@@ -53,52 +57,107 @@ class Verifier:
         return replace(self, keeps_going=names)
 
     def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
-        """Return the stored result for a commit's tree, or else find it. `name` says in the log what the tree is."""
-        key = self.key(commit, only)
-        verification = self.results.get(key)
-        if not verification:
-            verification = self.run(commit, name=name, only=only)
-            self.results.put(key, verification)
-        return verification
+        """Return the results for a commit's tree, and run the checks that have none. The log calls it `name`."""
+        return self._complete(commit, only, lambda missing: self.run(commit, name=name, only=missing))
 
     def verify_change(self, commit: str, *, keep_edits: bool, around: Enclosure = nullcontext) -> Verification:
-        """Check the commit that is to be judged. Only a pass in a clean checkout is taken from the store."""
-        key = self.key(commit, None)
-        earlier = self.results.get(key)
+        """Check the commit that is to be judged.
+
+        A stored result counts only if it is a pass in a clean checkout, after the same earlier checks.
+        """
+        entries = self._read_entries(commit, None)
         needs_own_setup = self.workspace.needs_own_setup(commit, self.recipe)
-        if earlier and earlier.reuses_setup and needs_own_setup:
-            earlier = None
-        if earlier and earlier.is_clean and not (earlier.failures or earlier.edits):
+        if needs_own_setup:
+            entries = {name: entry for name, entry in entries.items() if not entry.reuses_setup}
+        earlier = self._join(entries.values())
+        follows = self._list_predecessors(earlier)
+        names = list(self._select(None))
+        is_reusable = all(name in entries and entries[name].follows == follows[name] for name in names)
+        missing = names
+        if is_reusable and earlier.is_clean and not earlier.edits:
+            missing = earlier.with_prerequisites(earlier.failures, names)
+        if not missing:
             return earlier
+
         if needs_own_setup:
             self.workspace.forget_setup()
-        verification = self.run(commit, keep_edits=keep_edits, around=around)
-        if earlier:
-            results = {name: flaky.after(earlier.results[name], now) for name, now in verification.results.items()}
-            verification = replace(verification, results=results)
-        self.results.put(key, verification)
+        now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, around=around)
+        results = dict(now.results)
+        for name in results.keys() & entries.keys():
+            results[name] = flaky.after(earlier.results[name], results[name])
+        kept = [entry for name, entry in entries.items() if name not in missing]
+        verification = self._join([*kept, replace(now, results=results)])
+        self.store(commit, verification)
         return verification
 
-    def verify_base(self, commit: str, *, name: str = "the base") -> Verification:
-        """Check the base. A failure is repeated once, since the evidence and later runs build on it."""
-        return self.verify_twice(commit, name=name)
+    def verify_base(self, commit: str, *, name: str = "the base", only: Selection | None = None) -> Verification:
+        """Run whole checks on the base. A failure must be seen twice, since the evidence and later runs build on it."""
+        self._complete(commit, only, lambda missing: self.run_to_end(commit, name=name, only=missing))
+        return self.verify_twice(commit, name=name, only=only)
 
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
-        """Like `verify`, but a failure counts only if a second run shows it too."""
+        """Like `verify`, but a failure counts only if a second run shows it too. A linter's findings need none."""
         first = self.verify(commit, name=name, only=only)
-        can_repeat = any(not result.command.was_cut_off for result in first.failures.values())
-        if first.is_repeated or not can_repeat:
+        unconfirmed = [
+            check
+            for check, result in first.failures.items()
+            if not (result.is_repeated or result.diagnostics or result.command.was_cut_off)
+        ]
+        if not unconfirmed:
             return first
-        second = self.past_failed_tests(first.results).run(commit, name=name, only=only)
-        results = {check: flaky.best_of(result, second.results[check]) for check, result in first.results.items()}
-        verification = replace(second, results=results, is_repeated=True)
-        self.results.put(self.key(commit, only), verification)
+        again = self._with_prerequisites(unconfirmed, first, only)
+        second = self.past_failed_tests(first.results).run(commit, name=name, only=again)
+        results = dict(first.results)
+        for check, result in second.results.items():
+            results[check] = replace(flaky.best_of(first.results[check], result), is_repeated=True)
+        verification = replace(first, results=results)
+        self.store(commit, verification, only)
         return verification
 
     def warm_caches(self, base: str) -> None:
         """Check the base, even if its result is stored, where that saves later changes a download or a build."""
         if self.workspace.wants_base_check(base):
-            self.results.put(self.key(base, None), self.run(base, name="the base"))
+            self.store(base, self.run_to_end(base, name="the base"))
+
+    def stored(self, commit: str, only: Selection | None = None) -> Verification:
+        """Return the results of those checks that have one for a commit's tree."""
+        return self._join(self._read_entries(commit, only).values())
+
+    def store(self, commit: str, verification: Verification, only: Selection | None = None) -> None:
+        selection = self._select(only)
+        follows = self._list_predecessors(verification)
+        for name, result in verification.results.items():
+            entry = replace(verification, results={name: result}, follows=follows[name])
+            self.results.put(self.key(commit, name, selection[name]), entry)
+
+    def run_to_end(
+        self,
+        commit: str,
+        *,
+        name: str = "",
+        only: Selection | None = None,
+        keep_edits: bool = False,
+        around: Enclosure = nullcontext,
+    ) -> Verification:
+        """Like `run`, but failed tests stop no command, so that one run shows whether anything else is wrong.
+
+        If the hooks may have caused a failure, a second run without their interference decides. In an agent's
+        workspace, commands do stop: a wrapper such as make would remember there that the tests have passed.
+        """
+        if not (self.workspace.is_clean or self.instruments):
+            return self.run(commit, name=name, only=only, keep_edits=keep_edits, around=around)
+        going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_clean else ())
+        first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, around=around, confirms=True)
+        doubtful = [check for check, result in first.results.items() if result.is_doubtful]
+        if not doubtful:
+            return first
+        again = self._with_prerequisites(doubtful, first, only)
+        second = replace(self, instruments={}).run(commit, name=name, only=again, keep_edits=keep_edits, around=around)
+        results = dict(first.results)
+        for check in doubtful:
+            best = flaky.resolve_doubt(first.results[check], second.results[check])
+            results[check] = replace(best, is_doubtful=False, is_repeated=True)
+        return replace(self._join([first, second]), results=results, reuses_setup=first.reuses_setup)
 
     def run(
         self,
@@ -108,9 +167,13 @@ class Verifier:
         only: Selection | None = None,
         keep_edits: bool = False,
         around: Enclosure = nullcontext,
+        confirms: bool = False,
     ) -> Verification:
-        """Run the recipe, without the store. A damaged workspace is made again, once. `around` encloses the checks."""
-        selection = {check.name: () for check in self.recipe.checks} if only is None else only
+        """Run the recipe, without the store. A damaged workspace is made again, once.
+
+        `around` encloses the checks. With `confirms`, the test files that fail are run again.
+        """
+        selection = self._select(only)
         checks = [check for check in self.recipe.checks if check.name in selection]
         if self.recipe.needs.services and not self.shell.isolation.has_services:  # even setup may reset a database
             unmet = CheckResult(step="service", script="", command=CommandResult(1, NO_SANDBOX, "", stage="service"))
@@ -122,10 +185,10 @@ class Verifier:
             failed_setups = [] if is_set_up else self.set_up(name)
             self.workspace.begin_checks()
             with around():
-                results = _blame_setups(checks, failed_setups)
+                results = _blame_setups(self.recipe.checks, failed_setups)
                 for check in checks:
                     if check.name not in results:
-                        results[check.name] = self._check(check, commit, name, selection[check.name])
+                        results[check.name] = self._check(check, commit, name, selection[check.name], confirms)
             is_whole = not any(result.command.was_cut_off or result.is_unmet for result in results.values())
             edits = self.workspace.end_checks(keep_edits=keep_edits and is_whole)
             in_order = {check.name: results[check.name] for check in checks}
@@ -167,7 +230,7 @@ class Verifier:
         """Return a text without secrets, and with paths that mean something on another machine."""
         return self._shell.sanitize(text)
 
-    def _check(self, check: Check, commit: str, name: str, files: Sequence[str]) -> CheckResult:
+    def _check(self, check: Check, commit: str, name: str, files: Sequence[str], confirms: bool) -> CheckResult:
         # Ignored files may keep a removed folder on the disk, where a tool would find its parent's project.
         if check.directory and not self.git("ls-tree", "--full-tree", commit, "--", check.directory):
             missing = CommandResult.without_directory(check.directory)
@@ -179,9 +242,61 @@ class Verifier:
             tracked=self.workspace.tracked,
             test_files=files,
             keeps_going=check.name in self.keeps_going,
-            instrument=self.instrument,
+            instrument=self.instruments.get(check.name),
+            sample=self.samples.get(check.name),
         )
-        return command.run(self._step_name("check", check, name))
+        result = command.run(self._step_name("check", check, name))
+        if confirms:
+            return command.confirm(result, self._step_name("check", check, "the failing test files"))
+        return result
+
+    def _select(self, only: Selection | None) -> Selection:
+        """Return a selection in the recipe's order."""
+        names = [check.name for check in self.recipe.checks]
+        if only is None:
+            return dict.fromkeys(names, ())
+        return {name: only[name] for name in names if name in only}
+
+    def _with_prerequisites(self, names: Collection[str], known: Verification, only: Selection | None) -> Selection:
+        selection = self._select(only)
+        return {name: selection[name] for name in known.with_prerequisites(names, list(selection))}
+
+    def _complete(self, commit: str, only: Selection | None, run: Callable[[Selection], Verification]) -> Verification:
+        stored = self.stored(commit, only)
+        missing = [name for name in self._select(only) if name not in stored.results]
+        if not missing:
+            return stored
+        self.store(commit, run(self._with_prerequisites(missing, stored, only)), only)
+        return self.stored(commit, only)
+
+    def _read_entries(self, commit: str, only: Selection | None) -> dict[str, Verification]:
+        entries = {}
+        for name, files in self._select(only).items():
+            if entry := self.results.get(self.key(commit, name, files)):
+                [result] = entry.results.values()  # the check may have had another name
+                entries[name] = replace(entry, results={name: result})
+        return entries
+
+    def _join(self, parts: Iterable[Verification]) -> Verification:
+        results: dict[str, CheckResult] = {}
+        edits: set[str] = set()
+        reuses_setup = False
+        for part in parts:
+            results |= part.results
+            edits.update(part.edits)
+            reuses_setup |= part.reuses_setup
+        in_order = {name: results[name] for name in self._select(None) if name in results}
+        return Verification(in_order, sorted(edits), is_clean=self.workspace.is_clean, reuses_setup=reuses_setup)
+
+    def _list_predecessors(self, verification: Verification) -> dict[str, str]:
+        """Return the value of `Verification.follows` for each check."""
+        follows = {}
+        passed: list[Check] = []
+        for check in self.recipe.checks:
+            follows[check.name] = digest(passed)
+            if check.name in verification.results and verification.results[check.name].has_passed:
+                passed.append(_essence_of(check))
+        return follows
 
     def _step_name(self, step: str, check: Check, tree_name: str) -> str:
         """Return a name for the log, such as `check backend on the base`."""
@@ -199,21 +314,27 @@ class Verifier:
     def git(self) -> Git:
         return Git(self.shell.isolation.config.repository)
 
-    def key(self, commit: str, only: Selection | None) -> str:
-        """Return the key of a stored result."""
-        entries = [replace(entry, only=entry.only if only else "", coverage="") for entry in self.recipe.entries]
-        if self.recipe.ci:
-            entries += [self.recipe.as_run(entry) for entry in entries]  # setup runs without the variable
-        for entry in self.recipe.entries:
+    def key(self, commit: str, name: str, files: Sequence[str] = ()) -> str:
+        """Return the key of one check's stored result. The recipe's other checks are no part of it."""
+        check = next(check for check in self.recipe.checks if check.name == name)
+        twins = [other.name for other in self.recipe.checks if _essence_of(other) == _essence_of(check)]
+        entries = [*self.recipe.setups, self.recipe.as_run(_essence_of(check))]
+        for entry in entries:
             with suppress(OSError):  # the check gets the same error, and reports it
                 self.shell.require(needs_of(entry))
-        versions = versions_of(self.recipe, self.shell.isolation)
-        mode = (self.workspace.is_clean, sorted(self.keeps_going))
-        return digest(self.git.tree_of(commit), entries, only, mode, self._conditions, *versions)
+        versions = versions_of(Recipe(entries), self.shell.isolation)
+        selection = (files, check.only if files else "", self.samples.get(name))
+        mode = (self.workspace.is_clean, name in self.keeps_going, twins.index(name))
+        return digest(self.git.tree_of(commit), entries, selection, mode, self._conditions, *versions)
 
     @cached_property
     def _conditions(self) -> str:
         return conditions_of(self.shell.isolation)
+
+
+def _essence_of(check: Check) -> Check:
+    """Return a check without what the result of its command does not depend on."""
+    return replace(check, name="", only="", coverage="", tests=[])
 
 
 def _is_infrastructure_failure(result: CheckResult) -> bool:

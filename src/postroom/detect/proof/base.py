@@ -47,16 +47,15 @@ class BaseRuns:
         checks = [check for check in recipe.checks if only in ("", check.name)]
         selection = {only: ()} if len(checks) < len(recipe.checks) else None
         verifier = steps.verifier(recipe)
-        key = verifier.key(steps.commit, selection)
         run = self._recall(recipe, checks, may_have_had_others=may_have_had_others or bool(only))
         if not run:
             verification = verifier.run(steps.commit, only=selection)
             run = BaseRun(recipe.setups, checks, verification, steps.workspace.list_modified())
             if any(_may_be_excused(result) for result in verification.failures.values()):
-                steps.results.put(key, verification)
+                verifier.store(steps.commit, verification, selection)
                 run = run._replace(verification=verifier.verify_twice(steps.commit, name="", only=selection))
         self._runs.append(run)
-        steps.results.put(key, run.verification)
+        verifier.store(steps.commit, run.verification, selection)
         return run
 
     def forget_failures(self) -> None:

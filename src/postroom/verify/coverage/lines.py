@@ -3,9 +3,17 @@
 from collections.abc import Collection, Sequence
 
 from postroom.core.checks import REPORT, Check
+from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.confirmation import confirm
 from postroom.verify.coverage.languages import is_auxiliary, language_of
-from postroom.verify.coverage.measuring import can_select_files, is_as_good, measure_check, runnable_files
+from postroom.verify.coverage.measuring import (
+    can_select_files,
+    instrument_for,
+    is_as_good,
+    measure_check,
+    measurement_of,
+    runnable_files,
+)
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.coverage.sources import Source, read_sources
 from postroom.verify.model import CheckResult, Measurement, Verification
@@ -48,11 +56,27 @@ def account_lines(
     return [source.account() for source in sources]
 
 
+def list_instruments(
+    verifier: Verifier, *, base: str, commit: str, numbered_as: str, misnamed: Collection[str]
+) -> dict[str, Instrument]:
+    """Return what lets the checks of a change measure its lines, so that `account_lines` needs no run of its own."""
+    recipe = verifier.recipe
+    sources = read_sources(verifier.git, recipe, base=base, commit=commit, numbered_as=numbered_as, misnamed=misnamed)
+    wanted = {source.path: source.line_count for source in _unsettled(sources) if source.language}
+    instruments = {}
+    for check in recipe.checks:
+        if _uses_hooks(check, recipe) and any(covers(check, path) for path in wanted):
+            instruments[check.name] = instrument_for(verifier, check, commit, wanted)
+    return instruments
+
+
 def _can_measure(check: Check, recipe: Recipe, head: Verification) -> bool:
+    return bool(check.coverage) or (_uses_hooks(check, recipe) and head.results[check.name].is_watched)
+
+
+def _uses_hooks(check: Check, recipe: Recipe) -> bool:
     """A command with `{report}` has chosen its own reporting, and is measured only by its `coverage`."""
-    if check.coverage:
-        return True
-    return recipe.measures_lines and head.results[check.name].is_watched and not REPORT.search(check.command)
+    return recipe.measures_lines and not (check.coverage or REPORT.search(check.command))
 
 
 def _find_obstacle(source: Source, checks: Sequence[Check], *, measure: bool) -> str:
@@ -79,8 +103,9 @@ class _Survey:
         """Those that the reports have."""
 
     def measure(self, checks: Sequence[Check], changed_tests: Sequence[str]) -> None:
-        """Measure the changed test files, and then the whole suites that may run what remains."""
-        unfinished = [check for check in checks if not self._measure_changed_tests(check, changed_tests)]
+        """Use what the checks have measured. For what remains, measure the changed test files, and then all."""
+        unmeasured = [check for check in checks if not self._use_verdict(check)]
+        unfinished = [check for check in unmeasured if not self._measure_changed_tests(check, changed_tests)]
         for check in unfinished:
             if self._remaining(check):
                 self._measure_suite(check)
@@ -91,6 +116,15 @@ class _Survey:
                 source.reason = "it is not in the coverage report"
             elif not source.is_loaded and (is_auxiliary(source.path) or may_have_old_build):
                 source.reason = "no test was seen to load it"
+
+    def _use_verdict(self, check: Check) -> bool:
+        """Return whether the run that gave the verdict has measured the check's files."""
+        result = self._head.results[check.name]
+        paths = {source.path for source in self._sources if covers(check, source.path)}
+        if check.coverage or not result.coverage or result.coverage.problem or not paths.issubset(result.measured):
+            return False
+        self._add(measurement_of(result, check))
+        return True
 
     def _measure_changed_tests(self, check: Check, changed_tests: Sequence[str]) -> bool:
         """Return whether that was enough: the whole suite would not measure the other languages either."""
@@ -112,11 +146,14 @@ class _Survey:
     def _measure(self, check: Check, test_files: Sequence[str]) -> tuple[CheckResult, Measurement]:
         wanted = {source.path: source.line_count for source in self._sources}
         result, measurement = measure_check(self._verifier, check, self._commit, wanted=wanted, test_files=test_files)
+        self._add(measurement)
+        return result, measurement
+
+    def _add(self, measurement: Measurement) -> None:
         self._languages.update(measurement.languages)
         for source in self._sources:
             if source.path in measurement.run:
                 source.add_hits(measurement)
-        return result, measurement
 
     def _remaining(self, check: Check) -> list[Source]:
         return [source for source in self._sources if covers(check, source.path) and source.remaining]

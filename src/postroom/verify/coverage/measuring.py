@@ -33,7 +33,7 @@ def measure_check(
     verifier: Verifier, check: Check, commit: str, *, wanted: Mapping[str, int], test_files: Sequence[str] = ()
 ) -> tuple[CheckResult, Measurement]:
     """Measure some test files, or else the whole suite. `wanted` has the number of lines of each source file."""
-    key = digest(verifier.key(commit, {check.name: test_files}), check.coverage, wanted)
+    key = digest(verifier.key(commit, check.name, test_files), check.coverage, wanted)
     verification = verifier.results.get(key)
     if not verification:
         verification = Verification({check.name: _run(verifier, check, commit, wanted, test_files)})
@@ -78,13 +78,11 @@ def _list_failed(report: SuiteReport) -> set[tuple[str, str]]:
     return {(case.file, case.function) for case in failed + report.unloaded}
 
 
-def _run(
-    verifier: Verifier, check: Check, commit: str, wanted: Mapping[str, int], test_files: Sequence[str]
-) -> CheckResult:
+def instrument_for(verifier: Verifier, check: Check, commit: str, wanted: Mapping[str, int]) -> Instrument:
     def wrap(tests: str, watch: Path) -> str:
         if not check.coverage:
             return tests
-        script = launchers.provide(check.coverage if uses_tests else tests, watch)
+        script = launchers.provide(check.coverage if TESTS.search(check.coverage) else tests, watch)
         script = COVERAGE.sub(lambda _: shlex.quote(str(watch / _OUTPUT)), script)
         return _insert_tests(script, tests)
 
@@ -95,25 +93,35 @@ def _run(
             return reader.read(UntrustedFolder(watch), _OUTPUT)
         return read_watched(reader, UntrustedFolder(watch))
 
-    uses_tests = not check.coverage or bool(TESTS.search(check.coverage))
-    if not uses_tests:
-        measuring = replace(check, command=FILES.sub("", check.coverage), only=check.coverage)
-        verifier = replace(verifier, recipe=verifier.recipe.with_check(measuring))
     sources = []
     if not check.coverage:
         sources = [path for path in wanted if covers(check, path)]
     elif launchers.COVERAGE_PY in check.coverage:
         sources = [path for path in wanted if path.endswith(".py")]
-    verifier = replace(verifier, instrument=Instrument(sources, wrap, read))
+    return Instrument(sources, wrap, read)
+
+
+def _run(
+    verifier: Verifier, check: Check, commit: str, wanted: Mapping[str, int], test_files: Sequence[str]
+) -> CheckResult:
+    if check.coverage and not TESTS.search(check.coverage):
+        measuring = replace(check, command=FILES.sub("", check.coverage), only=check.coverage)
+        verifier = replace(verifier, recipe=verifier.recipe.with_check(measuring))
+    verifier = replace(verifier, instruments={check.name: instrument_for(verifier, check, commit, wanted)})
     step = "some test files, with coverage" if test_files else "the change, with coverage"
     result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
+    return replace(result, coverage=measurement_of(result, check))
+
+
+def measurement_of(result: CheckResult, check: Check) -> Measurement:
+    """Return what a run with an instrument has measured."""
     measurement = result.coverage
     if not measurement or (measurement.problem and check.coverage and not result.has_passed):
         measurement = Measurement(problem=f"the coverage command failed ({result.command.failure})")
     elif result.report and not (check.coverage or measurement.problem):  # the hooks list only the wanted files
         languages = {language_of(case.file) for case in result.report.cases}
         measurement = replace(measurement, languages=sorted(languages.union(measurement.languages) - {""}))
-    return replace(result, coverage=measurement)
+    return measurement
 
 
 def read_watched(reader: CoverageReader, watch: UntrustedFolder) -> Measurement:

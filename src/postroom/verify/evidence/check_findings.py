@@ -9,7 +9,6 @@ from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
 from postroom.verify.evidence.linter_findings import LinterComparison, has_unlisted
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
-from postroom.verify.testing.linters import is_one_linter
 
 
 class CheckFindings:
@@ -129,7 +128,7 @@ class CheckFindings:
             return findings
         if linter.unclear_files:
             findings.append(self._finding("linter_unclear", linter.unclear_files))
-        if not (linter.new or is_one_linter(self._head.result.script)):
+        if not (linter.new or self._head.result.is_runner_alone):
             kind: Kind = "rest_unobserved" if self._comparison.may_hide_tests else "later_linters_unobserved"
             findings.append(self._finding(kind))
         return findings

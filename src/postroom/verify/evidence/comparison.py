@@ -8,7 +8,6 @@ from postroom.verify.evidence.declarations import Body, Declarations
 from postroom.verify.evidence.linter_findings import LinterComparison, compare_linter
 from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.model import CheckResult
-from postroom.verify.testing.linters import is_one_linter
 
 SHOWN_LINES = 30
 FEW_FAILURES = 3
@@ -95,7 +94,7 @@ class Comparison:
     @property
     def may_hide_tests(self) -> bool:
         """Whether a linter that fails may have kept the folder's only tests from running, as in `make lint test`."""
-        return not (self.has_other_tests or is_one_linter(self.head.result.script))
+        return not (self.has_other_tests or self.head.result.is_runner_alone)
 
     @property
     def has_only_old_failures(self) -> bool:

@@ -14,7 +14,6 @@ from postroom.verify.evidence.tally import Tally
 from postroom.verify.flaky import after, with_flaky_tests
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
-from postroom.verify.testing.scripts import only_lints
 from postroom.verify.verifier import FULL_DISK, Selection, Verifier
 
 WITHOUT_FIX = "the code without the fix"
@@ -31,7 +30,7 @@ class Trees:
         self._verifier = verifier
         self._recipe = verifier.recipe
         self._changes = changes
-        self._first_head = head
+        self.head = head
         self._base = base
         self.unobserved: list[Finding] = []
         """About the trees that could not be checked out."""
@@ -53,7 +52,7 @@ class Trees:
         moved = {file.old_path: file.path for file in diffs}
         edited = {file.path for file in diffs if file.blob != file.old_blob}
         comparisons = {}
-        for name, result in self._tally_all(self._first_head).items():
+        for name, result in self._tally_all(self.head).items():
             comparison = Comparison(
                 check=name,
                 head=result,
@@ -67,14 +66,8 @@ class Trees:
                 new_declarations=new_declarations,
                 excuses_many=not self._recipe.ci,
             )
-            comparisons[name] = self._past_old_failures(comparison)
+            comparisons[name] = comparison if self.head.is_clean else self._past_old_failures(comparison)
         return comparisons
-
-    @property
-    def head(self) -> Verification:
-        """The results on the change, also of what follows an old failure in a check's command."""
-        results = {name: comparison.head.result for name, comparison in self.comparisons.items()}
-        return replace(self._first_head, results=results)
 
     def _past_old_failures(self, comparison: Comparison) -> Comparison:
         """Run a check again, to its end, if it may have stopped at tests that fail on the base too."""
@@ -83,25 +76,20 @@ class Trees:
             return comparison
         name = comparison.check
         verifier = self._verifier.past_failed_tests({name: first})
-        # A failed setup counts against this check unless its own checks are selected too. Those do not start.
-        without_setup = [
-            other for other, result in self._first_head.results.items() if result.step in ("setup", "tool")
-        ]
-        only = dict.fromkeys([name, *without_setup], ())
-        second = verifier.verify(self._changes.head, name=PAST_OLD_FAILURES, only=only).results[name]
+        second = verifier.verify(self._changes.head, name=PAST_OLD_FAILURES, only={name: ()}).results[name]
         if second.has_passed or not second.is_watched:
             return comparison
-        return replace(comparison, head=self._tally(after(first, second)))
+        result = after(first, second)
+        self.head = replace(self.head, results=self.head.results | {name: result})
+        return replace(comparison, head=self._tally(result))
 
     def _has_other_tests(self, name: str) -> bool:
-        """Return whether a check that is no linter runs in, above or below the folder of this one."""
+        """Return whether another check was seen to run tests in, above or below the folder of this one."""
         checks = {check.name: check for check in self._recipe.checks}
         check = checks.pop(name)
         for other in checks.values():
             overlaps = covers(other, f"{check.directory}/") or covers(check, f"{other.directory}/")
-            result = self._first_head.results[other.name]
-            is_linter = result.diagnostics or (only_lints(other.command) and not result.report)
-            if overlaps and not is_linter:
+            if overlaps and self.head.results[other.name].report:
                 return True
         return False
 

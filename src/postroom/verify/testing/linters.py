@@ -22,6 +22,8 @@ _ABOUT_LAYOUT = re.compile(r"(?i)reformat|unformatted|not (\w+ )?formatted|^diff
 _TOTAL = re.compile(r"(?i)\b(\d{1,9}) (?:error|problem|issue)")
 _ECHOED_SCRIPT = re.compile(r"(?m)^[>$] (?!\S+@|\s*\d)(.+)")
 """A package manager prints each script that it runs, after the package's name and version."""
+_ONE_SCRIPT = re.compile(r"(npm|pnpm|yarn|bun)( run)? \w[\w:.-]*")
+_EARLIER_SCRIPT = re.compile(r"(?m)^> (\S+@\S* )?pre(?!ttier)")
 _LAUNCHER = re.compile(r"-.*|uvx?|poetry|pdm|pipenv|python[\d.]*|npx|bunx|cargo|go")
 _RUNS_PROGRAM = re.compile(r"\b((uv|poetry|pipenv) run|(npm|pnpm|yarn) exec)\b")
 
@@ -75,6 +77,14 @@ def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
     described = {diagnostic.file for diagnostic in diagnostics if diagnostic.message}
     diagnostics = [diagnostic for diagnostic in diagnostics if diagnostic.message or diagnostic.file not in described]
     return diagnostics if any(diagnostic.file for diagnostic in diagnostics) else None
+
+
+def runs_alone(command: str, output: str) -> bool:
+    """Return whether a command is one linter, or a package's script that was seen to be nothing else."""
+    echoed = _ECHOED_SCRIPT.findall(plain(output))
+    if _ONE_SCRIPT.fullmatch(command.strip()) and len(echoed) == 1 and not _EARLIER_SCRIPT.search(output):
+        return is_one_linter(echoed[0])
+    return is_one_linter(command)
 
 
 def is_one_linter(command: str) -> bool:

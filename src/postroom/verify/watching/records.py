@@ -21,6 +21,7 @@ _MAX_EVENT_BYTES = 1024 * 1024
 _MAX_EVENT_VALUES = 100
 _OUTCOMES = (*get_args(CaseOutcome), "unloaded")
 _INNERMOST_FRAME_LAST = ("pytest", "unittest", "django")
+_CAN_LIST = ("pytest", "unittest", "django", "mocha")
 _PRINTED_ENDINGS = {"postroom: end": False, "postroom: end, hides failure": True}
 
 
@@ -30,11 +31,15 @@ class Recording(NamedTuple):
     report: SuiteReport
     hides_failure: bool
     """Whether one has exited with 0 in spite of failed tests, because it was asked to."""
+    listed: dict[str, list[str]] | None = None
+    """By file, the function of each case that was only collected. None if no runner can list its tests."""
 
 
 def read_records(watch: Path, paths: Paths) -> Recording | None:
     """Return None if no runner was seen. Raise BadReport if any record is unusable, since it may hold a failure."""
     folder = UntrustedFolder(watch)
+    if not folder.is_dir(RECORDS):
+        raise BadReport("the command has deleted the records")
     entries = {name: status for name, status in folder.entries(RECORDS).items() if name.endswith((".jsonl", ".log"))}
     if len(entries) > MAX_RECORDS:
         raise BadReport(f"there are more than {MAX_RECORDS:,} records")
@@ -68,6 +73,7 @@ def _read_printed(folder: UntrustedFolder, path: str, paths: Paths) -> Recording
 
 def _read_events(folder: UntrustedFolder, path: str, paths: Paths) -> Recording:
     builder = Builder(paths, "")
+    listed = Builder(paths, "")
     runner = ""
     with folder.open(path) as file:
         while line := file.readline(_MAX_EVENT_BYTES):
@@ -75,12 +81,22 @@ def _read_events(folder: UntrustedFolder, path: str, paths: Paths) -> Recording:
             match event.get("event"):
                 case "start":
                     runner = _text(event, "runner")
+                case "test" if event.get("outcome") == "listed":
+                    listed.add(_locate(_text(event, "file"), paths), _text(event, "name"), "skipped")
                 case "test":
                     _add_test(event, builder, innermost_last=runner in _INNERMOST_FRAME_LAST)
                 case "end":
                     report = builder.report(is_partial=event.get("is_whole") is not True)
-                    return Recording(report, event.get("hides_failure") is True)
+                    by_file = _group_by_file(listed.cases) if runner in _CAN_LIST else None
+                    return Recording(report, event.get("hides_failure") is True, by_file)
     raise BadReport("a record is cut off")
+
+
+def _group_by_file(cases: list[Case]) -> dict[str, list[str]]:
+    functions: dict[str, list[str]] = {}
+    for case in cases:
+        functions.setdefault(case.file, []).append(case.function)
+    return functions
 
 
 def _parse(line: bytes) -> dict[str, Any]:
@@ -139,7 +155,10 @@ def _merge(recordings: list[Recording]) -> Recording:
     cases: list[Case] = []
     unloaded: list[Case] = []
     runs = Counter[tuple[str, str]]()
-    for report, _ in recordings:
+    listed: dict[str, list[str]] = {}
+    for report, _, functions in recordings:
+        for file, names in (functions or {}).items():
+            listed.setdefault(file, []).extend(names)
         runs.update({(case.file, case.function) for case in report.cases})
         for case in report.cases:
             run = runs[case.file, case.function]
@@ -147,4 +166,5 @@ def _merge(recordings: list[Recording]) -> Recording:
         unloaded += report.unloaded
     is_partial = any(recording.report.is_partial for recording in recordings)
     hides_failure = any(recording.hides_failure for recording in recordings)
-    return Recording(SuiteReport(cases, unloaded, is_partial), hides_failure)
+    can_list = any(recording.listed is not None for recording in recordings)
+    return Recording(SuiteReport(cases, unloaded, is_partial), hides_failure, listed if can_list else None)

@@ -5,7 +5,7 @@ import os
 import posixpath
 import shlex
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +22,9 @@ _HOOKS = Path(__file__).with_name("hooks")
 _SHIMS = ("node", "go", "cargo")
 _PYTHON_SHIMS = ("python", "python3", "pytest")
 
+Sample = Mapping[str, Sequence[str]]
+"""For some test files, the only test functions that have to run."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class WatchRequest:
@@ -33,6 +36,14 @@ class WatchRequest:
     """Whether a runner exits with 0 if nothing but tests has failed, so that the rest of the command runs too."""
     measure: Sequence[str] = ()
     """The source files whose lines are recorded."""
+    sample: Sample | None = None
+    """With one, only what is selected runs, which may be nothing. A runner that can, lists all other tests."""
+    keeps_exit_code: bool = False
+    """Whether a runner still fails if one of the selected tests does."""
+
+    @property
+    def is_narrowed(self) -> bool:
+        return bool(self.select) or self.sample is not None
 
 
 @dataclass(frozen=True)
@@ -74,11 +85,16 @@ def open_watch(request: WatchRequest, *, area: Area, directory: str) -> Iterator
 
 def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
     """Write the request twice: as JSON, and for the hooks that are shell scripts."""
-    keeps_going = request.keeps_going or bool(request.select)
+    keeps_going = request.keeps_going or request.is_narrowed
     selected = [str(root / path) for path in request.select]
+    sample = None
+    if request.sample is not None:
+        sample = {str(root / path): names for path, names in request.sample.items()}
     values = {
         "root": str(root),
-        "select": selected or None,
+        "select": selected if request.is_narrowed else None,
+        "sample": sample,
+        "keeps_exit_code": request.keeps_exit_code,
         "keeps_going": keeps_going,
         "measure": [str(root / path) for path in request.measure],
     }
@@ -87,7 +103,8 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
     variables = {
         "postroom_watch": str(folder),
         "postroom_keeps_going": json.dumps(keeps_going),
-        "postroom_selects": json.dumps(bool(selected)),
+        "postroom_selects": json.dumps(request.is_narrowed),
+        "postroom_keeps_exit_code": json.dumps(request.keeps_exit_code),
         "postroom_cargo_targets": " ".join(cargo.select(request.select)),
     }
     assignments = [f"{name}={shlex.quote(value)}\n" for name, value in variables.items()]

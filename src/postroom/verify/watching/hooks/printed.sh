@@ -9,6 +9,10 @@ record_and_exit() {
     { PATH=$others "$@" 2>&1; echo $? >"$record.status"; } | tee "$record.log"
     status=$(cat "$record.status")
     after_run
+    if $postroom_keeps_exit_code; then
+        printf '\npostroom: end\n' >>"$record.log"
+        exit "$status"
+    fi
     ending=end
     if [ "$status" != 0 ] && $postroom_keeps_going && grep -q "$failed_test" "$record.log"; then
         ending="end, hides failure"

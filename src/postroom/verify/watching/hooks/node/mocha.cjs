@@ -35,7 +35,8 @@ function open(mocha) {
   mocha.suite.on("pre-require", (_, file) => (outermost.loading = file));
   // Other files may define hooks for all tests, so they are loaded, unless Mocha isolates the files anyway.
   const selected = mocha.files.filter(watch.isSelected);
-  if (!selected.length || mocha.options.parallel) mocha.files = selected;
+  const hasWork = selected.length || watch.request().sample;
+  if (!hasWork || mocha.options.parallel) mocha.files = selected;
   return record;
 }
 
@@ -92,8 +93,18 @@ function discard(suite, file) {
 
 function adjustSuite(suite) {
   if (watch.ignoresBail()) suite.bail(false);
-  if (watch.request().select) suite.tests = suite.tests.filter((test) => !test.file || watch.isSelected(test.file));
+  if (watch.request().select) suite.tests = suite.tests.filter(keepOrList);
   suite.suites.forEach(adjustSuite);
+}
+
+/** Returns whether a test of a selection runs. A sample lists the others. */
+function keepOrList(test) {
+  if (!test.file) return true;
+  const { sample } = watch.request();
+  const names = sample?.[watch.realPath(test.file)];
+  const isWanted = names ? names.includes(nameOf(test)) : watch.isSelected(test.file);
+  if (sample && !isWanted) outermost.record.add({ file: test.file, name: nameOf(test), outcome: "listed" });
+  return isWanted;
 }
 
 function run(mocha, record, original, done) {

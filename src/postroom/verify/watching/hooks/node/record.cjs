@@ -31,7 +31,7 @@ class Record {
   add({ file, name, outcome, error, failedAttempt }) {
     if (!this.realPaths.has(file)) this.realPaths.set(file, file ? watch.realPath(file) : "");
     const line = { event: "test", file: this.realPaths.get(file), name, outcome };
-    if (outcome !== "passed" && outcome !== "skipped") {
+    if (!["passed", "skipped", "listed"].includes(outcome)) {
       Object.assign(line, describe(error));
       this.hasFailedTest = true;
     }
@@ -55,7 +55,13 @@ class Record {
     });
     if (this.isBroken) return false;
     this.hidesFailure = Boolean(!select && keepsGoing && isWhole && failsOnlyByTests && this.hasFailedTest);
-    return this.hidesFailure || Boolean(select);
+    return this.hidesFailure || this.leavesResultToRecord();
+  }
+
+  /** A threshold or an empty package must not fail a selection. */
+  leavesResultToRecord() {
+    const { select, keeps_exit_code: keepsExitCode } = watch.request();
+    return Boolean(select) && !(keepsExitCode && this.hasFailedTest);
   }
 
   /** Returns the result of `action`. If that throws, the runner goes on, and the record gets no end. */
@@ -74,7 +80,7 @@ class Record {
     if (watch.isMeasuring()) watch.attempt(() => require("./coverage/lcov.cjs").write());
     if (!this.isBroken) {
       this.write({ event: "end", is_whole: this.isWhole, hides_failure: this.hidesFailure });
-      if (watch.request().select) process.exitCode = 0;
+      if (watch.request().select) process.exitCode = this.leavesResultToRecord() ? 0 : process.exitCode || 1;
     }
     watch.attempt(() => this.flush());
   }

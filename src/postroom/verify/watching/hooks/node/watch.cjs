@@ -13,7 +13,7 @@ const random = Math.random;
 
 let cachedRequest;
 
-/** Returns `root`, `select`, `keeps_going` and `measure`. */
+/** Returns the content of `request.json`. */
 function request() {
   cachedRequest = cachedRequest || JSON.parse(readFileSync(path.join(FOLDER, "request.json"), "utf8"));
   return cachedRequest;

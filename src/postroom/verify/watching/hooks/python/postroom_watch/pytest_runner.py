@@ -25,13 +25,15 @@ def patch(module: Any) -> None:
     get_config = module.get_config
     for wrapper in (Plugin.pytest_load_initial_conftests, Plugin.pytest_cmdline_main, Plugin.pytest_sessionfinish):
         module.hookimpl(hookwrapper=True, tryfirst=True)(wrapper)
+    module.hookimpl(trylast=True)(Plugin.pytest_collection_modifyitems)  # what `-m` deselects is not listed
 
     @functools.wraps(get_config)
     def get_config_with_plugin(*arguments: Any, **options: Any) -> Any:
         config = get_config(*arguments, **options)
         if is_watched(os.environ):
             config.pluginmanager.register(Plugin(config), "postroom-watch")
-            if Request().select is not None:
+            request = Request()
+            if request.select is not None and request.sample is None:
                 config.pluginmanager.register(_choose_selector(), "postroom-select")
         return config
 
@@ -82,6 +84,11 @@ class Plugin:
 
     def pytest_itemcollected(self, item: Any) -> None:
         self._files[item.nodeid] = path_of(item)
+
+    def pytest_collection_modifyitems(self, items: list[Any]) -> None:
+        record = self._record
+        if record and record.request.select is not None:
+            items[:] = [item for item in items if record.keep_or_list(path_of(item), _function_of(item))]
 
     def pytest_collectreport(self, report: Any) -> None:
         if not self._record or report.passed:
@@ -151,13 +158,10 @@ class Plugin:
 
 
 class Selector:
-    """Leaves out the test files that are not selected, if possible without importing them."""
+    """Keeps pytest from importing the test files that are not selected."""
 
     def __init__(self) -> None:
         self._request = Request()
-
-    def pytest_collection_modifyitems(self, items: list[Any]) -> None:
-        items[:] = [item for item in items if self._request.is_selected(path_of(item))]
 
     def is_ignored(self, path: str) -> bool | None:
         """Return None to leave the decision to the project's settings."""
@@ -187,6 +191,10 @@ def _choose_selector() -> Selector:
 
 def path_of(node: Any) -> str:
     return str(getattr(node, "path", None) or node.fspath)
+
+
+def _function_of(item: Any) -> str:
+    return str(item.nodeid).partition("::")[2].partition("[")[0]
 
 
 def _reason_of(report: Any) -> str:

@@ -37,6 +37,13 @@ class Record:
             event["trace"] = trace[-MAX_TEXT:]
         self._events.append(event)
 
+    def keep_or_list(self, file: str, name: str) -> bool:
+        """Return whether a test of a selection runs. A sample lists the others."""
+        is_wanted = self.request.wants_test(file, name)
+        if not is_wanted and self.request.sample is not None:
+            self.add(file, name, "listed")
+        return is_wanted
+
     def end(self, *, is_whole: bool, fails_only_in_tests: bool) -> bool:
         """Close the record, and return whether the runner has to exit with 0, so that its wrapper goes on."""
         if os.getpid() != self._process:  # a test has forked
@@ -46,6 +53,8 @@ class Record:
             event["file"] = self._locate(str(event["file"]))
         hides_failure = self.request.keeps_going and is_whole and fails_only_in_tests
         self._write([*self._events, {"event": "end", "is_whole": is_whole, "hides_failure": hides_failure}])
+        if self.request.keeps_exit_code:
+            return all(event["outcome"] in ("passed", "skipped") for event in self._events)
         return hides_failure or self.request.select is not None
 
     def _locate(self, file: str) -> str:

@@ -20,6 +20,14 @@ class Request:
         self.select: list[str] | None = values["select"]
         self.keeps_going: bool = values["keeps_going"]
         self.measure: list[str] = values["measure"]
+        self.sample: dict[str, list[str]] | None = values["sample"]
+        self.keeps_exit_code: bool = values["keeps_exit_code"]
+
+    def wants_test(self, path: str, name: str) -> bool:
+        file = find_original(path, self.select or [])
+        if self.sample and file in self.sample:
+            return not name or name in self.sample[file]
+        return bool(file)
 
     def is_selected(self, path: str) -> bool:
         return self.select is None or bool(find_original(path, self.select))

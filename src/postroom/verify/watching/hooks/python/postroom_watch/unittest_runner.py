@@ -12,7 +12,6 @@ from typing import Any
 
 from . import is_watched
 from .record import Record
-from .request import Request
 
 _FIXTURES = ("setUp", "tearDown", "asyncSetUp", "asyncTearDown", "_pre_setup", "_post_teardown")
 _LOADER = "unittest.loader"
@@ -32,7 +31,7 @@ def patch(unittest: Any) -> None:
             return call_suite(suite, result, *arguments, **options)
         record = Record("django" if "django.test.runner" in sys.modules else "unittest")
         if record.request.select is not None:
-            _narrow(suite, record.request)
+            _narrow(suite, record)
         if record.request.keeps_going:
             result.failfast = False
         listener = _Listener(record)
@@ -127,16 +126,16 @@ def _call_both(listener: Any, method: Any, *arguments: Any, **options: Any) -> A
     return method(*arguments, **options)
 
 
-def _narrow(suite: Any, request: Request) -> None:
+def _narrow(suite: Any, record: Record) -> None:
     """Remove the tests of the files that are not selected. Django's parallel suite has its own list."""
     members = suite.subsuites if hasattr(suite, "subsuites") else suite._tests
     kept = []
     for member in members:
         if hasattr(member, "_tests"):
-            _narrow(member, request)
+            _narrow(member, record)
             if list(member):
                 kept.append(member)
-        elif request.is_selected(_locate(member)[0]):
+        elif record.keep_or_list(*_locate(member)):
             kept.append(member)
     members[:] = kept
 
