@@ -2,14 +2,17 @@
 
 import fcntl
 import os
+import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from itertools import chain
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import TIMEOUT_S, GitError
+
+_deletions: dict[Path, threading.Thread] = {}
 
 
 class Busy(GitError):
@@ -37,9 +40,25 @@ def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) ->
 
 def delete(path: Path) -> None:
     """Delete a file or folder if it exists. No link is followed, so the path of its parent must be a real one."""
+    for other, thread in list(_deletions.items()):
+        if other.is_relative_to(path):
+            thread.join(TIMEOUT_S)
     entry = UntrustedFolder(path, trusts_parents=False)
     if entry.stat(""):
         entry.delete("")
+
+
+def delete_in_background(path: Path) -> None:
+    """Start to delete a folder. If this process ends first, a part of it stays."""
+
+    def run() -> None:
+        with suppress(OSError):
+            UntrustedFolder(path, trusts_parents=False).delete("")
+        del _deletions[path]
+
+    if path not in _deletions:
+        _deletions[path] = threading.Thread(target=run, daemon=True)
+        _deletions[path].start()
 
 
 def size(*paths: Path) -> int:

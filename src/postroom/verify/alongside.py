@@ -1,42 +1,45 @@
-"""Check a change's other trees in a second workspace, while its own checks still run.
+"""Check the mixtures of a change and its base in a second workspace, while its own checks still run.
 
 The results only go into the store. The assessment that follows finds them there, and runs whatever is missing.
 """
 
 import os
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
 
+from postroom.core.checks import Check
 from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.model import Interrupted, Log
-from postroom.verify.assessment import Assessment
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base
 from postroom.verify.model import Verification
 from postroom.verify.recipe import covers
-from postroom.verify.verifier import Enclosure, Verifier
+from postroom.verify.testing.scripts import only_lints
+from postroom.verify.verifier import Enclosure, Selection, Verifier
 
 DELAY_S = 15.0
 """For a quicker check, a second workspace and its setup do not pay."""
+MIN_CORES = 4
+"""With fewer, the second workspace would slow down the checks, and could make their tests time out."""
 FOLDER = "alongside"
 
 
 def check_with_evidence(
     check: Callable[[Enclosure], Verification], verifier: Verifier, commit: str, base: Base
 ) -> Verification:
-    """Return the result of `check`, which checks `commit`. If it passes, wait for the evidence that is under way."""
+    """Return the result of `check`, which checks `commit`. What is unfinished by then is given up."""
     workspace = verifier.workspace
     shell = verifier.shell
-    if not (isinstance(workspace, CheckWorkspace) and shell.isolation.keeps_apart and (os.cpu_count() or 1) > 1):
+    if not (
+        isinstance(workspace, CheckWorkspace) and shell.isolation.keeps_apart and (os.cpu_count() or 1) >= MIN_CORES
+    ):
         return check(nullcontext)
     cancelled = threading.Event()
-    started = threading.Event()
 
     def gather() -> None:
-        started.set()
         with suppress(Interrupted, OSError):  # the assessment gets the same error, and reports it
             _gather(_in_second_workspace(verifier, workspace, cancelled), commit, base)
 
@@ -49,12 +52,7 @@ def check_with_evidence(
         yield
 
     try:
-        verification = check(after_setup)
-        timer.cancel()
-        if started.is_set() and not (verification.failures or verification.edits):
-            shell.log.announce("measuring coverage, and trying the tests without the fix")
-            timer.join()  # each command has a deadline
-        return verification
+        return check(after_setup)
     finally:
         timer.cancel()
         cancelled.set()
@@ -77,17 +75,19 @@ def _in_second_workspace(verifier: Verifier, workspace: CheckWorkspace, cancelle
 
 
 def _gather(verifier: Verifier, commit: str, base: Base) -> None:
-    """Assess the change from its changed test files. For the checks without any, the base's results stand in."""
+    """Check the code without the fix, and the change with the old tests, as `Trees` most likely will."""
     changes = Changes.read(verifier.git, base.commit, commit, verifier.recipe)
-    if not changes.all:
+    checks = [check for check in verifier.recipe.checks if not only_lints(check.command)]
+    new = _select(checks, changes.new_texts)
+    old = _select(checks, changes.old_texts)
+    if not (new and changes.code):
         return
-    verifier.warm_caches(base.commit)
-    results = dict(verifier.verify_base(base.commit).results)
-    only = {}
-    for check in verifier.recipe.checks:
-        files = sorted(path for path in changes.new_texts if covers(check, path))
-        if check.only and files:
-            only[check.name] = files
-    if only:
-        results |= verifier.verify(commit, only=only).results
-    Assessment(verifier, commit, Verification(results), base=base, compare=True).evidence()
+    verifier.run(base.commit, only={})  # fills this workspace's caches
+    verifier.verify(changes.without_fix(), only=new)
+    verifier.verify(changes.with_old_tests(), only=old)
+    verifier.verify(commit, only=new)
+
+
+def _select(checks: Iterable[Check], paths: Collection[str]) -> Selection:
+    selection = {check.name: sorted(path for path in paths if covers(check, path)) for check in checks}
+    return {name: files for name, files in selection.items() if files}

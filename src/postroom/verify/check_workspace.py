@@ -28,6 +28,7 @@ from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
 from postroom.verify.setups import runs_only_package_managers, setup_holds
+from postroom.verify.shelf import Shelf
 
 HOME = "home"
 COLD_CACHE_BYTES = 10 * 1024 * 1024
@@ -57,6 +58,8 @@ class _State:
     """What the setup of a change has added to each of the base's caches."""
     quarantine: str = ""
     """If setup has run a stranger's code, the quarantine of that change. No other may use what it has left."""
+    is_of_base: bool = False
+    """Whether setup has run on the base. It is then kept while a change has a setup of its own."""
 
 
 class CheckWorkspace:
@@ -96,6 +99,9 @@ class CheckWorkspace:
         self._environments = UntrustedFolder(folder / "environments")
         self._movable: list[str] = []
         self._state_file = folder / "state.json"
+        self._shelf = Shelf(folder, ["checkout", "environments", "indexes", HOME])
+        self._shelved_state_file = self._shelf.folder / "state.json"
+        self._needs_new_setup = False
         self._cold_marker = folder / "caches-are-cold"
         self._last_base_file = folder / "last-checked-base"
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
@@ -127,13 +133,26 @@ class CheckWorkspace:
         self._movable = environments.list_movable(recipe, self._isolation.config)
         setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), *versions)
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
-        with suppress(OSError, ValueError):  # then nothing there can be relied on
-            self._state = _State(**json.loads(self._state_file.read_text()))
-            self._state_file.unlink()
-            if self._state.setup == setup and self._index.exists() and self._switch(commit, recipe):
-                self._store()
-                self.is_set_up = True
-                return
+        may_reuse = not self._needs_new_setup
+        self._needs_new_setup = False
+        state = _read_state(self._state_file)
+        self._state_file.unlink(missing_ok=True)
+        if may_reuse and not self._holds(state, setup, commit, recipe):
+            shelved = _read_state(self._shelved_state_file)
+            may_reuse = self._holds(shelved, setup, commit, recipe)
+            if may_reuse:
+                self._shelved_state_file.unlink()
+                self._shelf.take(self._cache_paths(commit))
+                state = shelved
+        if may_reuse and state:
+            self._state = state
+            with suppress(OSError, ValueError):  # then nothing there can be relied on
+                if self._index.exists() and self._switch(commit):
+                    self._store()
+                    self.is_set_up = True
+                    return
+            state = None
+        self._make_room(state, commit)
         self._start_afresh(commit, setup)
         if not recipe.setups:
             self.end_setup(has_passed=True)
@@ -141,6 +160,7 @@ class CheckWorkspace:
 
     def begin_setup(self) -> None:
         self._state.quarantine = self._quarantine_of(self._state.commit)
+        self._state.is_of_base = self._is_on_base()
         self._reads = ReadWatcher(self._root, self.tracked, git_dir=self._clone.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
@@ -201,19 +221,42 @@ class CheckWorkspace:
         return not runs_only_package_managers(recipe, self._listings, commit)
 
     def forget_setup(self) -> None:
-        self._state_file.unlink(missing_ok=True)
+        self._needs_new_setup = True
 
     def renew(self) -> bool:
         delete(self._folder)
         return True
 
-    def _switch(self, commit: str, recipe: Recipe) -> bool:
-        """Bring the files to another commit, and keep setup's work. Return False if that does not hold for it."""
-        state = self._state
+    def _holds(self, state: _State | None, setup: str, commit: str, recipe: Recipe) -> bool:
+        """Return whether an earlier setup would have had the same result on a commit."""
+        if not state or state.setup != setup:
+            return False
         if state.quarantine and state.quarantine != self._quarantine_of(commit):
             return False
-        if not setup_holds(recipe, self._listings, old=state.commit, new=commit, read=state.read):
-            return False
+        with suppress(OSError, ValueError):  # git may have pruned its commit
+            return setup_holds(recipe, self._listings, old=state.commit, new=commit, read=state.read)
+        return False
+
+    def _make_room(self, state: _State | None, commit: str) -> None:
+        """Remove all but the caches. The base's setup goes on the shelf, unless a new one takes its place."""
+        if self._source.contains(self._base, commit):
+            self._shelf.clear()
+            self._shelf.discard(self._cache_paths(commit))
+        elif state and state.is_of_base:
+            self._shelf.put(self._cache_paths(commit))
+            write_atomically(self._shelved_state_file, json.dumps(vars(state)))
+        else:
+            self._shelf.discard(self._cache_paths(commit))
+        self._home.root.mkdir(0o700, exist_ok=True)
+
+    def _cache_paths(self, commit: str) -> list[str]:
+        in_checkout = caches.in_checkout(self._listings.files(commit))
+        paths = [f"{HOME}/{path}" for path in caches.IN_HOME]
+        return paths + [f"checkout/{self._root.name}/{path}" for path in in_checkout]
+
+    def _switch(self, commit: str) -> bool:
+        """Bring the files to another commit, and keep setup's work. Return False if that is damaged or in the way."""
+        state = self._state
         changes = self._listings.changed(state.commit, commit)
         old = self._listings.files(state.commit)
         new = self._listings.files(commit)
@@ -255,10 +298,7 @@ class CheckWorkspace:
 
     def _start_afresh(self, commit: str, setup: str) -> None:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
-        self._state_file.unlink(missing_ok=True)
         self._state.moved = []
-        delete(self._environments.root)
-        delete(self._index.parent)
         self._index.parent.mkdir(parents=True)
         self._files.make_folder("")
         tracked = self._listings.files(commit)
@@ -336,6 +376,12 @@ class CheckWorkspace:
     @cached_property
     def _copied(self) -> list[str]:
         return check_copy_paths(self._source.folder, self._isolation.config.copy)
+
+
+def _read_state(file: Path) -> _State | None:
+    with suppress(OSError, ValueError):
+        return _State(**json.loads(file.read_text()))
+    return None
 
 
 def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:

@@ -12,7 +12,7 @@ MARKS = {"failure": "❌", "good": "✅", "warning": "⚠️", "note": "▫️"}
 """By level, in the order in which findings are listed."""
 _IN_HEADING = ("merged", "clean_checkout")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
-_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run")
+_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
 _BESIDE_PROOF = {
     "unloaded_without_fix": ("cannot run without the fix", "cannot run without the fix"),

@@ -94,4 +94,4 @@ def _old_status(test: Test, comparison: Comparison, on_base: Tally) -> OldStatus
         return "renamed" if before.passed else "gone"
     if before.bad:
         return "repaired" if now.passed and now.skipped <= before.skipped else "skipped"
-    return "as_on_base"
+    return "not_compared" if test in (comparison.not_on_base or ()) else "as_on_base"

@@ -113,6 +113,8 @@ class CheckFindings:
         base = self._base
         if not base:
             return []
+        if (not_run := self._comparison.not_on_base) is not None:
+            return [replace(self._finding("old_tests_not_compared"), count=len(not_run))] if not_run else []
         if base.obstacle:
             return [self._finding("base_unobserved", reason=base.obstacle, output=base.output)]
         if base.result.has_passed:

@@ -44,6 +44,8 @@ class Comparison:
     check: str
     head: TreeResult
     base: TreeResult | None = None
+    not_on_base: Collection[Test] | None = None
+    """If only a sample of the base has run, the tests for which `base` repeats their result on the change."""
     without_fix: TreeResult | None = None
     """On the base with the changed test files."""
     alone: TreeResult | None = None

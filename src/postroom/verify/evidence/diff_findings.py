@@ -63,6 +63,11 @@ def about_diff(changes: Changes, recipe: Recipe, *, reported: Collection[str] = 
     return findings + [Finding.about(kind, paths) for kind, paths in groups.items() if paths]
 
 
+def list_changed_configuration(changes: Changes, recipe: Recipe) -> set[str]:
+    """Return the changed files that may configure a check."""
+    return _Reading(changes, recipe).configuration
+
+
 class _Reading:
     """What one pass over the old and new texts of a change finds. Names are mapped to their files."""
 

@@ -1,11 +1,12 @@
 """Give each test file exactly one status."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Literal
 
 from postroom.git import objects
 from postroom.git.listings import Listings
+from postroom.git.repository import Git
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import declares_tests, find_tests, is_source
 from postroom.verify.evidence.tally import Tally
@@ -30,16 +31,23 @@ def account_test_files(changes: Changes, recipe: Recipe, tallies: Mapping[str, T
     reported.discard("")
     entries = {path: FileEntry(path, "reported") for path in reported}
 
-    blobs = {}
-    for path, entry in Listings(changes.git).entries(changes.head).items():
-        if entry.mode.startswith("100") and is_source(path) and path not in reported and is_test(path, recipe):
-            blobs[path] = entry.id
-    for path, text in zip(blobs, objects.read_texts(changes.git, list(blobs.values())), strict=True):
-        if declares_tests(path, text) and path not in changes.code and not is_mixin(path, text, recipe, tallies):
+    unreported = {path for path in Listings(changes.git).files(changes.head) if is_test(path, recipe)} - reported
+    for path, text in find_test_files(changes.git, changes.head, unreported).items():
+        if path not in changes.code and not is_mixin(path, text, recipe, tallies):
             entries[path] = _unreported(path, recipe, tallies, is_changed=path in changes.tests)
     for path in changes.tests_not("D"):
         entries.setdefault(path, FileEntry(path, "support"))
     return [entries[path] for path in sorted(entries)]
+
+
+def find_test_files(git: Git, commit: str, paths: Collection[str]) -> dict[str, str]:
+    """Return those of a commit's files that declare tests, with their text."""
+    blobs = {}
+    for path, entry in Listings(git).entries(commit).items():
+        if path in paths and entry.mode.startswith("100") and is_source(path):
+            blobs[path] = entry.id
+    texts = zip(blobs, objects.read_texts(git, list(blobs.values())), strict=True)
+    return {path: text for path, text in texts if declares_tests(path, text)}
 
 
 def is_mixin(path: str, text: str, recipe: Recipe, tallies: Mapping[str, Tally]) -> bool:

@@ -24,6 +24,7 @@ Kind = Literal[
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
     "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
+    "old_tests_not_compared",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
@@ -88,6 +89,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "lines_not_run": ("warning", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
     "not_examined": ("note", "While a check fails, no lines are measured, and no tests are tried without the fix"),
     "lines_not_measured": ("note", "Not measured: {paths}"),
+    "old_tests_not_compared": ("note", "{check}: {count} of the unchanged tests {passes}, and {was} not run on {base}"),
     "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
     "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
     "old_tests_still_fail": ("warning", "With the previous version of {paths}, {check} fails here and on {base}"),

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from postroom.verify.coverage.diff import read_diff
+from postroom.verify.evidence.base_results import BaseResults
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.declarations import Declarations, is_source
@@ -21,6 +22,8 @@ WITH_OLD_TESTS = "the change with the old tests"
 PAST_OLD_FAILURES = "the change, going on after the old failures"
 ALONE = "the change, with only the new tests"
 
+TreeResults = dict[str, TreeResult]
+
 
 class Trees:
     """Checks the trees that one commit is compared with, on demand. Without a `base`, there are none."""
@@ -31,6 +34,7 @@ class Trees:
         self._recipe = verifier.recipe
         self._changes = changes
         self.head = head
+        self.head_tallies = self._list_tallies(head)
         self._base = base
         self.unobserved: list[Finding] = []
         """About the trees that could not be checked out."""
@@ -42,8 +46,11 @@ class Trees:
         """The results on the change and on the base, by the name of the check."""
         base = self._base
         on_base = Verification({})
+        finder = BaseResults(self._verifier, self._changes, self.head)
         if base and self._recipe.checks:
-            on_base = self._observe("base_unobserved", (), lambda: self._verifier.verify_base(base.commit))
+            tallies = self.head_tallies
+            by_exit_code = self._select(self._changes.tests, tallies).keys() - tallies.keys()
+            on_base = self._observe("base_unobserved", (), lambda: finder.find(by_exit_code=by_exit_code))
         base_results = self._tally_all(on_base, is_old=True)
         old_declarations = Declarations(self._changes.old_texts if base else {})
         new_declarations = Declarations(self._changes.new_texts if base else {})
@@ -57,6 +64,7 @@ class Trees:
                 check=name,
                 head=result,
                 base=base_results.get(name),
+                not_on_base=finder.not_run.get(name),
                 base_name=base.name if base else "",
                 changed=self._changes.tests.keys(),
                 moved=moved,
@@ -81,6 +89,7 @@ class Trees:
             return comparison
         result = after(first, second)
         self.head = replace(self.head, results=self.head.results | {name: result})
+        self.head_tallies = self._list_tallies(self.head)
         return replace(comparison, head=self._tally(result))
 
     def _has_other_tests(self, name: str) -> bool:
@@ -98,10 +107,7 @@ class Trees:
         """The same, with the results on the mixed trees. These say nothing about a change that fails."""
         if not (self._base and self._changes.tests):
             return self.comparisons
-        with_old_tests = self._with_old_tests()  # first, since this tree has the change's manifests
-        only = self._select(self.new_paths, self.head_tallies)
-        without_fix = self._without_fix(only)
-        alone = self._alone(only, without_fix)
+        with_old_tests, without_fix, alone = self.check_mixed_trees()
         comparisons = {}
         for name, comparison in self.comparisons.items():
             head = comparison.head
@@ -115,6 +121,20 @@ class Trees:
                 with_old_tests=with_old_tests.get(name),
             )
         return comparisons
+
+    def check_mixed_trees(self) -> tuple[TreeResults, TreeResults, TreeResults]:
+        """Return the results with the old tests, without the fix, and of the new tests alone.
+
+        The trees that have the change's code go first, since its setup is gone once the base's is back.
+        """
+        only = self._select(self.new_paths, self.head_tallies)
+        has_own_setup = bool(self._recipe.setups) and not self.head.reuses_setup
+        if has_own_setup and self._changes.code:
+            self._alone({name: files for name, files in only.items() if files})
+        with_old_tests = self._with_old_tests()
+        without_fix = self._without_fix(only)
+        failing = [name for name, result in without_fix.items() if result.tally and result.tally.failing]
+        return with_old_tests, without_fix, self._alone({name: only[name] for name in failing if only[name]})
 
     @cached_property
     def new_paths(self) -> list[str]:
@@ -132,28 +152,23 @@ class Trees:
         not_run = {path for path in unreported if any(covers(check, path) for check in reporting)}
         return [path for path in self._changes.tests_not("D") if path not in not_run]
 
-    def _without_fix(self, only: Selection) -> dict[str, TreeResult]:
+    def _without_fix(self, only: Selection) -> TreeResults:
         """Check the base with the new tests, to see whether they need the fix."""
         if not (self._changes.code and only):
             return {}
         mixed = self._mixed("new_tests_unobserved", self.new_paths, self._changes.without_fix, WITHOUT_FIX, only)
         return self._tally_all(mixed)
 
-    def _alone(self, only: Selection, without_fix: Mapping[str, TreeResult]) -> dict[str, TreeResult]:
-        """Run the files that fail without the fix on the change. They may be flaky, or need the other files."""
-        suspects = {}
-        for name, result in without_fix.items():
-            failing_files = {test.file for test in result.tally.failing} if result.tally else set()
-            if files := [path for path in only[name] if path in failing_files or "" in failing_files]:
-                suspects[name] = files
-        if not suspects:
-            return {}
-        return self._tally_all(self._verifier.verify_twice(self._changes.head, name=ALONE, only=suspects))
+    def _alone(self, only: Selection) -> TreeResults:
+        """Run just the changed test files on the change. Their tests may be flaky, or need the other files."""
+        return self._tally_all(self._verifier.verify_twice(self._changes.head, name=ALONE, only=only))
 
-    def _with_old_tests(self) -> dict[str, TreeResult]:
+    def _with_old_tests(self) -> TreeResults:
         """Check the change with the base's tests, to see whether it has changed an expectation."""
         paths = self._changes.tests_not("A")
-        only = dict(self._select(paths, self._base_tallies))
+        reported = {file for tally in self.head_tallies.values() for file in tally.files}
+        is_known = not self.head_tallies or reported.issuperset(self._changes.old_texts)
+        only = dict(self._select(paths, self.head_tallies if is_known else self._base_tallies))
         if not only:
             return {}
         data_files = [path for path in paths if not is_source(path)]
@@ -176,14 +191,20 @@ class Trees:
                 if files or covered - reported:  # without files, what supports the tests has changed
                     can_select = check.only or self.head.results[check.name].is_watched
                     selection[check.name] = files if can_select else []
+        linters = [name for name, result in self.head.results.items() if result.is_linter]
+        if len(linters) == len(self.head.results):  # one such as `make lint test` may have the tests
+            linters = [name for name in linters if self.head.results[name].is_runner_alone]
         for check in self._recipe.checks:
-            if check.name not in tallies and any(covers(check, path) for path in unclaimed):
+            if (
+                check.name not in tallies
+                and check.name not in linters
+                and any(covers(check, path) for path in unclaimed)
+            ):
                 selection[check.name] = []  # only a report tells which files the runner takes
         return selection
 
-    @property
-    def head_tallies(self) -> dict[str, Tally]:
-        return {name: comparison.head.tally for name, comparison in self.comparisons.items() if comparison.head.tally}
+    def _list_tallies(self, verification: Verification) -> dict[str, Tally]:
+        return {name: result.tally for name, result in self._tally_all(verification).items() if result.tally}
 
     @property
     def _base_tallies(self) -> dict[str, Tally]:
@@ -192,7 +213,8 @@ class Trees:
     def _mixed(
         self, unknown: Kind, paths: Collection[str], combine: Callable[[], str], name: str, only: Selection
     ) -> Verification:
-        verifier = self._verifier.past_failed_tests(self.head.results)
+        whole = {check: result for check, result in self.head.results.items() if check in only and not only[check]}
+        verifier = self._verifier.past_failed_tests(whole)
         return self._observe(unknown, paths, lambda: verifier.verify(combine(), name=name, only=only))
 
     def _observe(self, unknown: Kind, paths: Collection[str], verify: Callable[[], Verification]) -> Verification:
@@ -208,7 +230,7 @@ class Trees:
         self.has_setup_error |= verification.has_setup_error
         return verification
 
-    def _tally_all(self, verification: Verification, *, is_old: bool = False) -> dict[str, TreeResult]:
+    def _tally_all(self, verification: Verification, *, is_old: bool = False) -> TreeResults:
         return {name: self._tally(result, is_old=is_old) for name, result in verification.results.items()}
 
     def _tally(self, result: CheckResult, *, is_old: bool = False) -> TreeResult:
