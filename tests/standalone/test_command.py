@@ -32,8 +32,8 @@ def test_an_unchanged_tree_runs_nothing(shop, verify):
     sh(shop, r"echo 22 > price; echo 1 > $(printf 'latin\344.py')")
     first = verify("--json")
     second = verify("--json")
-    assert "sh -e tests/price" in first.stderr
-    assert "sh -e tests/price" not in second.stderr
+    assert ": sh -e tests/price" in first.stderr
+    assert ": sh -e tests/price" not in second.stderr
     assert json.loads(second.stdout) == json.loads(first.stdout)
 
 
@@ -90,14 +90,14 @@ def test_the_remedy_for_a_shallow_clone_works(shop, verify, tmp_path, option):
     assert verify(folder=shallow).returncode == 0
 
 
-def test_a_detected_recipe_is_remembered_until_its_sources_change(shop, verify):
+def test_a_detected_recipe_is_remembered_until_ci_changes(shop, verify):
     sh(shop, DETECTABLE)
     first = verify()
     assert first.returncode == 0, first.stderr
     assert "Looking for the checks" in first.stderr
-    sh(shop, "commit requirements.txt; git switch main; commit README")
+    sh(shop, "commit requirements.txt; git switch main; echo >> Makefile; git commit -am more")
     assert "Looking for the checks" not in verify("fix").stderr
-    sh(shop, "echo >> Makefile; git commit -am more")
+    sh(shop, "commit .gitlab-ci.yml 'stages: []'")
     assert "Looking for the checks" in verify("fix").stderr
 
 
@@ -106,11 +106,11 @@ def test_a_recipe_that_release_0_6_has_remembered_is_used(shop, verify, tmp_path
     verify()
     [file] = (tmp_path / "data").glob("recipes/*/*.json")
     commit, _ = json.loads(file.read_text())
-    stored = {"verdict": "proved", "setup": "", "check": "echo stored", "checks": [], "written": {}, "results": []}
+    stored = {"verdict": "proved", "setup": "", "check": "make -s test", "checks": [], "written": {}, "results": []}
     file.write_text(json.dumps([commit, stored]))
     result = verify()
     assert "Looking for the checks" not in result.stderr
-    assert "echo stored" in result.stdout
+    assert "make -s test" in result.stdout
 
 
 def test_a_remembered_recipe_that_fails_on_the_base_is_detected_again(shop, verify):
@@ -118,7 +118,7 @@ def test_a_remembered_recipe_that_fails_on_the_base_is_detected_again(shop, veri
     verify()
     sh(shop, "git switch main; commit cart.py broken")
     result = verify("fix")
-    assert "Looking for the checks" in result.stderr
+    assert "Trying the likely commands" in result.stderr
     assert result.returncode == 3
 
 
@@ -126,7 +126,6 @@ def test_a_change_is_not_blamed_for_a_missing_program_and_may_repair_the_base(sh
     result = verify("--check=absent-runner")
     assert result.returncode == 3
     assert "Install absent-runner" in result.stderr
-    assert "Checking fix" not in result.stderr
     assert verify("--check=grep 2 price").returncode == 0
 
 

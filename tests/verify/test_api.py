@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+import sys
 
 import psutil
 import pytest
@@ -15,6 +16,7 @@ from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from requirements import require
 from runners.repositories import sh
+from verify.cart import FIX, add_cart, add_test, statuses
 
 
 @pytest.fixture
@@ -129,14 +131,18 @@ def test_the_large_files_of_a_merge_are_fetched_with_the_forges_token(shop, tmp_
 def test_beside_a_slow_check_the_other_trees_run_in_a_second_workspace(shop, monkeypatch):
     require("bwrap")
     monkeypatch.setattr(alongside, "DELAY_S", 0)
-    monkeypatch.setattr(os, "cpu_count", lambda: 2)
+    monkeypatch.setattr(alongside, "MIN_IDLE_CORES", 0)
+    sh(shop, "git switch main")
+    add_cart(shop)
+    sh(shop, f"git switch -C fix; {FIX}{add_test('test_fix', 'assert cart.total == 2')}git commit -am fix")
     steps = []
 
     class SlowLog(Log):
         def begin(self, step, script):
             steps.append(step)
-            wait_for(lambda: list(shop.parent.glob("data/results/*")))
+            wait_for(lambda: len(list(shop.parent.glob("data/results/[0-9a-f]*"))) >= 3)
 
-    report = verify(config_of(shop, sandbox=True), base="main", head="fix", log=SlowLog())
-    assert steps == ["check"]
-    assert {"base_passes", "fails_without_fix", "old_tests_pass"} <= {finding.kind for finding in report.findings}
+    recipe = Recipe.of(Project(check=f"{sys.executable} -m pytest"))
+    report = verify(config_of(shop, sandbox=True), base="main", head="fix", recipe=recipe, log=SlowLog())
+    assert steps == ["check", "check on some tests of the base"]
+    assert statuses(report)["test_fix"] == "fails_without_fix"

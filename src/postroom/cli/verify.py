@@ -23,6 +23,7 @@ from postroom.standalone.check import BranchCheck, require_verdict
 from postroom.standalone.configuration import configure
 from postroom.standalone.model import CannotCheck, VerifyOptions
 from postroom.standalone.revisions import find_repository
+from postroom.standalone.timing import StepTimer
 from postroom.verify.report import ChangeReport
 
 
@@ -52,7 +53,7 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
 )
 @click.option("--install-tools", is_flag=True, help="Download missing tools and servers from conda-forge.")
 @click.option("--no-sandbox", is_flag=True, help="Run the change's code with all your rights, without asking.")
-@click.option("-v", "--verbose", is_flag=True, help="Print the details of all findings.")
+@click.option("-v", "--verbose", is_flag=True, help="Print the details of all findings, and each step's duration.")
 @click.option("--github", is_flag=True, help="In GitHub Actions, also write the job summary and annotations.")
 @click.option("--markdown", is_flag=True, help="Print Markdown.")
 def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options: Any) -> int:
@@ -69,7 +70,7 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
         sys.stdout.reconfigure(errors="backslashreplace")  # the locale may lack the marks, or a file's name
     with github_actions.plain_log() if github else nullcontext():
         with redirect_stdout(sys.stdout if github else sys.stderr):  # GitHub keeps the order within one stream only
-            report = _check(VerifyOptions(**options))
+            report = _check(VerifyOptions(**options), shows_time=verbose)
             click.echo()
         if output.as_json():
             click.echo(output.to_json(report.to_json()))
@@ -81,13 +82,15 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     return 1 if not report.has_passed or (strict and report.has_warnings) else 0
 
 
-def _check(options: VerifyOptions) -> ChangeReport:
+def _check(options: VerifyOptions, *, shows_time: bool) -> ChangeReport:
     """Return the report. No error may end the command with 1, which would blame the change."""
     _interrupt_once()
+    terminal = Terminal()
+    timer = StepTimer(terminal.progress)
     try:
         git = find_repository(Path.cwd())
         configuration = configure(git, load_settings({}) if has_settings() else None)
-        return BranchCheck(git=git, options=options, configuration=configuration, dialog=Terminal()).run()
+        return BranchCheck(git=git, options=options, configuration=configuration, dialog=terminal, timer=timer).run()
     except (PostroomError, click.ClickException, click.Abort):
         raise
     except (OSError, ValueError) as error:
@@ -95,6 +98,9 @@ def _check(options: VerifyOptions) -> ChangeReport:
     except Exception as error:
         traceback.print_exc()
         raise CannotCheck(f"Postroom has failed: {error!r}", hint="report this as a bug") from None
+    finally:
+        if shows_time:
+            terminal.show("Where the time went:", timer.rows())
 
 
 def _interrupt_once() -> None:

@@ -58,6 +58,10 @@ class Guess:
         self._prover.base.run(recipe, may_have_had_others=True)
         return recipe.checks
 
+    def find_untried_checks(self) -> list[Check]:
+        """Return the first proposals whose setups work."""
+        return self._recipe().checks if self._set_up() else []
+
     def _set_up(self) -> bool:
         """Replace or drop the checks whose setups fail, until all pass. Return whether a part has a check left."""
         while any(choice.check for choice in self._choices):

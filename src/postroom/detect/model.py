@@ -53,6 +53,8 @@ class TrialRequest:
     tries_preview: bool = True
     is_quarantined: bool = False
     """Whether commands get only what a fork's code gets."""
+    only_sets_up: bool = False
+    """Whether the trial ends with the first recipe whose setup works. No check runs, so nothing is proved."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -126,6 +128,8 @@ class TrialOutcome:
     preview_gap: str = ""
     """Why pull requests would lack useful screenshots, as a clause."""
     is_from_agent: bool = False
+    is_untried: bool = False
+    """Whether only the recipe's setup has run."""
     caveats: list[str] = field(default_factory=list)
     """What the agent has said about its recipe."""
     results: list[PartResult] = field(default_factory=list)

@@ -3,7 +3,9 @@
 from dataclasses import replace
 
 from postroom.core.checks import Check
+from postroom.detect.choice import Choice
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict, best_of
+from postroom.detect.proof import ci_steps
 from postroom.detect.proof.base import recipe_of
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.remedies import find_remedy
@@ -54,6 +56,28 @@ def conclude(
         recipe = with_findings(recipe, left_out=project.left_out)
     return TrialOutcome(
         verdict=verdict, reason="; ".join(reasons), recipe=recipe, results=results, gaps=proof.gaps, notes=proof.notes
+    )
+
+
+def conclude_untried(prover: Prover, project: Project, choices: list[Choice]) -> TrialOutcome:
+    """Return the outcome for settings of which only setup has run."""
+    results = []
+    problems = []
+    unchecked = set(project.unchecked or ())
+    for choice in choices:
+        if choice.check:
+            results.append(PartResult(name=choice.part.name, verdict="unproved", command=choice.check.command))
+        else:
+            results.append(choice.result)
+            problems.append(f"{choice.part.name}: {choice.result.reason}")
+            unchecked.update(choice.part.patterns)
+    commands = {name: getattr(project, name) for name in ("setup", "check", "only", "checks")}
+    recipe = with_findings(prover.steps.recipe, **commands, unchecked=sorted(unchecked))
+    survey = prover.survey
+    steps = ci_steps.account_for_steps(survey.jobs, recipe, prover.steps.root, directory=survey.directory)
+    gaps = [f"{problem}: {', '.join(dict.fromkeys(names))}." for problem, names in steps.gaps.items()]
+    return TrialOutcome(
+        verdict="unproved", reason="; ".join(problems), recipe=recipe, results=results, gaps=gaps, is_untried=True
     )
 
 

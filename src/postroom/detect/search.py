@@ -12,8 +12,9 @@ from postroom.detect.ci.model import Notes
 from postroom.detect.ci.roles import examine
 from postroom.detect.guess import Guess
 from postroom.detect.model import Commands, PartResult, TrialOutcome
-from postroom.detect.outcomes import conclude, with_checks
+from postroom.detect.outcomes import conclude, conclude_untried, with_checks
 from postroom.detect.parts import ProjectPart, folder_of
+from postroom.detect.proof.base import describe_failure
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
@@ -65,6 +66,11 @@ class _Trial:
     def prove_written(self) -> TrialOutcome:
         project = self._project
         recipe = Recipe.of(project)
+        if self._steps.request.only_sets_up and recipe.checks:
+            failures = [describe_failure("", failure) for _, failure in self._steps.set_up(recipe)]
+            if failures:
+                return conclude(self._prover, project, Proof(failures[:1]), is_written=True)
+            return conclude_untried(self._prover, project, [])
         for fault in written_commands.find_faults(self._prover, recipe):
             self._steps.progress.report("warning", fault)
         return conclude(self._prover, project, self._prover.prove(recipe), is_written=True)
@@ -143,7 +149,9 @@ class _Trial:
             options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
         choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
-        checks = guess.find_checks()
+        checks = guess.find_untried_checks() if steps.request.only_sets_up else guess.find_checks()
+        if checks and steps.request.only_sets_up:
+            return conclude_untried(self._prover, with_checks(self._project, checks), choices)
 
         if checks:
             left_out = (self._project.left_out or {}) | guess.left_out

@@ -48,9 +48,15 @@ def delete(path: Path) -> None:
         entry.delete("")
 
 
-def delete_in_background(path: Path) -> None:
-    """Start to delete a folder. If this process ends first, a part of it stays."""
+def move_to_trash(path: Path) -> None:
+    """Rename a folder if it exists, and delete it in the background, along with the trash of earlier processes."""
+    with suppress(FileNotFoundError):
+        path.rename(path.with_name(f"trash-{os.urandom(4).hex()}"))
+    for folder in path.parent.glob("trash-*"):
+        _delete_in_background(folder)
 
+
+def _delete_in_background(path: Path) -> None:
     def run() -> None:
         with suppress(OSError):
             UntrustedFolder(path, trusts_parents=False).delete("")

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
+from postroom.detect.model import TrialOutcome
 from postroom.detect.omissions import with_omissions
 from postroom.git.files import Busy, locked
 from postroom.git.limits import some_of
@@ -13,12 +14,15 @@ from postroom.git.repository import Repository
 from postroom.onboarding.dialog import Dialog, one_line
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.sandbox.progress import Progress
+from postroom.standalone.attempt import Attempt, ChangeProgress, assess, show_results
 from postroom.standalone.configuration import Configuration
+from postroom.standalone.memory import Remembered
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
-from postroom.standalone.recipes import ChosenRecipe, RecipeChooser
+from postroom.standalone.recipes import RecipeChooser
 from postroom.standalone.revisions import find_revisions
-from postroom.verify.api import verify
+from postroom.standalone.timing import StepTimer
+from postroom.verify.api import open_change
+from postroom.verify.change_check import CheckedChange
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import resolve_recipe
@@ -27,7 +31,12 @@ from postroom.verify.results import digest
 
 MAX_WAIT_S = 4 * 3600
 _BASE_TROUBLE = ("base_fails", "base_unobserved")
-_NEED_THE_CHANGE = ("fails_without_fix", "unloaded_without_fix")
+_FOR_BLIND_CHECK = (
+    "add a test that calls the changed code, or give --check a command that runs the tests on this checkout's code, "
+    "and exits with their result"
+)
+_FOR_BROKEN_BASE = "repair the base or this machine, or name other commands with --setup and --check"
+_FOR_KILLED_CHECK = "look for a test that hangs, raise the runner's limit, or give this machine more memory"
 _JOB_FILES = ("GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STATE", "GITHUB_STEP_SUMMARY")
 """Some test runners write to these, which would fail in the sandbox."""
 
@@ -40,6 +49,7 @@ class BranchCheck:
     options: VerifyOptions
     configuration: Configuration
     dialog: Dialog
+    timer: StepTimer
 
     def run(self) -> ChangeReport:
         """Return the report, or raise CannotCheck or OSError."""
@@ -58,12 +68,12 @@ class BranchCheck:
         with self._take_turn() as folder:
             chooser = self._chooser(revisions, folder)
             chosen = chooser.choose(redetect=self.options.redetect)
-            report = self._verify(revisions, chosen)
-            fails_on_base = any(finding.kind in _BASE_TROUBLE for finding in report.findings)
-            if chosen.is_from_earlier_base and fails_on_base and not report.has_passed:
-                self.dialog.say(f"The remembered checks fail on {revisions.base.name} too, so they may be outdated.")
-                report = self._verify(revisions, chooser.choose(redetect=True))
-            return report
+            attempt = self._attempt(revisions, chooser, chosen)
+            if attempt.needs_other_recipe and (better := chooser.find_better(chosen)):
+                attempt = self._attempt(revisions, chooser, better)
+        if attempt.blindness:
+            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+        return attempt.report
 
     def _chooser(self, revisions: Revisions, folder: Path) -> RecipeChooser:
         flags = {"setup": self.options.setup, "check": self.options.check}
@@ -77,35 +87,50 @@ class BranchCheck:
             recipe=recipe,
             completes=self.options.check is not None,
             learns_hosts=self._config.sandbox and not knows_hosts,
+            configuration=self.configuration,
             config=self._config,
             environment=self._environment,
             folder=folder,
             dialog=self.dialog,
+            progress=self.timer.progress,
             approve=self._approve,
         )
 
-    def _verify(self, revisions: Revisions, chosen: ChosenRecipe) -> ChangeReport:
-        config = replace(self._config, allow_hosts=[*self._config.allow_hosts, *chosen.hosts])
+    def _attempt(self, revisions: Revisions, chooser: RecipeChooser, chosen: Remembered) -> Attempt:
+        """Check the change, and once more if the base turns out to need a host that it was refused."""
+        with self._open_change(revisions, chosen.outcome) as checked:
+            hosts: set[str] = set()
+            if chooser.learns_hosts and checked.verification.failures:
+                from postroom.standalone.failures import learn_hosts  # slow to load
+
+                hosts = learn_hosts(checked)
+            if not hosts:
+                return assess(checked, chosen.outcome, is_guessed=chooser.searches, dialog=self.dialog)
+        with self._open_change(revisions, chooser.add_hosts(chosen, hosts).outcome) as checked:
+            return assess(checked, chosen.outcome, is_guessed=chooser.searches, dialog=self.dialog)
+
+    @contextmanager
+    def _open_change(self, revisions: Revisions, outcome: TrialOutcome) -> Iterator[CheckedChange]:
+        config = replace(self._config, allow_hosts=[*self._config.allow_hosts, *outcome.reached])
         if config.wrapper:
             place = f"in {config.wrapper[0]}"
         else:
             place = "in the sandbox" if config.sandbox else "without a sandbox"
         self.dialog.say(f"Checking {revisions.name} against {revisions.base.name}, {place}:")
-        self._approve(_list_commands(chosen.recipe))
-        with self.dialog.waiting("preparing the workspace"):
-            report = verify(
-                config,
-                base=revisions.base,
-                head=revisions.head,
-                recipe=with_omissions(chosen.recipe),
-                environment=self._environment,
-                log=Progress(self.dialog.progress),
-                merge=True,
-                quarantine=revisions.subject,
-            )
-        if chosen.awaits_tests and report.has_passed:
-            _require_real_test(report)
-        return report
+        self._approve(_list_commands(outcome.recipe))
+        checking = open_change(
+            config,
+            base=revisions.base,
+            head=revisions.head,
+            recipe=with_omissions(replace(outcome.recipe, base=revisions.base.commit)),
+            environment=self._environment,
+            log=ChangeProgress(self.timer.progress),
+            merge=True,
+            quarantine=revisions.subject,
+        )
+        with self.dialog.waiting("preparing the workspace"), checking as checked:
+            show_results(checked, self.dialog)
+            yield checked
 
     def _approve(self, commands: str) -> None:
         if not self._obstacle:
@@ -162,25 +187,12 @@ def require_verdict(report: ChangeReport) -> None:
     if failures and all(failure.check in failing_on_base - with_tests for failure in failures):
         for finding in report.findings:
             if finding.kind == "check_killed":
-                raise CannotCheck(finding.describe(), hint="raise the runner's limit, or give this machine more memory")
+                raise CannotCheck(finding.describe(), hint=_FOR_KILLED_CHECK)
+        if reason := next((failure.reason for failure in failures if failure.reason), ""):
+            raise CannotCheck(f"also on {report.base.name}, {reason}", hint=_FOR_BROKEN_BASE)
         raise CannotCheck(
             f"the failing checks do not pass on {report.base.name} either, so the change cannot be judged",
-            hint="repair the base or this machine, or name other commands with --setup and --check",
-        )
-
-
-def _require_real_test(report: ChangeReport) -> None:
-    """Raise CannotCheck unless the change shows what the base could not: that the checks depend on the code."""
-    kinds = {finding.kind for finding in report.findings}
-    if "ignored_failures" in kinds:
-        raise CannotCheck(
-            "the check exits with 0 although tests fail",
-            hint="give --check a command that runs the tests, and exits with their result",
-        )
-    if kinds.isdisjoint(_NEED_THE_CHANGE) and not any(file.run for file in report.lines):
-        raise CannotCheck(
-            f"no test on {report.base.name} imports a source file, and no test was seen to run the changed code",
-            hint="add a test that calls the changed code",
+            hint=_FOR_BROKEN_BASE,
         )
 
 

@@ -11,7 +11,7 @@ from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.verify.project import RUNNER_SETTINGS
 
 if TYPE_CHECKING:
-    from postroom.core.settings import Settings
+    from postroom.core.settings import Runner, Settings
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -24,6 +24,7 @@ class Configuration:
     base: str | None = None
     withheld: list[str] = field(default_factory=list)
     """The runner's `copy` files."""
+    runner: "Runner | None" = None
 
 
 def configure(git: Repository, settings: "Settings | None") -> Configuration:
@@ -52,6 +53,7 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
         commands=runner.model_dump(include=RUNNER_SETTINGS, exclude_unset=True),
         base=None if runner.base == "HEAD" else runner.base,
         withheld=runner.copy_paths,
+        runner=runner,
     )
 
 

@@ -3,7 +3,6 @@
 The results only go into the store. The assessment that follows finds them there, and runs whatever is missing.
 """
 
-import os
 import threading
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
@@ -22,8 +21,8 @@ from postroom.verify.verifier import Enclosure, Selection, Verifier
 
 DELAY_S = 15.0
 """For a quicker check, a second workspace and its setup do not pay."""
-MIN_CORES = 4
-"""With fewer, the second workspace would slow down the checks, and could make their tests time out."""
+MIN_IDLE_CORES = 0.8
+"""With less, the second workspace would slow down the checks, and could make their tests time out."""
 FOLDER = "alongside"
 
 
@@ -33,13 +32,13 @@ def check_with_evidence(
     """Return the result of `check`, which checks `commit`. What is unfinished by then is given up."""
     workspace = verifier.workspace
     shell = verifier.shell
-    if not (
-        isinstance(workspace, CheckWorkspace) and shell.isolation.keeps_apart and (os.cpu_count() or 1) >= MIN_CORES
-    ):
+    if not (isinstance(workspace, CheckWorkspace) and shell.isolation.keeps_apart):
         return check(nullcontext)
     cancelled = threading.Event()
 
     def gather() -> None:
+        if _count_idle_cores() < MIN_IDLE_CORES:
+            return
         with suppress(Interrupted, OSError):  # the assessment gets the same error, and reports it
             _gather(_in_second_workspace(verifier, workspace, cancelled), commit, base)
 
@@ -58,6 +57,12 @@ def check_with_evidence(
         cancelled.set()
         if timer.ident:
             timer.join()
+
+
+def _count_idle_cores() -> float:
+    import psutil  # not needed before the first command has ended
+
+    return sum(1 - percent / 100 for percent in psutil.cpu_percent(interval=0.5, percpu=True))
 
 
 def _in_second_workspace(verifier: Verifier, workspace: CheckWorkspace, cancelled: threading.Event) -> Verifier:

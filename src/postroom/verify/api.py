@@ -18,7 +18,7 @@ from postroom.sandbox.model import Log
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
-from postroom.verify.change_check import ChangeToCheck, CleanCheckout, check_change, merge_change
+from postroom.verify.change_check import ChangeToCheck, CheckedChange, CleanCheckout, check_change, merge_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE, BrokenProject, Project
@@ -50,6 +50,34 @@ def verify(
     branches, index and files stay as they are. Raise OSError with the reason if the change cannot be checked.
     """
     environment = environment or Environment(variables=dict(os.environ), secrets={})
+    with open_change(
+        config,
+        base=base,
+        head=head,
+        merge=merge,
+        recipe=recipe,
+        environment=environment,
+        log=log or Log(),
+        quarantine=quarantine,
+    ) as checked:
+        if unmet := checked.verification.unmet:
+            raise Unavailable(unmet.reason)
+        return checked.assessment.report()
+
+
+@contextmanager
+def open_change(
+    config: SandboxConfig,
+    *,
+    base: str | Base,
+    head: str,
+    merge: bool,
+    recipe: Recipe | None,
+    environment: Environment,
+    log: Log,
+    quarantine: str,
+) -> Iterator[CheckedChange]:
+    """Run the checks as `verify` does, and yield their results while the workspace is still locked."""
     git = Repository(config.repository, **environment.fetch_variables)
     base_commit, base = base if isinstance(base, Base) else (_resolve(git, base), base)
     commit = _resolve(git, head)
@@ -64,7 +92,7 @@ def verify(
     recipe.require_directories(git, base_commit)
 
     with open_verifier(
-        config, recipe, base=base_commit, environment=environment, log=log or Log(), quarantine=quarantine
+        config, recipe, base=base_commit, environment=environment, log=log, quarantine=quarantine
     ) as verifier:
         verifier.shell.redactor.learn(secret_files.read(git, copied=[], commits=[commit], warnings=[]))
         for entry in recipe.entries:
@@ -76,9 +104,7 @@ def verify(
         checked = check_change(CleanCheckout(verifier), change)
         if checked.verification.failures:
             require_isolation(verifier)
-        if unmet := checked.verification.unmet:
-            raise Unavailable(unmet.reason)
-        return checked.assessment.report()
+        yield checked
 
 
 @contextmanager

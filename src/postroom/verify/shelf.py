@@ -1,11 +1,10 @@
 """Move a check workspace's files out of the way, and back. Renaming takes no time, however much was installed."""
 
-import os
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.files import delete_in_background
+from postroom.git.files import move_to_trash
 
 
 class Shelf:
@@ -27,30 +26,22 @@ class Shelf:
 
     def take(self, caches: Collection[str]) -> None:
         """Move the files back, in place of the workspace's."""
-        trash = self._new_trash()
-        _move(self._workspace, trash, self._parts)
-        _move(self.folder, self._workspace, self._parts)
-        _move(trash, self._workspace, caches)
+        self._replace(caches, from_shelf=self._parts)
         self.clear()
 
     def discard(self, caches: Collection[str]) -> None:
         """Delete the workspace's files, and keep those that are here."""
-        trash = self._new_trash()
-        _move(self._workspace, trash, self._parts)
-        _move(trash, self._workspace, caches)
-        self._empty_trash()
+        self._replace(caches, from_shelf=())
 
     def clear(self) -> None:
-        if self.folder.exists():
-            self.folder.rename(self._new_trash())
-        self._empty_trash()
+        move_to_trash(self.folder)
 
-    def _new_trash(self) -> Path:
-        return self._workspace / f"trash-{os.urandom(4).hex()}"
-
-    def _empty_trash(self) -> None:
-        for folder in self._workspace.glob("trash-*"):  # an earlier process may have left some
-            delete_in_background(folder)
+    def _replace(self, caches: Collection[str], *, from_shelf: Sequence[str]) -> None:
+        old = self._workspace / "old"
+        _move(self._workspace, old, self._parts)
+        _move(self.folder, self._workspace, from_shelf)
+        _move(old, self._workspace, caches)
+        move_to_trash(old)
 
 
 def _move(source: Path, target: Path, paths: Collection[str]) -> None:

@@ -24,7 +24,7 @@ class CheckFindings:
         result = self._head.result
         on_head = self._head.tally
         findings = [self._verdict(), *self._about_base()]
-        if result.step == "check" and result.command.was_killed:
+        if result.step == "check" and (result.command.was_killed or result.command.was_cut_off):
             findings.append(self._finding("check_killed", reason=str(result.command.failure)))
         if on_head and on_head.flaky:
             findings += self._about("flaky", on_head.flaky, on_head, output=on_head.messages(on_head.flaky))

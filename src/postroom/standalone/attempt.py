@@ -1,0 +1,84 @@
+"""Check a change with one recipe, and tell a fault of the change from a fault of that recipe."""
+
+from dataclasses import dataclass, replace
+
+from postroom.detect import mutation
+from postroom.detect.model import TrialOutcome
+from postroom.detect.remedies import as_sentence, describe_missing, find_error
+from postroom.onboarding.dialog import Dialog
+from postroom.sandbox.model import CommandResult
+from postroom.sandbox.progress import Progress
+from postroom.standalone import blindness
+from postroom.verify.change_check import CheckedChange
+from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.tally import Tally
+from postroom.verify.model import CheckResult
+from postroom.verify.report import ChangeReport
+
+
+@dataclass(frozen=True)
+class Attempt:
+    """The report that a recipe gives."""
+
+    report: ChangeReport
+    needs_other_recipe: bool = False
+    blindness: str = ""
+    """Why the report's pass means nothing, as a clause."""
+
+
+class ChangeProgress(Progress):
+    """Shows a failure on broken code as the good news that it is."""
+
+    def end(self, step: str, result: CommandResult) -> None:
+        if result.failure and step.startswith("check") and step.endswith(mutation.TREE):
+            result = result._replace(failure="failed as it should")
+        super().end(step, result)
+
+
+def show_results(checked: CheckedChange, dialog: Dialog) -> None:
+    """Say what the checks have found, before anything is compared with the base."""
+    rows = [("", _describe(name, result)) for name, result in checked.verification.results.items()]
+    dialog.show(f"The checks on the change, not yet compared with {checked.change.base.name}:", rows)
+
+
+def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, dialog: Dialog) -> Attempt:
+    """Write the report. A recipe that `is_guessed`, as a whole or in its setup, has to show that it works."""
+    needs_other_recipe = False
+    if is_guessed and checked.verification.failures:
+        checked, needs_other_recipe = _sort_out_failures(checked, outcome, dialog)
+    report = checked.assessment.report()
+    if not report.has_passed:
+        return Attempt(report, needs_other_recipe)
+    sources = blindness.list_changed_sources(checked)
+    reason = blindness.find(checked, report) if is_guessed or sources else ""
+    if reason and not is_guessed:  # the user may have chosen to run only linters
+        return Attempt(replace(report, findings=[*report.findings, Finding.about("uncovered", sources)]))
+    return Attempt(report, needs_other_recipe=bool(reason), blindness=reason)
+
+
+def _sort_out_failures(checked: CheckedChange, outcome: TrialOutcome, dialog: Dialog) -> tuple[CheckedChange, bool]:
+    """Leave out the linters that do not work on the base. Also return whether the tests do not work there."""
+    from postroom.standalone import failures  # slow to load
+
+    tests = {result.command for result in outcome.results}
+    needs_other_recipe = False
+    for name, problem in failures.find_unusable(checked).items():
+        result = checked.verification.results[name]
+        cause = as_sentence(f"{problem.reason}: {find_error(problem.messages or problem.output)}")
+        is_extra = bool(tests) and result.step == "check" and result.script not in tests and not result.report
+        if is_extra and len(checked.verification.results) > 1:
+            dialog.say(f"{cause} It is left out.")
+            checked = failures.without_check(checked, name)
+        else:
+            dialog.say(" ".join(filter(None, [cause, problem.remedy, describe_missing(problem, packages=[])])))
+            needs_other_recipe |= not result.command.was_cut_off  # another guess would hang too
+    return checked, needs_other_recipe
+
+
+def _describe(name: str, result: CheckResult) -> str:
+    tally = Tally(result.report, {}) if result.report else None
+    if result.has_passed:
+        return f"✓ {name}: {tally.passed:,} passed" if tally else f"✓ {name}"
+    if tally and tally.failing:
+        return f"✗ {Finding.about('check_fails', tests=tally.names(tally.failing), check=name).describe()}"
+    return f"✗ {name}: {result.command.failure if result.step == 'check' else result.reason}"

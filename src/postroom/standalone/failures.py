@@ -1,0 +1,52 @@
+"""Ask the base why checks fail on a change. Nothing that is learned here comes from the change's code."""
+
+from dataclasses import replace
+
+from postroom.detect.model import PartResult
+from postroom.detect.proof.base import describe_failure, has_failed
+from postroom.sandbox.isolation import Contacts
+from postroom.verify.change_check import CheckedChange
+
+
+def learn_hosts(checked: CheckedChange) -> set[str]:
+    """Run what has failed at a refused host on the base, with an open network. Return the hosts that are new."""
+    verifier = checked.verifier
+    head = checked.verification
+    base = checked.change.base.commit
+    refused = {name: result for name, result in head.failures.items() if result.command.refusal}
+    known = [name for name, result in verifier.stored(base).results.items() if not result.command.refusal]
+    checks = [name for name, result in refused.items() if result.step != "setup" and name not in known]
+    needs_setup = any(result.step == "setup" for result in refused.values())
+    if not (checks or needs_setup):
+        return set()
+    if needs_setup:
+        verifier.workspace.forget_setup()
+    isolation = replace(verifier.shell.isolation, is_learning=True, contacts=Contacts())
+    learner = replace(verifier, shell=replace(verifier.shell, isolation=isolation))
+    only = dict.fromkeys(head.with_prerequisites(checks, list(head.results)), ())
+    verifier.store(base, learner.run_to_end(base, name="the base, to learn its hosts", only=only))
+    return isolation.contacts.reached - set(isolation.config.allow_hosts)
+
+
+def find_unusable(checked: CheckedChange) -> dict[str, PartResult]:
+    """Return the checks that fail on the base too, and so badly that a change cannot be compared with it."""
+    head = checked.verification
+    only = dict.fromkeys(head.with_prerequisites(head.failures, list(head.results)), ())
+    on_base = checked.verifier.verify_base(checked.change.base.commit, only=only)
+    return {
+        name: describe_failure(name, result)
+        for name, result in on_base.failures.items()
+        if name in head.failures and has_failed(result, base=result)
+    }
+
+
+def without_check(checked: CheckedChange, name: str) -> CheckedChange:
+    """Leave out a check. Its setup stays, since the others have run with that."""
+    recipe = checked.verifier.recipe
+    check = next(check for check in recipe.checks if check.name == name)
+    results = {other: result for other, result in checked.verification.results.items() if other != name}
+    return replace(
+        checked,
+        verifier=replace(checked.verifier, recipe=recipe.with_check(replace(check, command=""))),
+        verification=replace(checked.verification, results=results),
+    )

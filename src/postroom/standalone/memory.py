@@ -1,0 +1,74 @@
+"""Remember the recipe and the hosts that were found on a clone's base."""
+
+import json
+import time
+from contextlib import suppress
+from dataclasses import fields
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from postroom.core.files import write_atomically
+from postroom.detect.model import TrialOutcome
+from postroom.verify.project import COMMAND_SETTINGS, Project
+from postroom.verify.recipe import Recipe
+from postroom.verify.recipe_sources import with_findings
+from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S
+
+
+class Remembered(NamedTuple):
+    """An outcome, and the commit of the base on which it was found."""
+
+    commit: str
+    outcome: TrialOutcome
+
+
+class RecipeMemory:
+    """One file in the clone's folder, which has another for each set of settings. `written` are those settings."""
+
+    def __init__(self, file: Path, written: Recipe) -> None:
+        self._file = file
+        self._written = written
+
+    def recall(self, base: str) -> Remembered | None:
+        """Return the outcome if it still holds. One that works is kept for as long as it is used."""
+        remembered = self._read(self._file)
+        if not remembered:
+            return None
+        if any(result.step for result in remembered.outcome.results):  # the base or the machine may have been repaired
+            is_recent = time.time() - self._file.stat().st_mtime < KEEP_FAILURE_S
+            return remembered if is_recent and remembered.commit == base else None
+        self._file.touch()
+        return remembered
+
+    def list_hosts(self) -> set[str]:
+        """Return those of all outcomes. They share the caches, in which a download hides its host."""
+        outcomes = filter(None, map(self._read, self._file.parent.glob("*.json")))
+        return {host for _, outcome in outcomes for host in outcome.reached}
+
+    def store(self, remembered: Remembered) -> None:
+        write_atomically(self._file, json.dumps([remembered.commit, remembered.outcome.as_json()]))
+        for file in self._file.parent.glob("*.json"):
+            if file.stat().st_mtime < time.time() - KEEP_PASS_S:
+                file.unlink()
+
+    def forget_all(self) -> None:
+        for file in self._file.parent.glob("*.json"):
+            file.unlink()
+
+    def _read(self, file: Path) -> Remembered | None:
+        with suppress(OSError, ValueError, TypeError, KeyError):  # missing, or of another release
+            commit, values = json.loads(file.read_text())
+            if "recipe" not in values:
+                values = self._upgrade(values)
+            return Remembered(commit, TrialOutcome.from_json(values))
+        return None
+
+    def _upgrade(self, values: dict[str, Any]) -> dict[str, Any]:
+        """Convert an outcome that release 0.6 has stored, in which each setting is a field of its own."""
+        project = Project.of({name: values[name] for name in COMMAND_SETTINGS if values.get(name)})
+        findings = {name: value for name, value in vars(project).items() if value}
+        if project.checks:
+            findings |= {"setup": None, "check": None}
+        recipe = with_findings(self._written, **findings, ci=True)
+        kept = {field.name: values[field.name] for field in fields(TrialOutcome) if field.name in values}
+        return kept | {"recipe": recipe.as_json()}
