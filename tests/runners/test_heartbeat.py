@@ -10,6 +10,7 @@ from postroom.errors import NotFound, Unavailable
 from postroom.runners.job import RunFiles
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.timeline import Timeline
 from postroom.sandbox.redaction import Redactor
 
 
@@ -39,7 +40,8 @@ def job(tmp_path):
 
 
 def answered_with(job, *answers):
-    return Heartbeat(job, Journal("fixer", Redactor([]), BytesIO()), Mock(side_effect=answers))
+    journal = Journal("fixer", Redactor([]), BytesIO(), Timeline(job.files.timeline, Redactor([])))
+    return Heartbeat(job, journal, Mock(side_effect=answers))
 
 
 def test_a_run_is_interrupted_shortly_before_its_last_renewal_expires(job, clock):

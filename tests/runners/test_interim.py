@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import sys
 
 import pytest
@@ -39,6 +40,7 @@ async def test_a_finding_that_was_seen_costs_no_turn_and_no_tree_is_checked_twic
         assert await ask(agent) == report
     assert report["state"] == "passed"
     assert "also passes without the fix" in report["text"]
+    assert not re.search("[0-9a-f]{40}", report["text"])
     assert "Adds cart.py" not in report["text"]
     trees = checked_trees(rig)
     rig.let_go()
@@ -88,6 +90,9 @@ async def test_a_long_check_outlasts_a_call_but_not_the_turn(rig, monkeypatch, a
     rig.let_go()
     _, run = await rig.finish(id)
     assert run.rounds == (1 if asks_again else 2)
+    asked_for = next(step for step in rig.runners.read_steps(run) if step.is_background)
+    assert asked_for.name == "check, at the agent's request"
+    assert asked_for.failure == ("" if asks_again else "stopped")
     assert "flaky" not in [finding.kind for finding in run.evidence]
 
 

@@ -94,6 +94,7 @@ async def run_night_shift(browser, folder):
                 "run": f"/runs/{done['id']}",
                 "run-diff": f"/runs/{done['id']}/diff",
                 "run-check": f"/runs/{done['id']}/check",
+                "run-time": f"/runs/{done['id']}/time",
                 "run-live": f"/runs/{running['id']}",
                 "trace-run": f"/todos/{running['todo_id']}",
                 "overview-runners": "/",

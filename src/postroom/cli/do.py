@@ -30,6 +30,7 @@ PHASES = {
     "prepare": "preparing the workspace",
     "setup": "running setup",
     "agent": "the agent is working",
+    "verify": "the agent waits for its checks",
     "person": "a person has taken over",
     "save": "saving the work",
     "check": "running the checks",

@@ -310,6 +310,7 @@ class RunFiles:
         self.log = self.job.with_suffix(".log")
         self.log_copy = self.job.with_suffix(".copy.log")
         """The log of another machine's run, once it has been read here."""
+        self.timeline = self.job.with_suffix(".timeline")
         self.started = self.job.with_suffix(".started")
         """Exists once a supervisor has started."""
         self.report = self.job.with_suffix(".report")

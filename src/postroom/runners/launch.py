@@ -62,4 +62,5 @@ def delete_old_files(data: Path) -> None:
                 shutil.rmtree(files.requests, ignore_errors=True)
                 files.task.unlink(missing_ok=True)
                 files.sections.unlink(missing_ok=True)
+                files.timeline.unlink(missing_ok=True)
                 log.unlink()

@@ -15,7 +15,7 @@ from postroom.runners.gaps import Gap
 from postroom.runners.job import section_key
 from postroom.verify.evidence.model import Finding, fails_check
 
-Phase = Literal["prepare", "setup", "agent", "person", "check", "save", "evidence", "review"]
+Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
 PauseCause = Literal[
     "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget", "broken_base"

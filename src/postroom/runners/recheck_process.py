@@ -17,6 +17,7 @@ from postroom.git.repository import GitError, Repository
 from postroom.runners.job import RunFiles, RunnerConfig, marker_of
 from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.timeline import Timeline
 from postroom.runners.workspaces.disk import CheckFolder
 from postroom.sandbox import child_process, secret_files
 from postroom.sandbox.cleanup import end_processes
@@ -131,8 +132,9 @@ class Recheck(RecheckJob):
             raise BrokenProject("there is no preview any more")
         files = RunFiles(Path(self.config.data), request.run_id)
         fork = Base(verifier.git("merge-base", request.tip, request.commit), request.base_name)
+        timeline = Timeline(files.timeline, verifier.shell.redactor, lane="screenshots")
         with files.log.open("ab", buffering=0) as log:
-            shell = replace(verifier.shell, log=Journal(self.config.runner, verifier.shell.redactor, log))
+            shell = replace(verifier.shell, log=Journal(self.config.runner, verifier.shell.redactor, log, timeline))
             verifier = replace(verifier, shell=shell)
             findings = pairs.compare(verifier, request.commit, fork, request.pages, files.screenshots)
         return RecheckResult(findings=findings)

@@ -33,6 +33,7 @@ from postroom.runners.run_secrets import RunSecrets
 from postroom.runners.scheduler import Scheduler
 from postroom.runners.steering import Steering
 from postroom.runners.takes import Takes
+from postroom.runners.timeline import TimedStep, read_steps
 from postroom.runners.views import for_reader, summary_of, view_of
 from postroom.runners.visibility import Visibility
 from postroom.runners.workspaces import disk
@@ -271,6 +272,10 @@ class Runners:
         with suppress(FileNotFoundError):
             return RunFiles(self.data, run.id).task.read_text()
         return ""
+
+    def read_steps(self, run: Run) -> list[TimedStep]:
+        """Return a run's steps with their durations, if they are on this machine."""
+        return read_steps(RunFiles(self.data, run.id).timeline)
 
     def find_screenshot(self, name: str) -> Path | None:
         """Return the file of a picture that a finding names, if that is on this machine."""

@@ -24,6 +24,7 @@ from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Terminal
 from postroom.runners.supervision.state_machine import Verdict, obstructed
 from postroom.runners.supervision.steps import Steps
+from postroom.runners.timeline import Timeline
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.free_space import make_room
 from postroom.sandbox.cleanup import adopt_orphans, end_processes
@@ -48,7 +49,9 @@ def supervise(job: Job, environment: Environment, *, log: BinaryIO, connection: 
     """Execute a job, or finish what a killed supervisor has left of it."""
     files = job.files
     terminal = Terminal(job.take) if job.take else None
-    journal = Journal(job.config.runner, Redactor(environment.secrets), log, terminal.say if terminal else None)
+    redactor = Redactor(environment.secrets)
+    timeline = Timeline(files.timeline, redactor)
+    journal = Journal(job.config.runner, redactor, log, timeline, terminal.say if terminal else None)
     journal.redactor.learn({job.token: "the run's token"})
     heartbeat = Heartbeat(job, journal, connection)
     report = _read_report(files)
@@ -109,6 +112,7 @@ def _execute(steps: Steps, journal: Journal) -> Verdict:
         with caches.in_use() if isolation.has_own_home else nullcontext():
             return steps.work()
     except Exception as error:
+        journal.timeline.close()
         return _verdict_for_error(error, journal)
 
 

@@ -1,6 +1,7 @@
 """What a shell is asked to run, how a caller follows it, and how it has ended."""
 
 from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
@@ -144,3 +145,7 @@ class Log:
 
     def refuse(self, hosts: Sequence[str]) -> None:
         """Take the hosts that the sandbox has refused."""
+
+    def in_background(self) -> "AbstractContextManager[Log]":
+        """Open a log for another thread's commands, which keeps their output out of this one."""
+        return nullcontext(Log())

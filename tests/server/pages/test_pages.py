@@ -423,7 +423,8 @@ async def test_runs_are_paged_and_open_without_log_or_commits(post, browser, ann
     ids = await add_old_runs(post, await anna.create("fixes", "Fix it"), 50)
     pages = await follow_links(browser, "/runs", "Older")
     assert (len(pages), re.findall(r'<tr id="(run_\d+)"', "".join(pages))) == (2, ids[::-1])
-    for tab, text in {"": "on another machine", "/diff": "without its commits", "/check": "has no check"}.items():
+    tabs = {"": "on another machine", "/diff": "without its commits", "/check": "has no check", "/time": "No steps"}
+    for tab, text in tabs.items():
         assert text in await read(browser, f"/runs/{ids[0]}{tab}")
     assert (await browser.post(f"/runs/{ids[0]}", headers=OWN)).status_code == 409
     assert (await browser.get("/runs/run_unknown")).status_code == 404

@@ -17,6 +17,7 @@ READER_ROUTES = frozenset(
         "/runs/{id}/check",
         "/runs/{id}/diff",
         "/runs/{id}/screenshots/{name}",
+        "/runs/{id}/time",
         "/v1/issues",
         "/v1/issues/{name:path}",
         "/v1/runners",

@@ -14,7 +14,7 @@ def describe_report(findings: Sequence[Finding], commit: str, base: Base) -> str
     return (
         f"\n## Postroom's report on the pull request\n\nIt forks from `{base.name}` at {base.commit:.12}: "
         f"`git diff {base.commit:.12} {commit:.12}` shows its changes.\n\n"
-        f"{fenced(render(findings, commit=commit, verbose=True))}\n"
+        f"{fenced(render(findings, commit=commit[:7], verbose=True))}\n"
     )
 
 

@@ -147,7 +147,7 @@ class RunChecks:
             objection += f"\n\n{self._explain_clean_checkout()}"
         change = checked.change
         if change.commit != commit:
-            objection += f" That commit was first merged into {change.base.name} at {change.base.commit}."
+            objection += f" That commit was first merged into {change.base.name} at {change.base.commit:.7}."
         return Verified(
             objection=objection,
             base_failure=assessment.base_failure,

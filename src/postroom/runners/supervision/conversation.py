@@ -65,7 +65,8 @@ class AgentConversation:
         request = TurnRequest(
             prompt=prompt, directory=directory, time_limit_s=policy.time_limit_s, variables={"POSTROOM_TOKEN": "none"}
         )
-        turn = take_turn(shell, reviewer, request)
+        with self._journal.timeline.step("the reviewer's turn"):
+            turn = take_turn(shell, reviewer, request)
         self._usage += turn.result.usage
         self._record(self._session, self._usage)
         return turn
@@ -91,9 +92,10 @@ class AgentConversation:
             },
             begin_prepare=workspace.begin_prepare,
         )
-        turn = take_turn(
-            shell, self._program, request, on_output=self._record_progress, must_end=self._watch_exit(proposals)
-        )
+        with self._journal.timeline.step(f"the agent's turn {self._journal.observations.rounds}"):
+            turn = take_turn(
+                shell, self._program, request, on_output=self._record_progress, must_end=self._watch_exit(proposals)
+            )
         result = self._with_permission_advice(turn.result)
         result = self._with_login_advice(result, shell.isolation)
         self._journal.note_refusals(map(str, result.denials))

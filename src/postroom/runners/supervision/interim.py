@@ -4,7 +4,7 @@ import base64
 import io
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
 
@@ -14,9 +14,10 @@ from postroom.runners.supervision.checking import RunChecks
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.preparation import PreparedRun
+from postroom.runners.timeline import Timeline
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.cleanup import beside_command, end_processes
-from postroom.sandbox.model import Log
+from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.model import Finding
 from postroom.verify.text import render
@@ -30,9 +31,10 @@ _TARGET_FOLLOWS = "After `complete`, Postroom merges that branch into yours, and
 
 
 class _StepLog(Log):
-    """Lets a waiting agent see which step is running."""
+    """Lets a waiting agent see which step is running, and records its duration."""
 
-    def __init__(self, requests: ReportRequests) -> None:
+    def __init__(self, requests: ReportRequests, timeline: Timeline) -> None:
+        self._timeline = timeline
         self._requests = requests
 
     def announce(self, step: str) -> None:
@@ -40,6 +42,13 @@ class _StepLog(Log):
 
     def begin(self, step: str, script: str) -> None:
         self._requests.note_step(step)
+        self._timeline.begin(f"{step}, at the agent's request", script)
+
+    def end(self, step: str, result: CommandResult) -> None:
+        self._timeline.end(step, result)
+
+    def in_background(self) -> AbstractContextManager[Log]:
+        return self._timeline.in_background()
 
 
 class InterimReports:
@@ -49,7 +58,9 @@ class InterimReports:
         self._job = job
         self._run = run
         self._workspace = workspace
-        self._side_journal = Journal(job.config.runner, journal.redactor, io.BytesIO())
+        self._observations = journal.observations
+        self._timeline = Timeline(job.files.timeline, journal.redactor, lane="requests")
+        self._side_journal = Journal(job.config.runner, journal.redactor, io.BytesIO(), self._timeline)
         """Keeps these checks out of the run's verdict, and out of the agent's transcript."""
         self._requests = ReportRequests(job.files.requests)
         self._turn_ended = threading.Event()
@@ -93,8 +104,11 @@ class InterimReports:
         while not self._turn_ended.wait(POLL_S):
             if self._requests.last_request() > answered:
                 answered += 1
+                self._observations.phase = "verify"
                 with suppress(OSError), beside_command():  # with a full disk, the agent asks again
                     self._requests.answer(answered, self._report(self._requests.pages_of(answered)))
+                self._timeline.close()
+                self._observations.phase = "agent"
 
     def _report(self, pages: list[str]) -> WorkReport:
         recipe = self._run.verifier.recipe
@@ -151,7 +165,7 @@ class InterimReports:
                 advice.append(_EXCUSED)
         if verified.needs_target:
             advice.append(f"{verified.needs_target} {_TARGET_FOLLOWS}")
-        report = render(evidence, commit=commit, verbose=bool(verified.objection))
+        report = render(evidence, commit=commit[:7], verbose=bool(verified.objection))
         text = "\n\n".join(filter(None, [_IS_DATA, *advice, report]))
         if len(text) > MAX_REPORT:
             text = f"{text[:MAX_REPORT]}\n[cut: run the checks yourself for their whole output]"
@@ -163,7 +177,7 @@ class InterimReports:
         clean_shell = self._run.placement.clean.shell
         return replace(
             clean_shell,
-            log=_StepLog(self._requests),
+            log=_StepLog(self._requests, self._timeline),
             marker=side_marker_of(self._job.id),
             interruption=lambda: "the turn has ended" if self._turn_ended.is_set() else clean_shell.interruption(),
         )

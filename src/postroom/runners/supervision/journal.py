@@ -1,22 +1,30 @@
 """What a supervisor writes down: the run's log, and the observations for the daemon."""
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager
 from typing import BinaryIO
 
 from postroom.runners.job import Observations
+from postroom.runners.timeline import Timeline
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import describe_refusal
 
 
 class Journal(Log):
-    """Writes the run's log, and collects the observations that heartbeats send."""
+    """Writes the run's log and timeline, and collects the observations that heartbeats send."""
 
     def __init__(
-        self, runner: str, redactor: Redactor, log: BinaryIO, echo: Callable[[str], None] | None = None
+        self,
+        runner: str,
+        redactor: Redactor,
+        log: BinaryIO,
+        timeline: Timeline,
+        echo: Callable[[str], None] | None = None,
     ) -> None:
         """`log` is unbuffered. `echo` also gets each announcement."""
         self._log = log
+        self.timeline = timeline
         self._echo = echo
         self.observations = Observations()
         self.redactor = redactor
@@ -36,6 +44,7 @@ class Journal(Log):
         self.observations.refusals = self._extended(self.observations.refusals, refusals)
 
     def begin(self, step: str, script: str) -> None:
+        self.timeline.begin(step, script)
         self.announce(f"{step}: {script}")
 
     def write(self, text: str) -> None:
@@ -43,6 +52,7 @@ class Journal(Log):
         self._ends_line = text.endswith("\n")
 
     def end(self, step: str, result: CommandResult) -> None:
+        self.timeline.end(step, result)
         if result.failure:
             self.announce(f"{step} failed: {result.failure}")
         elif step.startswith("check"):
@@ -51,6 +61,9 @@ class Journal(Log):
     def refuse(self, hosts: Sequence[str]) -> None:
         self.warn(describe_refusal(self._runner, hosts).splitlines())
         self.note_refusals(hosts)
+
+    def in_background(self) -> AbstractContextManager[Log]:
+        return self.timeline.in_background()
 
     def _extended(self, texts: list[str], additions: Iterable[str]) -> list[str]:
         """Return the texts with the additions, redacted and without duplicates."""

@@ -99,7 +99,8 @@ class Preparation:
         """Prepare the workspace. A preparation that is `replaced` passes on its notice of a rewritten branch."""
         self._resources.close()
         try:
-            prepared = self._check_out(replaced)
+            with self._journal.timeline.step("preparing the workspace"):
+                prepared = self._check_out(replaced)
             recipe = with_omissions(read_recipe(self._git, prepared.base, self._job.config.commands))
             self._journal.warn(recipe.warnings)
             recipe.require_directories(self._git, prepared.base)

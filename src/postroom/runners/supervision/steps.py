@@ -122,7 +122,8 @@ class Steps:
         """Commit what is in the workspace, and record the result."""
         observations = self._observations
         observations.phase = "save"
-        saved = self.workspace.save(message or self.job.title, self.job.agent)
+        with self._journal.timeline.step("saving the work"):
+            saved = self.workspace.save(message or self.job.title, self.job.agent)
         self.has_unsaved_work = False
         if saved.commit != observations.commit:
             observations.check_exit_code = None
@@ -264,7 +265,8 @@ class Steps:
         run.placement.ignored.begin_turn()
         decision = self._person.decide(shell, problem) if problem else Decision("open")
         while decision.choice in ("open", "shell"):
-            self._person.work(shell, run.verifier.recipe, run.workspace, wants_shell=decision.choice == "shell")
+            with self._journal.timeline.step("the person's turn"):
+                self._person.work(shell, run.verifier.recipe, run.workspace, wants_shell=decision.choice == "shell")
             self._save_for_checks()
             observations.phase = "person"
             self.has_unsaved_work = True

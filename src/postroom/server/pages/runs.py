@@ -1,4 +1,4 @@
-"""The Runs page, and the pages of one run: transcript, diff and check."""
+"""The Runs page, and the pages of one run: transcript, diff, check and time."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable
@@ -107,6 +107,13 @@ async def show_check(view: Visit, id: Id) -> Response:
     """Show the result of the last check."""
     run = await view.services.runners.get_visible(view.caller, id)
     return await _show(view, run, "check", output=readable(run.check_output or ""))
+
+
+@router.get("/runs/{id}/time")
+async def show_time(view: Visit, id: Id) -> Response:
+    """Show how long each step has taken."""
+    run = await view.services.runners.get_visible(view.caller, id)
+    return await _show(view, run, "time", steps=view.services.runners.read_steps(run))
 
 
 @router.get("/runs/{id}/screenshots/{name}")
