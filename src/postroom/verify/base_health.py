@@ -16,7 +16,7 @@ def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> 
 
     The base counts as broken only after a run with a new setup, since an old one may be the cause.
     """
-    if trusts_store and not find_breakage(verifier.verify(base.commit, name="the base")):
+    if trusts_store and not find_breakage(verifier.verify_base(base.commit)):
         return ""
     verifier.workspace.forget_setup()
     verification = verifier.run_to_end(base.commit, name="the base")

@@ -4,6 +4,7 @@ from collections import Counter
 from dataclasses import replace
 
 from postroom.verify.model import CheckResult
+from postroom.verify.testing.failures import signature
 from postroom.verify.testing.model import Case
 
 CaseId = tuple[str, str, str]
@@ -60,6 +61,14 @@ def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
     if plain.has_passed and any(case.outcome in ("failed", "error") for case in _cases(plain)):
         return plain  # the command ignores failures, or has tried again
     return best_of(plain, doubtful)
+
+
+def count_failures(result: CheckResult) -> Counter[tuple[str, str, str]]:
+    """Count the failed cases by file, function and the way in which they fail."""
+    cases = [case for case in _cases(result) if case.outcome in ("failed", "error")]
+    if result.report:
+        cases += result.report.unloaded
+    return Counter((case.file, case.function, signature(case.message)) for case in cases)
 
 
 def _mark(result: CheckResult, failures: list[Case]) -> CheckResult:

@@ -24,17 +24,17 @@ class Results:
         self._own: dict[str, Verification] = {}
 
     def get(self, key: str) -> Verification | None:
-        if key in self._own:
-            return self._own[key]
-        with suppress(OSError, ValueError):
-            file = self._folder / key
-            values = json.loads(file.read_text())
-            results = {name: CheckResult.from_json(result) for name, result in values["results"].items()}
-            verification = Verification(**values | {"results": results})
-            if time.time() - file.stat().st_mtime < (KEEP_FAILURE_S if verification.failures else KEEP_PASS_S):
-                self._own[key] = verification  # it must not expire while it is in use
-                return verification
-        return None
+        if key not in self._own and (verification := self._read(key, is_expired=False)):
+            self.hold(key, verification)
+        return self._own.get(key)
+
+    def get_expired(self, key: str) -> Verification | None:
+        """Return a failure that counts only if it is seen again."""
+        return None if self.get(key) else self._read(key, is_expired=True)
+
+    def hold(self, key: str, verification: Verification) -> None:
+        """Keep a result valid for as long as this object is in use."""
+        self._own[key] = verification
 
     def put(self, key: str, verification: Verification) -> None:
         self._own[key] = verification
@@ -45,11 +45,23 @@ class Results:
         for key, verification in self._own.items():
             other.put(key, verification)
 
+    def _read(self, key: str, *, is_expired: bool) -> Verification | None:
+        with suppress(OSError, ValueError):
+            file = self._folder / key
+            values = json.loads(file.read_text())
+            results = {name: CheckResult.from_json(result) for name, result in values["results"].items()}
+            verification = Verification(**values | {"results": results})
+            if any(result.command.refusal for result in verification.failures.values()) and not is_expired:
+                return None  # the host may be allowed by now
+            keep_failure_s = KEEP_PASS_S if is_expired else KEEP_FAILURE_S
+            if time.time() - file.stat().st_mtime < (keep_failure_s if verification.failures else KEEP_PASS_S):
+                return verification
+        return None
+
     def _write(self, key: str, verification: Verification) -> None:
-        """Store a result, unless its cause may be fixed outside the tree: a setup, tool, service, host or limit."""
+        """Store a result, unless its cause may be fixed outside the tree: a setup, tool, service or limit."""
         if verification.unmet or any(
-            result.step == "setup" or result.command.refusal or result.command.is_over_limit
-            for result in verification.failures.values()
+            result.step == "setup" or result.command.is_over_limit for result in verification.failures.values()
         ):
             with suppress(OSError):
                 (self._folder / key).unlink()  # an earlier pass no longer holds

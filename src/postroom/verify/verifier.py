@@ -92,6 +92,8 @@ class Verifier:
 
     def verify_base(self, commit: str, *, name: str = "the base", only: Selection | None = None) -> Verification:
         """Run whole checks on the base. A failure must be seen twice, since the evidence and later runs build on it."""
+        for check in self._select(only):
+            self._renew_failure(commit, check, name)
         self._complete(commit, only, lambda missing: self.run_to_end(commit, name=name, only=missing))
         return self.verify_twice(commit, name=name, only=only)
 
@@ -249,6 +251,21 @@ class Verifier:
         if confirms:
             return command.confirm(result, self._step_name("check", check, "the failing test files"))
         return result
+
+    def _renew_failure(self, commit: str, check: str, name: str) -> None:
+        """Let an expired failure count again if its test files still fail in the same way."""
+        key = self.key(commit, check)
+        entry = self.results.get_expired(key)
+        if not entry:
+            return
+        [old] = entry.results.values()
+        failures = flaky.count_failures(old)
+        files = sorted({file for file, _, _ in failures})
+        if not (old.is_watched and old.is_runner_alone and files and all(files)):
+            return
+        now = self.verify(commit, name=f"the failing test files of {name}", only={check: files})
+        if flaky.count_failures(now.results[check]) == failures:
+            self.results.hold(key, entry)
 
     def _select(self, only: Selection | None) -> Selection:
         """Return a selection in the recipe's order."""

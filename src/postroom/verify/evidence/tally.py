@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from postroom.verify.evidence import failures
+from postroom.verify.testing import failures
 from postroom.verify.testing.model import SuiteReport
 
 MAX_MESSAGES = 6000
