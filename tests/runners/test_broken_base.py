@@ -79,6 +79,21 @@ async def test_a_machine_that_breaks_after_the_base_has_passed_costs_one_turn_an
 
 
 @on_sqlite
+@pytest.mark.parametrize("script", ["sleep 600", "false"])
+async def test_a_broken_base_that_is_checked_beside_the_agent_ends_its_turn_and_costs_no_attempt(rig, script):
+    require("bwrap")
+    await rig.configure(program="sh", arguments=["-c", script], check="./missing", sandbox=True, **PAUSING)
+    todo, run = await rig.finish()
+    assert run.rounds == 1
+    assert todo.attempt == 0
+    assert rig.runners.list_runners()[0].pause.cause == "broken_base"
+
+    await rig.runners.resume("fixer")
+    _, run = await rig.finish(todo.id, 2)
+    assert run.rounds == 0
+
+
+@on_sqlite
 async def test_a_change_that_breaks_a_working_base_pauses_nothing(rig):
     await rig.configure("rm cart.py", check_rounds=1, **add_suite(rig))
     _, run = await rig.finish()
@@ -125,7 +140,8 @@ async def test_a_failing_service_pauses_until_the_recipe_is_repaired(rig):
     check = {"command": "true", "services": [{"command": "echo no such module; false", "port": 9200}]}
     await rig.configure("touch work", sandbox=True, checks=[check], check_rounds=1, **PAUSING)
     todo, run = await rig.finish()
-    assert run.rounds == 0
+    assert not run.changed
+    assert todo.attempt == 0
     assert "no such module" in (await recheck(rig)).reason
 
     started = await rig.create(max_attempts=1)

@@ -212,6 +212,11 @@ class Job:
         return self.policy.pause_on_broken_base and not (self.start.accepts_broken_base or self.start.has_foreign_code)
 
     @property
+    def begins_with_checks(self) -> bool:
+        """Whether somebody else's commit is checked before the agent's first turn."""
+        return not (self.start.must_pass or self.take)
+
+    @property
     def files(self) -> "RunFiles":
         return RunFiles(Path(self.config.data), self.id)
 

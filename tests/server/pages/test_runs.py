@@ -37,7 +37,7 @@ async def test_a_finished_run_shows_its_transcript_diff_check_and_cost(anna, bro
         "": ["Read cart.py", "Error File does not exist.", "FAILED test_total", "$0.84", ".env does not exist"],
         "/diff": ["2 files changed", "cart.py +1 −1", "+- Cart totals are rounded to cents."],
         "/check": ["sh test.sh passed. 12 passed"],
-        "/time": ["Preparing the workspace", "Check exit code 1", "The agent's turn 2", "Between the steps"],
+        "/time": ["Preparing the workspace", "exit code 1", "The agent's turn 2", "Between the steps"],
     }
     for tab, texts in expected.items():
         page = await read_text(browser, f"/runs/{run['id']}{tab}")

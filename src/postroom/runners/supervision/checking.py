@@ -1,8 +1,7 @@
 """A run's checks: what they tell the agent, and the evidence that they leave."""
 
-import threading
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 
 from postroom.git.files import delete
@@ -12,9 +11,8 @@ from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
 from postroom.runners.supervision.state_machine import Verified
 from postroom.runners.workspaces import disk, rewrites
-from postroom.runners.workspaces.workspace import Prepared, Workspace
+from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts
-from postroom.sandbox.model import Interrupted, Log
 from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
@@ -47,37 +45,6 @@ def open_check_workspace(
             yield replace(in_place, workspace=check_workspace, shell=replace(in_place.shell, isolation=isolation))
         finally:
             delete(parent / "foreign")
-
-
-class Lookahead:
-    """Checks the base and runs setup while the agent works. The isolation must keep the two apart."""
-
-    def __init__(self, verifier: Verifier, *, base: str | None, start: Prepared) -> None:
-        self._is_cancelled = False
-        interruption = verifier.shell.interruption
-        shell = replace(
-            verifier.shell, log=Log(), interruption=lambda: "ended" if self._is_cancelled else interruption()
-        )
-        background_verifier = replace(verifier, shell=shell)
-        self._thread = threading.Thread(target=self._run, args=[background_verifier, base, start])
-        self._thread.start()
-
-    def wait(self, journal: Journal) -> None:
-        """Wait until the work is done. Each of its commands has a deadline."""
-        if self._thread.is_alive():
-            journal.announce("waiting for setup and the base in the check workspace")
-        self._thread.join()
-
-    def cancel(self) -> None:
-        self._is_cancelled = True
-        self._thread.join()
-
-    def _run(self, verifier: Verifier, base: str | None, start: Prepared) -> None:
-        with suppress(Interrupted, OSError):  # the check gets the same error, and reports it
-            verifier.warm_caches(start.base_commit)
-            if base:
-                verifier.verify_base(base)
-            verifier.run(start.commit, only={})
 
 
 class RunChecks:

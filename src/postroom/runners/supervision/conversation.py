@@ -30,7 +30,11 @@ EXIT_TIMEOUT_S = 60.0
 class AgentConversation:
     """Gives the agent its turns, and keeps the session, the time and the usage from one to the next."""
 
-    def __init__(self, job: Job, program: Program, *, journal: Journal, heartbeat: Heartbeat) -> None:
+    def __init__(
+        self, job: Job, program: Program, *, journal: Journal, heartbeat: Heartbeat, is_futile: Callable[[], bool]
+    ) -> None:
+        """The agent's turn is ended as soon as `is_futile` returns True."""
+        self._is_futile = is_futile
         self._job = job
         self._program = program
         self._journal = journal
@@ -107,7 +111,7 @@ class AgentConversation:
         return turn._replace(result=result)
 
     def _watch_exit(self, proposals: int) -> Callable[[], bool]:
-        """Return a function that says whether the program has run for too long after its agent's report."""
+        """Return a function that says whether the turn is futile, or has gone on for too long after its report."""
         exit_by = math.inf
 
         def must_end() -> bool:
@@ -115,7 +119,7 @@ class AgentConversation:
             directive = self._heartbeat.directive
             if directive.proposals > proposals or directive.claim == "done":
                 exit_by = min(exit_by, time.monotonic() + EXIT_TIMEOUT_S)
-            return time.monotonic() > exit_by
+            return time.monotonic() > exit_by or self._is_futile()
 
         return must_end
 

@@ -116,8 +116,8 @@ class InterimReports:
             return WorkReport(state="unchecked", text=f"This project has no {'preview' if pages else 'checks'}.")
         try:
             if self._run.lookahead:
-                self._requests.note_step("running the checks on the base branch")
-                self._run.lookahead.wait(self._side_journal)
+                self._requests.note_step("setup on the base")
+                self._run.lookahead.give_way(self._side_journal)
             self._requests.note_step("looking for new edits")
             commit = self._workspace.commit_current_files()
             tree = self._workspace.source.tree_of(commit)

@@ -9,12 +9,13 @@ from postroom.detect.omissions import with_omissions
 from postroom.git import remotes
 from postroom.programs import Program
 from postroom.runners.job import TASK_FOLLOWS, Job, marker_of, section_key
-from postroom.runners.supervision.checking import Lookahead, RunChecks, open_check_workspace
+from postroom.runners.supervision.checking import RunChecks, open_check_workspace
 from postroom.runners.supervision.editable import make_installs_editable
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.lookahead import Lookahead
 from postroom.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.runners.supervision.recipe_rules import describe_recipe
 from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed
@@ -26,7 +27,7 @@ from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.lookup import CommandLookup
 from postroom.sandbox.shell import Shell
-from postroom.verify.base_health import check_base
+from postroom.verify.base_health import check_base, find_breakage
 from postroom.verify.conditions import versions_of
 from postroom.verify.evidence.model import Base
 from postroom.verify.model import CheckResult
@@ -125,15 +126,26 @@ class Preparation:
         config = self._job.config
         with suppress(OSError):  # then the failure counts as the change's
             commit = remotes.current_commit(self._git, config.base, online=config.fetch, warnings=[])
-            return self._check_base(placement, commit, trusts_store=False)
+            return self.check_base(placement, commit, trusts_store=False)
         return None
 
-    def _check_base(self, placement: RunPlacement, commit: str, *, trusts_store: bool) -> Verdict | None:
+    def check_base(self, placement: RunPlacement, commit: str, *, trusts_store: bool = True) -> Verdict | None:
+        """Return a verdict if the run needs a working base, and this commit of it is broken."""
         if not (self._job.needs_working_base and placement.in_place.recipe.checks):
             return None
-        base = Base(commit, remotes.branch_name(self._git, self._job.config.base))
-        reason = check_base(placement.clean, base, trusts_store=trusts_store)
+        reason = check_base(placement.clean, self._name_base(commit), trusts_store=trusts_store)
         return awaiting_repair(self._job, reason) if reason else None
+
+    def _name_base(self, commit: str) -> Base:
+        return Base(commit, remotes.branch_name(self._git, self._job.config.base))
+
+    def _must_check_base_first(self, placement: RunPlacement, commit: str) -> bool:
+        """Whether the base was broken when it was last checked, or nothing else would notice that in time."""
+        if not self._job.needs_working_base:
+            return False
+        verifier = placement.preferred
+        is_noticed = self._job.begins_with_checks or verifier.shell.isolation.keeps_apart
+        return not is_noticed or bool(find_breakage(verifier.stored(commit)))
 
     def _prepare_commands(
         self, shell: Shell, lookup: CommandLookup, recipe: Recipe, prepared: Prepared
@@ -148,7 +160,8 @@ class Preparation:
             has_checks=bool(recipe.checks) and not self._placement_class.is_clean,
         )
         placement = self._build_placement(workspace, shell, recipe, prepared)
-        if verdict := self._check_base(placement, prepared.base, trusts_store=True):
+        is_base_first = self._must_check_base_first(placement, prepared.base)
+        if is_base_first and (verdict := self.check_base(placement, prepared.base)):
             return verdict
         failed_setups = self._set_up(placement.in_place, workspace)
         if placement.needs_new_workspace(failed_setups):
@@ -157,9 +170,11 @@ class Preparation:
             )
             with self._workspace.replacing(self._journal.warn):
                 return self.prepare(replaced=prepared)
-        if verdict := self._report_setup(failed_setups, prepared):
-            return verdict
-        if verdict := self._find_missing_command(shell, lookup, recipe, prepared):
+        verdict = self._report_setup(failed_setups, prepared)
+        verdict = verdict or self._find_missing_command(shell, lookup, recipe, prepared)
+        if verdict or failed_setups:
+            verdict = self.check_base(placement, prepared.base) or verdict
+        if verdict:
             return verdict
         rules = self._write_rules(shell, recipe, is_set_up=not failed_setups)
         notes = self._write_notes(prepared, failed_setups)
@@ -343,16 +358,18 @@ class Preparation:
 
     def _look_ahead(self, verifier: Verifier, target: Target, prepared: Prepared) -> Lookahead | None:
         """Get the check workspace ready, in the background if it can run beside the agent."""
-        if not (verifier.workspace.is_clean and verifier.recipe.checks):
+        if self._job.begins_with_checks or not (verifier.workspace.is_clean and verifier.recipe.checks):
             return None
         if not verifier.shell.isolation.keeps_apart:
-            with suppress(OSError):  # the check gets the same error, and reports it
-                verifier.warm_caches(prepared.base_commit)
+            if prepared.commit == prepared.base_commit:
+                with suppress(OSError):  # the check gets the same error, and reports it
+                    verifier.warm_caches(prepared.base_commit)
             return None
-        base = None
+        compared = None
         if self._job.policy.evidence:
-            base = (target.last_tip or target.fork_of(prepared.commit, prepared.base_commit)).commit
-        lookahead = Lookahead(verifier, base=base, start=prepared)
+            compared = (target.last_tip or target.fork_of(prepared.commit, prepared.base_commit)).commit
+        required = self._name_base(prepared.base) if self._job.needs_working_base else None
+        lookahead = Lookahead(verifier, prepared, compared=compared, required=required)
         self._resources.callback(lookahead.cancel)
         return lookahead
 

@@ -240,7 +240,7 @@ def next_step(state: RunState, result: StepResult) -> Transition:
             state = RunState(job=state.job, preparations=state.preparations + 1, ready=result)
             if state.job.take:
                 return state, PersonTurn()
-            return state, AgentTurn() if state.job.start.must_pass or state.preparations > 1 else Observe()
+            return state, Observe() if state.job.begins_with_checks and state.preparations == 1 else AgentTurn()
         case Observed():
             return state, state.verdict or AgentTurn()
         case TurnResult():

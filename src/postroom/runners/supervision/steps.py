@@ -34,6 +34,7 @@ from postroom.runners.supervision.state_machine import (
     Verdict,
     Verified,
     Verify,
+    awaiting_repair,
     next_step,
     obstructed,
     proposal_for,
@@ -77,7 +78,9 @@ class Steps:
             attachments=attachments,
             is_sandboxed=config.sandbox,
         )
-        self._conversation = AgentConversation(job, self._program, journal=journal, heartbeat=heartbeat)
+        self._conversation = AgentConversation(
+            job, self._program, journal=journal, heartbeat=heartbeat, is_futile=self._is_base_broken
+        )
         self._person = InteractiveSession(terminal, self._program, job.task.session) if terminal else None
         self.workspace = Workspace(
             repository=config.repository,
@@ -113,7 +116,10 @@ class Steps:
         step: Step | Verdict = Prepare()
         with closing(self._preparation):
             while not isinstance(step, Verdict):
-                state, step = next_step(state, self._perform(step))
+                result = self._perform(step)
+                state, step = next_step(state, result)
+                if isinstance(result, TurnResult) and isinstance(step, Verdict):
+                    step = self._blame_base(result, step)
             if step.outcome == "done":
                 self._take_screenshots()
         return step
@@ -141,6 +147,25 @@ class Steps:
         saved = self.save(message)
         self._run.workspace.saved_commit = saved.commit
         return saved
+
+    def _is_base_broken(self) -> bool:
+        return bool(self._run.lookahead and self._run.lookahead.breakage)
+
+    def _blame_base(self, result: TurnResult, verdict: Verdict) -> Verdict:
+        """Before a turn costs the todo an attempt, find out whether it has started on a broken base."""
+        lookahead = self._run.lookahead
+        if not (lookahead and lookahead.required) or result.directive.claim == "lost":
+            return verdict
+        has_broken_off = bool(result.turn.cutoff or result.turn.obstacle) and not result.has_proposed
+        if verdict.outcome != "failed" and not (verdict.outcome == "released" and has_broken_off):
+            return verdict
+        self._observations.phase = "check"
+        lookahead.wait(self._journal)
+        if lookahead.breakage:
+            self._journal.announce(f"the base is broken: {lookahead.breakage}")
+            self._journal.write(self._run.placement.clean.stored(lookahead.required.commit).output)
+            return awaiting_repair(self.job, lookahead.breakage)
+        return self._preparation.check_base(self._run.placement, lookahead.required.commit) or verdict
 
     def _perform(self, step: Step) -> StepResult:
         match step:
@@ -294,7 +319,7 @@ class Steps:
         commit = str(self._observations.commit)
         self._observations.phase = "check"
         if run.lookahead:
-            run.lookahead.wait(self._journal)
+            run.lookahead.give_way(self._journal)
         verification = run.checks.run(commit, keep_edits=keep_edits)
         suspects_base = self.job.needs_working_base and find_breakage(verification)
         if suspects_base and (verdict := self._preparation.recheck_base(run.placement)):
