@@ -2,7 +2,8 @@
 
 import pytest
 
-from postroom.verify.testing.failures import is_missing_api, signature
+from postroom.verify.evidence.failures import is_missing_api
+from postroom.verify.testing.signatures import signature
 
 JEST = "Error: expect(received).toBe(expected)\n\nExpected: 19\nReceived: {}\n    at {} (tax.test.js:3:9)"
 

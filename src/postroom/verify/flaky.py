@@ -4,8 +4,8 @@ from collections import Counter
 from dataclasses import replace
 
 from postroom.verify.model import CheckResult
-from postroom.verify.testing.failures import signature
 from postroom.verify.testing.model import Case
+from postroom.verify.testing.signatures import signature
 
 CaseId = tuple[str, str, str]
 

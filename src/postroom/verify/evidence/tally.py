@@ -6,8 +6,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from postroom.verify.testing import failures
+from postroom.verify.evidence import failures
 from postroom.verify.testing.model import SuiteReport
+from postroom.verify.testing.signatures import signature
 
 MAX_MESSAGES = 6000
 
@@ -77,7 +78,7 @@ class Tally:
                     counts.first = case.parameters
                     counts.message = case.message
                 counts.failing.add(case.parameters)
-                counts.signatures[failures.signature(case.message)] += 1
+                counts.signatures[signature(case.message)] += 1
                 if case.outcome == "error" or failures.is_missing_api(case.message, test_file=test.file):
                     counts.lacking_api += 1
             elif case.is_flaky:

@@ -15,21 +15,6 @@ _PYTHON_FRAME = re.compile(r'(?m)^ *File "(.+)", line \d+|^(\S.*\.py):\d+: ?(?:i
 _SCRIPT_FRAME = re.compile(r"(?m)^ *(?:at|\u276f) (?:.* \(?)?([^\s()]+\.\w+):\d+:\d+\)?$")
 _FOREIGN_FILE = re.compile(r"^([/~<]|\.\./)|(site-packages|node_modules)/")
 _FORWARDS = re.compile(r"\(.*\*\*?\w*args\b|__getattr")
-_SOURCE_OR_FRAME = re.compile(r'\s*(at |\u276f |File "|>? *\d* ?\||[~^]+$)')
-_COMPARES = re.compile(r"assert|\b(expect(ed)?|want(ed|s)?|got|actual|should)\b|[=!]=", re.IGNORECASE)
-_NEVER_A_VALUE = re.compile(
-    r"(?<= at )0x[0-9a-f]+|\+0x[0-9a-f]+$|\b0xc0[0-9a-f]{8}\b|(?<= id=')\d+(?='>)"  # addresses of objects
-    r"|(^|(?<=panicked at )|(?<=Error Trace: ))[\w./@-]+\.(py|go|rs|rb|php|exs?|[cm]?[jt]sx?)(:\d+)+"
-    r"|/(tmp/pytest-of-[^/\s]+|tmp|var/folders/\S+?/T)/[\w.-]+"
-    r"|(?<=^goroutine )\d+|\(\d+\)(?= panicked)",
-    re.MULTILINE,
-)
-_CIRCUMSTANCE = re.compile(
-    r"0x[0-9a-f]{9,}|\b[0-9a-f]{8}-[0-9a-f-]{27}"
-    r"|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.\d]*|\b(in|after|took) [\d.]+ ?m?s\b"
-    r"|(localhost|127\.0\.0\.1|::1\]?)(:|', port=)\d+"
-)
-"""Differs between two runs of the same error. In a failed comparison, it may be the value that is wrong."""
 
 
 def is_missing_api(message: str, *, test_file: str = "") -> bool:
@@ -51,14 +36,3 @@ def _find_innermost_file(message: str) -> str:
         if not _FOREIGN_FILE.search(file):
             return str(file)
     return ""
-
-
-def signature(message: str) -> str:
-    """Return what is equal for two runs of the same failure: the error and its values, without the traceback."""
-    lines = message.splitlines()
-    marked_by_pytest = [line for line in lines if line.startswith("E  ")]
-    if marked_by_pytest:
-        lines = [lines[0], marked_by_pytest[0]]
-    reasons = "\n".join(" ".join(line.split()) for line in lines if not _SOURCE_OR_FRAME.match(line))
-    reasons = _NEVER_A_VALUE.sub("", reasons)
-    return reasons if _COMPARES.search(reasons) else _CIRCUMSTANCE.sub("", reasons)
