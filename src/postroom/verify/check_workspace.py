@@ -102,6 +102,7 @@ class CheckWorkspace:
         self._shelf = Shelf(folder, ["checkout", "environments", "indexes", HOME])
         self._shelved_state_file = self._shelf.folder / "state.json"
         self._needs_new_setup = False
+        self._set_up_for = ""
         self._cold_marker = folder / "caches-are-cold"
         self._last_base_file = folder / "last-checked-base"
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
@@ -136,10 +137,12 @@ class CheckWorkspace:
         may_reuse = not self._needs_new_setup
         self._needs_new_setup = False
         state = _read_state(self._state_file)
+        set_up_for = commit if self.has_own_setup(commit) else ""
+        self._set_up_for = ""
         self._state_file.unlink(missing_ok=True)
         if may_reuse and not self._holds(state, setup, commit, recipe):
             shelved = _read_state(self._shelved_state_file)
-            may_reuse = self._holds(shelved, setup, commit, recipe)
+            may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe)
             if may_reuse:
                 self._shelved_state_file.unlink()
                 self._shelf.take(self._cache_paths(commit))
@@ -149,6 +152,7 @@ class CheckWorkspace:
             with suppress(OSError, ValueError):  # then nothing there can be relied on
                 if self._index.exists() and self._switch(commit):
                     self._store()
+                    self._set_up_for = set_up_for
                     self.is_set_up = True
                     return
             state = None
@@ -180,6 +184,7 @@ class CheckWorkspace:
             state.cached = {name: cache.differences() for name, cache in self._caches(self.tracked).items()}
         if has_passed:
             self._store()
+            self._set_up_for = state.commit
 
     def begin_checks(self) -> None: ...
 
@@ -219,6 +224,9 @@ class CheckWorkspace:
 
     def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
         return not runs_only_package_managers(recipe, self._listings, commit)
+
+    def has_own_setup(self, commit: str) -> bool:
+        return bool(self._set_up_for) and not self._listings.changed(self._set_up_for, commit)
 
     def forget_setup(self) -> None:
         self._needs_new_setup = True

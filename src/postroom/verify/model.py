@@ -178,6 +178,9 @@ class VerifierWorkspace(Protocol):
     def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
         """Whether the verdict on a commit must not rely on the setup of another tree."""
 
+    def has_own_setup(self, commit: str) -> bool:
+        """Whether setup has run from nothing on this commit's tree, and no other has been checked out since."""
+
     def forget_setup(self) -> None:
         """Let setup run again for the next tree."""
 

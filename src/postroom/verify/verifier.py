@@ -60,6 +60,16 @@ class Verifier:
         """Return the results for a commit's tree, and run the checks that have none. The log calls it `name`."""
         return self._complete(commit, only, lambda missing: self.run(commit, name=name, only=missing))
 
+    def verify_first(self, commit: str, *, name: str, only: Selection) -> Verification:
+        """Like `verify`, with a setup that a following `verify_change` can keep."""
+
+        def run(missing: Selection) -> Verification:
+            if self.workspace.needs_own_setup(commit, self.recipe) and not self.workspace.has_own_setup(commit):
+                self.workspace.forget_setup()
+            return self.run(commit, name=name, only=missing)
+
+        return self._complete(commit, only, run)
+
     def verify_change(self, commit: str, *, keep_edits: bool, around: Enclosure = nullcontext) -> Verification:
         """Check the commit that is to be judged.
 
@@ -79,7 +89,7 @@ class Verifier:
         if not missing:
             return earlier
 
-        if needs_own_setup:
+        if needs_own_setup and not self.workspace.has_own_setup(commit):
             self.workspace.forget_setup()
         now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, around=around)
         results = dict(now.results)
@@ -194,7 +204,7 @@ class Verifier:
             is_whole = not any(result.command.was_cut_off or result.is_unmet for result in results.values())
             edits = self.workspace.end_checks(keep_edits=keep_edits and is_whole)
             in_order = {check.name: results[check.name] for check in checks}
-            reuses_setup = is_set_up and bool(self.recipe.setups)
+            reuses_setup = is_set_up and bool(self.recipe.setups) and not self.workspace.has_own_setup(commit)
             return Verification(in_order, edits, is_clean=self.workspace.is_clean, reuses_setup=reuses_setup)
 
         try:

@@ -93,6 +93,9 @@ class InPlaceWorkspace:
         """A check in the agent's folder makes no claim about a fresh clone."""
         return False
 
+    def has_own_setup(self, commit: str) -> bool:
+        return False
+
     def forget_setup(self) -> None:
         self._setup_commit = None
 
