@@ -39,8 +39,9 @@ def check_with_evidence(
     def gather() -> None:
         if _count_idle_cores() < MIN_IDLE_CORES:
             return
-        with suppress(Interrupted, OSError):  # the assessment gets the same error, and reports it
-            _gather(_in_second_workspace(verifier, workspace, cancelled), commit, base)
+        # The assessment gets the same error, and reports it.
+        with suppress(Interrupted, OSError), verifier.shell.log.in_background() as log:
+            _gather(_in_second_workspace(verifier, workspace, cancelled, log), commit, base)
 
     timer = threading.Timer(DELAY_S, gather)
 
@@ -65,7 +66,9 @@ def _count_idle_cores() -> float:
     return sum(1 - percent / 100 for percent in psutil.cpu_percent(interval=0.5, percpu=True))
 
 
-def _in_second_workspace(verifier: Verifier, workspace: CheckWorkspace, cancelled: threading.Event) -> Verifier:
+def _in_second_workspace(
+    verifier: Verifier, workspace: CheckWorkspace, cancelled: threading.Event, log: Log
+) -> Verifier:
     first = verifier.shell
     assert first.isolation.home
     folder = first.isolation.home.parent / FOLDER
@@ -73,7 +76,7 @@ def _in_second_workspace(verifier: Verifier, workspace: CheckWorkspace, cancelle
     shell = replace(
         first,
         isolation=isolation,
-        log=Log(),
+        log=log,
         interruption=lambda: "ended" if cancelled.is_set() else first.interruption(),
     )
     return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell, instruments={})
