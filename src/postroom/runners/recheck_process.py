@@ -39,6 +39,13 @@ from postroom.verify.verifier import Verifier
 MAX_PROBLEM = 300
 
 
+class _RecheckPlacement(CleanCheckout):
+    def warm_caches(self, base: str) -> None:
+        """Run only the base's setup. Its tip is new for most rechecks, and a passing merge needs no whole base."""
+        if self.preferred.workspace.wants_base_check(base):
+            self.preferred.run(base, only={})
+
+
 class Recheck(RecheckJob):
     """Performs the job. The daemon does not import this, so that it starts without the code that runs checks."""
 
@@ -114,7 +121,7 @@ class Recheck(RecheckJob):
         merge = try_merge(git, verifier.shell, request.commit, tip, revision=self.config.base)
         if isinstance(merge, Finding):
             return RecheckResult(findings=[merge], problem=merge.reason)
-        check = partial(check_change, CleanCheckout(verifier), merge, compare=self.compare, is_background=True)
+        check = partial(check_change, _RecheckPlacement(verifier), merge, compare=self.compare, is_background=True)
         checked = check()
         if self.waits_for_broken_base and find_breakage(checked.verification):
             breakage = find_breakage(verifier.run(tip.commit))
