@@ -79,5 +79,9 @@ class ReportRequests:
             (self._folder / f"{report.tree}.seen").touch()
         return report
 
-    def seen_trees(self) -> list[str]:
-        return [file.stem for file in self._folder.glob("*.seen")]
+    def pop_seen_trees(self) -> list[str]:
+        """Return the trees whose reports the agent has got since the last call."""
+        files = list(self._folder.glob("*.seen"))
+        for file in files:
+            file.unlink()
+        return [file.stem for file in files]

@@ -9,12 +9,13 @@ from postroom.runners.job import Job
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
-from postroom.runners.supervision.state_machine import Verified
+from postroom.runners.supervision.state_machine import FAILED_EARLY, Verified
 from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.early_tests import explain_early_failures
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.model import Verification
 from postroom.verify.verifier import Verifier
@@ -71,13 +72,34 @@ class RunChecks:
         self._passed: set[str] = set()
         self._evidence: dict[str, list[Finding]] = {}
 
-    def run(self, commit: str, *, keep_edits: bool) -> Verification:
-        """Run the checks on a commit or its merge, unless that has passed already."""
+    def merge(self, commit: str) -> None:
+        """Merge a commit into the target as it is now. Call this before running its checks."""
         merge = self._merge_of(commit)
         if merge != self._merges.get(commit):
             self._merges[commit] = merge
             self._passed.discard(commit)
             self._evidence.pop(commit, None)
+
+    def run_changed_tests(self, commit: str, *, start: str) -> str:
+        """Return an objection if the changed test files alone have new failures. The agent has begun at `start`."""
+        job = self._job
+        if not (self._placement.is_clean and job.policy.evidence) or job.start.their_commit:
+            return ""
+        merge = self._merges.get(commit)
+        if isinstance(merge, Finding):
+            return ""
+        change = merge or ChangeToCheck(commit, self._base_of(commit))
+        failures = explain_early_failures(self._verifier, change, start=start, doubts_base=job.needs_working_base)
+        if not failures:
+            return ""
+        objection = FAILED_EARLY.format(failures=failures)
+        if change.commit != commit:
+            objection += f" Do the same if they fail only because your work was first merged into {change.base.name}."
+        return objection
+
+    def run(self, commit: str, *, keep_edits: bool) -> Verification:
+        """Run the checks on a commit or its merge, unless that has passed already."""
+        merge = self._merges.get(commit)
         if commit in self._passed:
             return replace(self._checked[commit].verification, edits=[])
         change = merge if isinstance(merge, ChangeToCheck) else ChangeToCheck(commit, self._base_of(commit))
