@@ -34,9 +34,9 @@ The clock runs from the end of the agent's turn to the open pull request on a lo
 Each change has a fix, a new test file and an edited one. The settings `only` and `coverage` are in use.
 The setup runs a script of the project, not only a package manager, so it is repeated for each change.
 
-*Cold* is a runner's first issue. For a *warm* issue, the workspaces exist and the base branch's result is stored. If
-the changed tests miss a changed line, the whole suite runs twice more: with coverage, and with a crash inserted at that
-line. In the sandbox, the agent works on the first issue long enough for the base branch to be checked meanwhile.
+*Cold* is a runner's first issue. For a *warm* issue, the workspaces exist and the base branch's result is stored.
+In the sandbox, the agent works on the first issue long enough for the base branch to be checked meanwhile.
+The *follow-up* answers a review with one sentence in the README, and ends when that is pushed.
 """
 
 
@@ -82,8 +82,22 @@ async def time_issue(data: Path, hosted, setups: list[str], *, work_s: float, li
     return Measurement(opened_at - float(run["summary"]), sum(each != run["workspace"] for each in setups))
 
 
+async def time_follow_up(data: Path, hosted, setups: list[str], *, limit_s: float) -> Measurement:
+    setups.clear()
+    (data / "agent").write_text("echo 'Prices are in euros.' >> README.md; date +%s.%N")
+    async with client(data, "boss") as boss, asyncio.timeout(limit_s):
+        [earlier, *_] = await boss.request("GET", "/v1/runs")
+        hosted.review(hosted.pulls()[-1].ref, "Name the currency in the README.")
+        await boss.request("POST", "/v1/sources/forge/poll")
+        run = earlier
+        while run["id"] == earlier["id"] or run["work_state"] != "pushed":
+            await asyncio.sleep(0.1)
+            [run, *_] = await boss.request("GET", "/v1/runs")
+    return Measurement(time.time() - float(run["summary"]), sum(each != run["workspace"] for each in setups))
+
+
 def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measurement]:
-    """Take a new runner through three issues. Each setup reports its folder to a server, as if to a local mirror."""
+    """Take a new runner through three issues and a follow-up. Each setup reports its folder to a local server."""
     setups: list[str] = []
     with serve_web(lambda request: setups.append(request.path) or Reply(200, b"")) as url:
         runner = {"setup": f"curl -s --noproxy 127.0.0.1 {url}$PWD && sh install.sh", "check": CHECK}
@@ -93,10 +107,11 @@ def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measur
         data.mkdir()
         configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
         with serve(data):
-            return [
+            issues = [
                 asyncio.run(time_issue(data, hosted, setups, work_s=work_s, limit_s=120 + 10 * check_s))
                 for work_s in ((check_s + 10) * sandbox, 0, 0)
             ]
+            return [*issues, asyncio.run(time_follow_up(data, hosted, setups, limit_s=120 + 10 * check_s))]
 
 
 def main() -> None:
@@ -109,11 +124,14 @@ def main() -> None:
         for hosted in (plain, boxed):
             hosted.commit("main", make_files(options.check_s))
         check_s = time_check(plain.clone(Path(folder, "clone")))
-        cold, warm, gap = measure(Path(folder, "plain"), plain, sandbox=False, check_s=check_s)
-        boxed_cold, boxed_warm, boxed_gap = measure(Path(folder, "boxed"), boxed, sandbox=True, check_s=check_s)
+        cold, warm, gap, docs = measure(Path(folder, "plain"), plain, sandbox=False, check_s=check_s)
+        boxed_cold, boxed_warm, boxed_gap, boxed_docs = measure(
+            Path(folder, "boxed"), boxed, sandbox=True, check_s=check_s
+        )
     rows = [["", "seconds", "checks", "setups in the check workspaces"]]
     cases = {"Warm": warm, "Warm, in the sandbox": boxed_warm, "Cold": cold, "Cold, in the sandbox": boxed_cold}
     cases |= {"A line is not run": gap, "A line is not run, in the sandbox": boxed_gap}
+    cases |= {"A follow-up to the docs": docs, "A follow-up to the docs, in the sandbox": boxed_docs}
     for name, (seconds, setups) in cases.items():
         rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
     print(text := f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}")
