@@ -218,6 +218,7 @@ async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
         "run": ["Read cart.py", "Error File does not exist.", "FAILED test_total", "$0.84", ".env does not exist"],
         "run-diff": ["2 files changed", "cart.py +1 −1", "+- Cart totals are rounded to cents."],
         "run-check": ["sh test.sh passed. 12 passed"],
+        "run-time": ["The agent's turn 2"],
         "run-live": ["the agent is working", "I will add an index"],
         "trace-run": ["Watch the run"],
         "overview-runners": ["reviewer is paused"],
