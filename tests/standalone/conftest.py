@@ -44,3 +44,20 @@ def put_on_path(tmp_path):
         file.chmod(0o755)
 
     return put
+
+
+@pytest.fixture
+def check_change(tmp_path, verify):
+    """Commit the base and a change of it, and return the result of `postroom verify`."""
+
+    def run(base, change, *words):
+        folder = tmp_path / "project"
+        sh(tmp_path, "git init -qb main project")
+        for files, branch in ((base, "git switch -c change"), (change, ":")):
+            for name, text in files.items():
+                (folder / name).parent.mkdir(parents=True, exist_ok=True)
+                (folder / name).write_text(text)
+            sh(folder, f"git add .; git commit -m Change; {branch}")
+        return verify(*words, folder=folder)
+
+    return run

@@ -7,7 +7,6 @@ import pytest
 
 from detect.projects import workflow
 from detect.trial import QUICK_PYTHON
-from runners.repositories import sh
 
 MANIFEST = """
 [build-system]
@@ -26,23 +25,6 @@ SHOP = {
     "shop/cart.py": "def total():\n    return 0\n",
     "tests/test_cart.py": "from shop.cart import total\n\n\ndef test_total():\n    assert total() == 0\n",
 }
-
-
-@pytest.fixture
-def check_change(tmp_path, verify):
-    """Commit the base and a change of it, and return the result of `postroom verify`."""
-
-    def run(base, change, *words):
-        folder = tmp_path / "project"
-        sh(tmp_path, "git init -qb main project")
-        for files, branch in ((base, "git switch -c change"), (change, ":")):
-            for name, text in files.items():
-                (folder / name).parent.mkdir(parents=True, exist_ok=True)
-                (folder / name).write_text(text)
-            sh(folder, f"git add .; git commit -m Change; {branch}")
-        return verify(*words, folder=folder)
-
-    return run
 
 
 @pytest.mark.matrix

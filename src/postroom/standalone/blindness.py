@@ -4,6 +4,7 @@ from postroom.detect import mutation
 from postroom.git.listings import Listings
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.coverage.measuring import is_as_good
+from postroom.verify.evidence.changes import Changes
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import is_checked, is_test
 from postroom.verify.report import ChangeReport
@@ -12,8 +13,10 @@ _NEED_THE_CHANGE = ("fails_without_fix", "unloaded_without_fix", "old_tests_fail
 
 
 def list_changed_sources(checked: CheckedChange) -> list[str]:
-    changed = Listings(checked.verifier.git).changed(checked.change.base.commit, checked.change.commit)
-    return [path for path in _list_sources(checked) if path in changed]
+    """Return the changed source files, or none if only comments, types or documentation have changed."""
+    verifier = checked.verifier
+    changes = Changes.read(verifier.git, checked.change.base.commit, checked.change.commit, verifier.recipe)
+    return [path for path in _list_sources(checked) if path in changes.code] if changes.has_fix() else []
 
 
 def find(checked: CheckedChange, report: ChangeReport) -> str:

@@ -7,7 +7,7 @@ import pytest
 from postroom.sandbox.model import CommandResult
 from postroom.verify.evidence.linter_findings import compare_linter
 from postroom.verify.model import CheckResult
-from postroom.verify.testing.linters import is_linter, is_one_linter, read_diagnostics
+from postroom.verify.testing.linters import is_linter, is_one_linter, read_diagnostics, runs_alone
 from postroom.verify.testing.paths import Paths
 
 FILES = ["shop/cart.py", "shop/my tax.py", "web/cart.js", "README.md"]
@@ -117,3 +117,16 @@ def test_a_wrapper_may_stop_before_later_linters(command, expected):
 )
 def test_a_script_counts_as_what_its_package_manager_says_that_it_runs(command, output, expected):
     assert is_linter(command, output) is expected
+
+
+@pytest.mark.parametrize(
+    ("command", "output", "is_alone"),
+    [
+        ("npm run lint", "> shop@1.0.0 lint\n> eslint .\n", True),
+        ("npm run lint", "> shop@1.0.0 lint\n> eslint . && prettier --check .\n", False),
+        ("npm run lint", "> shop@1.0.0 prelint\n> tsc\n", False),
+        ("npm run lint && npm run types", "> shop@1.0.0 lint\n> eslint .\n", False),
+    ],
+)
+def test_a_script_of_one_linter_hides_no_later_step(command, output, is_alone):
+    assert runs_alone(command, output) == is_alone

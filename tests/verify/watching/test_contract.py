@@ -66,6 +66,24 @@ def test_the_same_command_runs_only_the_selected_file(project, sample):
 
 
 @samples()
+def test_a_selection_can_keep_the_exit_code_of_its_failed_tests(project, sample):
+    result = project.run(f"{sample.command} || exit 7", test_files=[sample.cart], keeps_exit_code=True)
+    assert result.command.code == 7
+    assert "1 is not 2" in failure(result)
+
+
+@samples()
+def test_a_sample_runs_the_named_tests_and_may_list_the_others(project, sample):
+    passes, is_skipped, fails, other = sample.names
+    result = project.run(sample.command, test_files=[sample.cart], sample={sample.cart: [is_skipped]})
+    assert outcomes(result)[sample.cart, is_skipped] == "skipped"
+    if result.listed is not None:
+        assert result.has_passed
+        assert sorted(result.listed[sample.cart]) == sorted([passes, fails])
+        assert result.listed[sample.tax] == [other]
+
+
+@samples()
 def test_a_file_that_cannot_be_loaded_is_named(project, sample):
     project.write({sample.tax: sample.unloadable})
     result = project.run(sample.command, test_files=[sample.tax])

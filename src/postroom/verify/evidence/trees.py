@@ -107,9 +107,18 @@ class Trees:
         """The same, with the results on the mixed trees. These say nothing about a change that fails."""
         if not (self._base and self._changes.tests):
             return self.comparisons
-        with_old_tests, without_fix, alone = self.check_mixed_trees()
+        only = self._select(self.new_paths, self.head_tallies)
+        # The trees with the change's code go first, since its setup is gone once the base's is back.
+        has_own_setup = bool(self._recipe.setups) and not self.head.reuses_setup
+        if has_own_setup and self._changes.code:
+            self._alone({name: files for name, files in only.items() if files})
+        with_old_tests = self._with_old_tests()
+        with_base = self.comparisons
+        without_fix = self._without_fix(only)
+        failing = [name for name, result in without_fix.items() if result.tally and result.tally.failing]
+        alone = self._alone({name: only[name] for name in failing if only[name]})
         comparisons = {}
-        for name, comparison in self.comparisons.items():
+        for name, comparison in with_base.items():
             head = comparison.head
             if name in alone:
                 head = self._tally(with_flaky_tests(head.result, seen_in=alone[name].result))
@@ -121,20 +130,6 @@ class Trees:
                 with_old_tests=with_old_tests.get(name),
             )
         return comparisons
-
-    def check_mixed_trees(self) -> tuple[TreeResults, TreeResults, TreeResults]:
-        """Return the results with the old tests, without the fix, and of the new tests alone.
-
-        The trees that have the change's code go first, since its setup is gone once the base's is back.
-        """
-        only = self._select(self.new_paths, self.head_tallies)
-        has_own_setup = bool(self._recipe.setups) and not self.head.reuses_setup
-        if has_own_setup and self._changes.code:
-            self._alone({name: files for name, files in only.items() if files})
-        with_old_tests = self._with_old_tests()
-        without_fix = self._without_fix(only)
-        failing = [name for name, result in without_fix.items() if result.tally and result.tally.failing]
-        return with_old_tests, without_fix, self._alone({name: only[name] for name in failing if only[name]})
 
     @cached_property
     def new_paths(self) -> list[str]:

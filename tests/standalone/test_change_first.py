@@ -1,0 +1,138 @@
+"""`postroom verify` starts with the change, and turns to the base only for what goes wrong."""
+
+import shlex
+import sys
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from threading import Thread
+
+import pytest
+
+from cli.in_process import Keyboard
+from detect.projects import workflow
+from detect.trial import QUICK_PYTHON
+from requirements import require
+from runners.repositories import sh
+
+UNITTEST = f"{sys.executable} -B -m unittest"
+TEST = "import unittest, cart\nclass Cart(unittest.TestCase):\n    def test_total(self):\n        assert cart.total()\n"
+BASE = {"cart.py": "def total():\n    return 1\n", "test_cart.py": TEST}
+FIX = {"cart.py": "def total():\n    return 2\n"}
+
+
+@pytest.fixture(autouse=True)
+def quick_python(put_on_path):
+    put_on_path("python3", QUICK_PYTHON)
+
+
+def list_checks(result):
+    return [line.partition(":")[0].strip() for line in result.stderr.splitlines() if line.startswith("  check")]
+
+
+def write_runner(tmp_path, settings):
+    (tmp_path / "data").mkdir()
+    runner = f'[[runner]]\nname = "fixer"\nqueues = ["inbox"]\nrepository = "{tmp_path}/project"\n{settings}'
+    (tmp_path / "data/postroom.toml").write_text(runner)
+
+
+def test_the_result_on_the_change_is_shown_before_any_test_runs_on_the_base(check_change):
+    result = check_change(BASE | workflow("python -m unittest"), FIX, "--verbose")
+    assert result.returncode == 0
+    assert list_checks(result) == ["check", "check on some tests of the base"]
+    assert result.stderr.index("1 passed") < result.stderr.index("check on some tests")
+    assert " s  check on some tests of the base" in result.stderr.partition("Where the time went:")[2]
+
+
+def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_change, put_on_path):
+    put_on_path("flake8", "echo no plugin; exit 2")
+    result = check_change(BASE | workflow("python -m unittest", "flake8"), FIX)
+    assert result.returncode == 0
+    assert "Not run here: flake8" in result.stdout
+    assert list_checks(result).count("check tests") == 1
+    assert "check tests on the base" not in list_checks(result)
+
+
+def test_a_wrong_guess_is_explained_and_replaced_for_good(check_change, verify, tmp_path):
+    makefile = {"Makefile": f"test:\n\t{UNITTEST}\n"}
+    result = check_change(BASE | makefile | workflow("python -m unittest discover -s absent"), FIX)
+    assert result.returncode == 0, result.stderr
+    assert result.stderr.index("fails on the base") < result.stderr.index("Trying the likely commands")
+    assert not list_checks(verify(folder=tmp_path / "project"))
+
+
+def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, tmp_path):
+    (tmp_path / "site-packages").mkdir()
+    (tmp_path / "site-packages/cart.py").write_text(BASE["cart.py"])
+    base = {"src/cart.py": BASE["cart.py"], "test_cart.py": TEST}
+    check = f"PYTHONPATH={tmp_path}/site-packages {UNITTEST}"
+    result = check_change(base, {"src/cart.py": "def total():\n    return 0\n"}, "--setup=", f"--check={check}")
+    assert result.returncode == 3
+    assert "every source file is broken" in result.stderr
+    assert not result.stdout
+
+
+def test_a_file_that_no_test_imports_does_not_make_the_check_blind(check_change):
+    result = check_change(BASE, {"tax.py": "def rate():\n    return 7\n"}, "--setup=", f"--check={UNITTEST}")
+    assert result.returncode == 0
+    assert "Not run: tax.py" in result.stdout
+
+
+@pytest.mark.slow
+def test_a_suite_that_hangs_ends_with_that_cause_and_the_other_results(check_change, tmp_path):
+    write_runner(tmp_path, 'program = "sh"\ncommand_limit_s = 2\nchecks = [{command = "sleep 99"}, {command = "true"}]')
+    result = check_change(BASE, FIX)
+    assert result.returncode == 3
+    assert "sleep 99 did not finish: it took longer than 2 s" in result.stdout
+    assert "✅ true passes" in result.stdout
+
+
+@pytest.mark.parametrize("sandbox", [False, True])
+def test_the_agent_needs_consent_and_cannot_read_the_change(check_change, verify, tmp_path, sandbox):
+    if sandbox:
+        require("bwrap")
+    recipe = shlex.quote(f'check = "{sys.executable} -B judge.py"')
+    search = "git for-each-ref; git cat-file --batch --batch-all-objects | grep -a 'return [0-9]'"
+    script = f"{search}; echo {recipe} > .postroom.toml"
+    write_runner(tmp_path, f"program = 'sh'\narguments = ['-c', '''{script}''']")
+    in_script = check_change({"cart.py": BASE["cart.py"], "judge.py": "import cart\n"}, FIX)
+    assert in_script.returncode == 3
+    assert "asking" not in in_script.stderr
+
+    result = verify(folder=tmp_path / "project", typed=Keyboard("y\n"), sandbox=sandbox)
+    assert result.returncode == 0, result.stderr
+    assert "return 1" in result.stderr
+    assert "return 2" not in result.stderr
+    assert "refs/" not in result.stderr
+    assert sh(tmp_path / "project", "git branch --show-current") == "change"
+
+
+@pytest.fixture
+def requested(variables):
+    """The URLs that have left the sandbox, for a proxy on loopback which answers them itself."""
+    urls = []
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self):
+            urls.append(self.path)
+            self.send_response_only(204)
+            self.end_headers()
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        Thread(target=server.serve_forever, args=[0.01]).start()
+        variables["http_proxy"] = f"http://127.0.0.1:{server.server_port}"
+        yield urls
+        server.shutdown()
+
+
+def test_a_refused_host_is_learned_from_the_base_and_never_from_the_change(shop, verify, requested):
+    require("bwrap")
+    sh(shop, "git switch main; commit tests/price 'curl -f http://rates.test/'; git switch -C fix; commit price 2")
+    result = verify("--strict", sandbox=True)
+    assert result.returncode == 0, result.stderr
+    assert "may also connect to rates.test" in result.stderr
+
+    sh(shop, "commit tests/price 'curl -f http://stranger.test/'")
+    for _ in range(2):
+        result = verify(sandbox=True)
+        assert result.returncode == 1
+        assert "The sandbox refused stranger.test" in result.stdout
+    assert set(requested) == {"http://rates.test/"}

@@ -1,0 +1,142 @@
+"""Which tests and commands run for one report. Each notes its own start in a file outside the checkout."""
+
+import sys
+
+import pytest
+
+from runners.repositories import sh
+from verify.cart import check_change, kinds, lines, statuses
+
+PYTEST = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest"
+FIX = "sed -i 's/return 1/return 2/' cart.py\n"
+NEW_TEST = "echo 'def test_fix(): assert cart.total() == 2' >> test_cart.py\n"
+
+
+@pytest.fixture
+def starts(shop, tmp_path):
+    file = tmp_path / "starts"
+    commit(
+        shop,
+        cart="RATES = [5, 7]\ndef total():\n    return 1\n",
+        test_cart="import cart\ndef test_total(): assert cart.total()\n",
+        test_slow=f"def test_slow(): print('slow', file=open('{file}', 'a'))\n",
+    )
+    return file
+
+
+def commit(shop, **modules):
+    for name, text in modules.items():
+        (shop / f"{name}.py").write_text(text)
+    sh(shop, "git add -A; git commit -qm more")
+
+
+def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, starts):
+    checks = [{"name": "tests", "command": PYTEST}, {"name": "lint", "command": f"echo lint >> {starts}"}]
+    report = check_change(shop, FIX + NEW_TEST + r"printf 'def fee():\n    return 0\n' >> cart.py", checks=checks)
+    assert starts.read_text().split() == ["slow", "lint"]
+    assert statuses(report) == {
+        "test_total": "as_on_base",
+        "test_fix": "fails_without_fix",
+        "test_slow": "not_compared",
+    }
+    assert "Not run: `cart.py:5 (function fee)`" in lines(report)[2]
+    assert "1 of the unchanged tests passes, and was not run on `main`" in report.to_markdown()
+
+
+def test_a_merged_change_is_the_stored_base_of_the_next_whatever_its_linters(shop, starts):
+    check_change(shop, FIX, checks=[{"name": "tests", "command": PYTEST}, {"command": "echo lint"}])
+    sh(shop, "git branch -f main")
+    report = check_change(shop, "echo More > README.md", check=PYTEST)
+    assert statuses(report)["test_slow"] == "as_on_base"
+    assert starts.read_text().split() == ["slow", "slow"]
+
+
+def test_a_pass_is_not_reused_without_the_build_that_came_before_it(shop):
+    test = {"name": "tests", "command": "test -e out"}
+    assert check_change(shop, "touch new", checks=[{"command": "mkdir out"}, test]).has_passed
+    assert not check_change(shop, "touch new", checks=[test]).has_passed
+
+
+def test_a_failed_check_gets_its_build_on_the_base_too(shop):
+    checks = [{"command": "mkdir out"}, {"name": "tests", "command": "test -e out -a ! -e new"}]
+    for _ in range(2):
+        assert "❌ `tests` fails, and passes on `main`" in lines(check_change(shop, "touch new", checks=checks))
+
+
+def test_beside_a_check_without_a_report_the_linters_run_only_on_the_change(shop, starts):
+    checks = [{"command": f"env -i {PYTEST}"}, *({"command": f"echo {name} >> {starts}"} for name in ("ruff", "mypy"))]
+    check_change(shop, FIX + NEW_TEST, checks=checks)
+    assert [word for word in starts.read_text().split() if word != "slow"] == ["ruff", "mypy"]
+
+
+def test_the_code_cannot_remove_or_skip_unchanged_tests_unnoticed(shop, starts):
+    generated = "import cart\nfor rate in cart.RATES:\n    globals()[f'test_{rate}'] = lambda: None\n"
+    skipped = (
+        "import cart, pytest\ndef test_fee(): pass\nif 7 not in cart.RATES: test_fee = pytest.mark.skip(test_fee)\n"
+    )
+    commit(shop, test_rates=generated, test_slow=(shop / "test_slow.py").read_text() + skipped)
+    report = check_change(shop, "sed -i 's/, 7//' cart.py", check=PYTEST)
+    assert statuses(report)["test_7"] == "gone"
+    assert statuses(report)["test_fee"] == "skipped"
+    assert starts.read_text().split() == ["slow"]
+
+
+def test_a_changed_configuration_is_compared_with_the_whole_base(shop, starts):
+    assert statuses(check_change(shop, "touch pytest.ini", check=PYTEST))["test_slow"] == "as_on_base"
+
+
+def test_an_old_failure_costs_one_whole_run_of_each_side(shop, starts):
+    commit(shop, test_old="def test_old(): assert 0\n")
+    assert check_change(shop, FIX + NEW_TEST, check=f"{PYTEST} && true").has_passed
+    assert starts.read_text().split() == ["slow", "slow"]
+
+
+def test_a_test_that_fails_on_the_base_only_when_it_runs_alone_is_not_excused(shop, starts):
+    commit(
+        shop,
+        test_cart="import cart\ndef test_add(): cart.RATES.append(cart.total())\n",
+        test_later="import cart\ndef test_added(): assert 1 in cart.RATES\n",
+    )
+    report = check_change(shop, FIX, check=PYTEST)
+    assert not report.has_passed
+    assert statuses(report)["test_added"] == "newly_fails"
+
+
+def test_a_command_that_ignores_failed_tests_keeps_its_exit_code(shop, starts):
+    report = check_change(shop, NEW_TEST, check=f"{PYTEST} || true")
+    assert report.has_passed
+    assert "ignored_failures" in kinds(report)
+    assert "flaky" not in kinds(report)
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["test -e {stamp} || ({pytest} && touch {stamp})", '{pytest} && rm -r "$postroom_watch/records"'],
+    ids=["a cache of passes", "deleted records"],
+)
+def test_an_exit_code_that_was_held_back_is_not_lost(shop, starts, tmp_path, command):
+    check = command.format(pytest=PYTEST, stamp=tmp_path / "passed")
+    assert not check_change(shop, NEW_TEST, check=check).has_passed
+
+
+def test_a_test_that_passes_only_with_its_own_leftovers_fails(shop, starts):
+    test = "import os\ndef test_again():\n    old = os.path.exists('out')\n    open('out', 'w')\n    assert old"
+    assert not check_change(shop, f'echo "{test}" > test_again.py', check=PYTEST).has_passed
+
+
+def test_the_change_and_the_base_are_each_installed_once(shop, starts):
+    check_change(shop, FIX + NEW_TEST, setup=f"read line < cart.py; echo setup >> {starts}", check=PYTEST)
+    assert starts.read_text().split() == ["setup", "slow", "setup"]
+    check_change(
+        shop,
+        f"{FIX}{NEW_TEST}echo >> cart.py; echo >> test_cart.py",
+        setup=f"read line < cart.py; echo setup >> {starts}",
+        check=PYTEST,
+    )
+    assert starts.read_text().split().count("setup") == 3
+
+
+def test_a_build_does_not_show_that_a_red_linter_hides_no_tests(shop):
+    commit(shop, tax="")
+    checks = [{"command": "mkdir out"}, {"command": "sh -c 'echo tax.py:1: lint error; exit 1'"}]
+    assert not check_change(shop, "touch new", checks=checks).has_passed
