@@ -125,14 +125,14 @@ def requested(variables):
 
 def test_a_refused_host_is_learned_from_the_base_and_never_from_the_change(shop, verify, requested):
     require("bwrap")
-    sh(shop, "git switch main; commit tests/price 'curl -f http://rates.test/'; git switch -C fix; commit price 2")
+    sh(shop, "git switch main; commit tests/price 'curl -f http://192.0.2.1/'; git switch -C fix; commit price 2")
     result = verify("--strict", sandbox=True)
     assert result.returncode == 0, result.stderr
-    assert "may also connect to rates.test" in result.stderr
+    assert "may also connect to 192.0.2.1" in result.stderr
 
-    sh(shop, "commit tests/price 'curl -f http://stranger.test/'")
+    sh(shop, "commit tests/price 'curl -f http://192.0.2.2/'")
     for _ in range(2):
         result = verify(sandbox=True)
         assert result.returncode == 1
-        assert "The sandbox refused stranger.test" in result.stdout
-    assert set(requested) == {"http://rates.test/"}
+        assert "The sandbox refused 192.0.2.2" in result.stdout
+    assert set(requested) == {"http://192.0.2.1:80/"}
