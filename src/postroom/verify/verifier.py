@@ -46,6 +46,8 @@ class Verifier:
     """For the checks that list the tests which they do not run."""
     keeps_going: Collection[str] = ()
     """The checks whose commands go on after failed tests. See `past_failed_tests`."""
+    keeps_exit_code: bool = False
+    """Whether the command's own exit code decides, even if only some test files run."""
 
     def past_failed_tests(self, results: Mapping[str, CheckResult]) -> "Verifier":
         """Return a verifier in which failed tests do not stop the checks that have some in these results.
@@ -197,7 +199,7 @@ class Verifier:
             failed_setups = [] if is_set_up else self.set_up(name)
             self.workspace.begin_checks()
             with around():
-                results = _blame_setups(self.recipe.checks, failed_setups)
+                results = blame_setups(self.recipe.checks, failed_setups)
                 for check in checks:
                     if check.name not in results:
                         results[check.name] = self._check(check, commit, name, selection[check.name], confirms)
@@ -256,6 +258,7 @@ class Verifier:
             keeps_going=check.name in self.keeps_going,
             instrument=self.instruments.get(check.name),
             sample=self.samples.get(check.name),
+            keeps_exit_code=self.keeps_exit_code,
         )
         result = command.run(self._step_name("check", check, name))
         if confirms:
@@ -370,7 +373,7 @@ def _is_infrastructure_failure(result: CheckResult) -> bool:
     return was_killed or any(message in result.command.tail for message in FULL_DISK)
 
 
-def _blame_setups(checks: Sequence[Check], failed: Sequence[tuple[Check, CheckResult]]) -> dict[str, CheckResult]:
+def blame_setups(checks: Sequence[Check], failed: Sequence[tuple[Check, CheckResult]]) -> dict[str, CheckResult]:
     """Return the results of the checks whose setup has failed. A failure that is no check's own counts for all."""
     results: dict[str, CheckResult] = {}
     for check in checks:
