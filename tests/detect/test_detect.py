@@ -40,7 +40,7 @@ def test_commands_that_prove_nothing_get_their_verdict(trial, setup, check, verd
     outcome = trial.run(setup=setup, check=check)
     assert outcome.verdict == verdict
     assert reason in outcome.reason
-    assert any(trial.folder.glob("data/results/*")) == (verdict == "unproved")
+    assert any(trial.folder.glob("data/results/*")) == (verdict in ("unproved", "blind"))
 
 
 def test_a_broken_project_file_makes_the_trial_impossible(trial):

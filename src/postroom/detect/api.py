@@ -10,7 +10,6 @@ from postroom.detect.search import search
 from postroom.detect.steps import TrialProgress, TrialSteps
 from postroom.sandbox.config import Environment
 from postroom.sandbox.wrapper import SHARED_SOCKET
-from postroom.verify.results import Results
 
 
 def detect(
@@ -39,8 +38,6 @@ def detect(
         progress.report("result", f"at {steps.commit:.7}")
         outcome = search(steps, failed=failed)
         outcome = compare_with_ci(steps, outcome)
-        if outcome.has_passed and not interruption():
-            steps.results.copy_to(Results(data))
     except (OSError, ValueError) as error:
         return TrialOutcome(verdict="impossible", reason=str(error))
     return outcome

@@ -40,23 +40,30 @@ class Guess:
             while choice.is_open:
                 self._try(choice)
                 self._keep_progress()
-        if not self._set_up():
-            return []
+        while self._set_up():
+            if not self._drop_unfit():
+                return self._recipe().checks
+        return []
+
+    def _drop_unfit(self) -> bool:
+        """Drop the further checks that do not work, and return whether there were any."""
         recipe = self._recipe()
-        base = self._prover.base.run(recipe, may_have_had_others=True)
-        for entry, check in zip(self._entries(), recipe.checks, strict=True):
+        entries = {check.name: entry for check, entry in zip(recipe.checks, self._entries(), strict=True)}
+        base = self._prover.base.run(recipe)
+        for run in base.runs:
+            entry = entries[run.check.name]
             if entry.is_test:
                 continue
-            if failure := base.failures.get(check.name):
-                error = find_error(failure.command.tail)
+            if run.has_failed:
+                error = find_error(run.result.command.tail)
                 self._drop(entry, f"it fails on the base, with output that cannot be compared: {error}")
-            elif base.verification.edits and self._prover.base.run(recipe, only=check.name).verification.edits:
+            elif run.edits:
                 self._drop(entry, "it changes the files of the base")
-            elif check.name != hook.NAME and self._prover.judge_check(recipe, base, check).verdict == "blind":
+            elif run.check.name != hook.NAME and self._prover.judge_check(recipe, base, run.check).verdict == "blind":
                 self._drop(entry, "it was not seen to fail on broken code")
-        recipe = self._recipe()
-        self._prover.base.run(recipe, may_have_had_others=True)
-        return recipe.checks
+            if run.edits:  # the later ones have seen its edits
+                break
+        return self._recipe() != recipe
 
     def find_untried_checks(self) -> list[Check]:
         """Return the first proposals whose setups work."""
@@ -66,7 +73,8 @@ class Guess:
         """Replace or drop the checks whose setups fail, until all pass. Return whether a part has a check left."""
         while any(choice.check for choice in self._choices):
             entries = self._entries()
-            failures = self._steps.set_up(self._recipe())
+            recipe = self._recipe()
+            failures = [] if self._prover.base.has_set_up(recipe) else self._steps.set_up(recipe)
             if not failures:
                 return True
             setup, failure = failures[0]  # a later one may have failed for the lack of this one

@@ -50,6 +50,8 @@ class TrialRequest:
     """Whether the commands of the base's `.postroom.toml` count."""
     budget: Budget | None = None
     """With one, the agent is offered if the search falls short."""
+    resumes: bool = False
+    """Whether the trial keeps a journal, and builds on earlier ones and on what `postroom verify` has found."""
     tries_preview: bool = True
     is_quarantined: bool = False
     """Whether commands get only what a fork's code gets."""

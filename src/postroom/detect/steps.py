@@ -1,9 +1,11 @@
 """Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
 
 import shutil
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import cached_property
 from pathlib import Path
 
 from postroom.core.caller import TRIAL_RUN
@@ -12,6 +14,7 @@ from postroom.core.text import plain
 from postroom.detect import mutation
 from postroom.detect.agent_protocol import Agent
 from postroom.detect.candidates.folder import Folder
+from postroom.detect.journal import Journal
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.toolbox import Toolbox
 from postroom.git import partial, remotes
@@ -26,11 +29,12 @@ from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.conditions import conditions_of, is_same_in_quarantine
 from postroom.verify.model import CheckResult
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import resolve_recipe
-from postroom.verify.results import Results
+from postroom.verify.results import Results, digest
 from postroom.verify.verifier import Verifier
 
 
@@ -58,6 +62,8 @@ class TrialProgress(Progress):
         self.has_seen_marker = False
         """Whether some output has shown that a broken file was run."""
         self.refused: set[str] = set()
+        self._is_probing = False
+        self._held: tuple[str, CommandResult] | None = None
 
     def begin(self, step: str, script: str) -> None:
         self._step = step
@@ -71,8 +77,27 @@ class TrialProgress(Progress):
 
     def end(self, step: str, result: CommandResult) -> None:
         self._step = ""
-        is_expected = result.failure and step.startswith("check") and step.endswith(mutation.TREE)
-        super().end(step, result._replace(failure="failed as it should") if is_expected else result)
+        if self._is_probing and step.startswith("check"):
+            self._held = (step, result)
+        else:
+            super().end(step, result)
+
+    @contextmanager
+    def probing(self) -> Iterator[None]:
+        """Hold back the result of a check on broken files until `end_probe`: its failures may all be old ones."""
+        self.has_seen_marker = False
+        self._is_probing = True
+        try:
+            yield
+        finally:
+            self._is_probing = False
+
+    def end_probe(self, *, has_new_failure: bool) -> None:
+        if self._held:
+            step, result = self._held
+            self._held = None
+            ending = "failed as it should" if has_new_failure else "no new failure"
+            super().end(step, result._replace(failure=ending))
 
     def show_agent(self, action: str) -> None:
         """Show what the agent does. During a command it is no step, since it would get that command's result."""
@@ -82,10 +107,34 @@ class TrialProgress(Progress):
         self.refused.update(hosts)
 
 
+class TrialWorkspace(CheckWorkspace):
+    """A check workspace in which checks can be started one by one, each on the files that the last has left."""
+
+    _keeps_files = False
+
+    @contextmanager
+    def keeping_files(self) -> Iterator[None]:
+        self._keeps_files = True
+        try:
+            yield
+        finally:
+            self._keeps_files = False
+
+    def checkout(self, commit: str, recipe: Recipe) -> None:
+        if self._keeps_files:
+            self.is_set_up = True
+        else:
+            super().checkout(commit, recipe)
+
+    def renew(self) -> bool:
+        self._keeps_files = False
+        return super().renew()
+
+
 class TrialSteps:
     """The workspace, the shell and the base commit with which a trial runs its commands.
 
-    All is in `scratch`: a warm cache would hide a host, and a stored result would prove nothing.
+    The workspace is new, in `scratch`, since a warm cache would hide a host.
     """
 
     def __init__(
@@ -127,14 +176,16 @@ class TrialSteps:
             home=scratch / HOME,
             is_learning=request.learns_hosts,
         )
-        self.workspace = CheckWorkspace(
+        self.workspace = TrialWorkspace(
             scratch, self.isolation, base=self.commit, credentials=environment.fetch_variables
         )
         self.root = Folder(self.workspace.area.root, self.workspace.area.root, shutil.which)
         """The files of the base, after `check_out`."""
         self.notes: list[str] = []
         """What the user should read at the end."""
-        self.results = Results(scratch, is_shared=False)
+        self._results = Results(scratch, is_shared=False)
+        self.journal = Journal.open(config) if request.resumes else Journal()
+        self.journal.begin(digest(self.commit, conditions_of(self.isolation), self.project.ci))
         copied = check_copy_paths(config.repository, config.copy)
         redactor = Redactor(
             environment.secrets | secret_files.read(self.git, copied=copied, commits=[self.commit], warnings=[])
@@ -158,7 +209,22 @@ class TrialSteps:
 
     def verifier(self, recipe: Recipe) -> Verifier:
         recipe = replace(recipe, ci=bool(self.project.ci))
-        return Verifier(recipe=recipe, workspace=self.workspace, shell=self._shell, results=self.results)
+        return Verifier(recipe=recipe, workspace=self.workspace, shell=self._shell, results=self._results)
+
+    def stores(self, recipe: Recipe) -> list[Verifier]:
+        """Return verifiers that store results for runs and, if its conditions are equal, for `postroom verify`."""
+        for_runs = replace(self.verifier(recipe), results=Results(Path(self.request.config.data)))
+        if not self._shell_of_verify:
+            return [for_runs]
+        return [for_runs, replace(for_runs, shell=self._shell_of_verify)]
+
+    @cached_property
+    def _shell_of_verify(self) -> Shell | None:
+        """Its results keep keys of their own, so that nothing that a stranger's change has left can serve a run."""
+        if self.isolation.quarantine or not is_same_in_quarantine(self.isolation, self.git):
+            return None
+        config = replace(self.isolation.config, name="")
+        return replace(self._shell, isolation=replace(self.isolation, config=config, quarantine=self._scratch))
 
     def toolbox(self) -> Toolbox:
         def run(command: str, directory: str) -> str:
@@ -170,7 +236,12 @@ class TrialSteps:
     def set_up(self, recipe: Recipe) -> list[tuple[Check, CheckResult]]:
         """Check out the base with a recipe's setups, and return those that fail."""
         self.workspace.checkout(self.commit, recipe)
-        return [] if self.workspace.is_set_up else self.verifier(recipe).set_up()
+        if self.workspace.is_set_up:
+            return []
+        started_at = time.monotonic()
+        failures = self.verifier(recipe).set_up()
+        self.journal.setup_s = time.monotonic() - started_at
+        return failures
 
     def open_second_checkout(self) -> Shell:
         """Return a shell for the agent. Its files, its home and the hosts that it reaches count for no proof."""

@@ -22,8 +22,9 @@ MAX_SOURCES = 200
 def find_faults(prover: Prover, recipe: Recipe) -> list[str]:
     """Name each `only` and each `coverage` that does not work."""
     faults = []
-    for check in recipe.checks:
-        whole = prover.base.run(recipe).results[check.name]
+    base = prover.base.run(recipe)
+    for check in base.checks:
+        whole = base.results[check.name]
         if has_failed(whole, base=whole):
             continue
         if check.only and (fault := _find_fault_in_only(prover, recipe, check, whole)):

@@ -139,7 +139,7 @@ def _describe_result(result: PartResult) -> Rows:
     if facts:
         rows.append(("", "; ".join(facts)))
     if result.broken:
-        rows.append(("", f"it failed when Postroom broke each of these files: {', '.join(result.broken)}"))
+        rows.append(("", f"it failed when Postroom broke {', '.join(result.broken)}"))
     if result.linters:
         linters = "; ".join(_shorten(linter) for linter in result.linters)
         rows.append(("", f"also passing: {linters}"))

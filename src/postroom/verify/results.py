@@ -41,10 +41,6 @@ class Results:
         if self._is_shared:
             self._write(key, verification)
 
-    def copy_to(self, other: "Results") -> None:
-        for key, verification in self._own.items():
-            other.put(key, verification)
-
     def _read(self, key: str, *, is_expired: bool) -> Verification | None:
         with suppress(OSError, ValueError):
             file = self._folder / key

@@ -4,75 +4,180 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from postroom.core.checks import Check
+from postroom.detect import hook
+from postroom.detect.ci.roles import examine
+from postroom.detect.journal import Circumstances
 from postroom.detect.model import PartResult
+from postroom.detect.parts import folder_of, is_within
 from postroom.detect.steps import TrialSteps
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.verifier import blame_setups
+
+
+class CheckRun(NamedTuple):
+    """What one check has done on the base."""
+
+    check: Check
+    key: str
+    result: CheckResult
+    edits: list[str]
+    """The tracked files that it was the first to write."""
+    circumstances: Circumstances
+
+    @property
+    def has_failed(self) -> bool:
+        return has_failed(self.result, base=self.result)
 
 
 class BaseRun(NamedTuple):
-    """What some checks of a recipe have done on the base."""
+    """What some checks of a recipe have done on the base. It lacks the linters after a check that has failed."""
 
-    setups: list[Check]
-    checks: list[Check]
-    verification: Verification
-    modified: list[str]
-    """The tracked files whose content differed afterwards."""
+    runs: list[CheckRun]
+
+    @property
+    def checks(self) -> list[Check]:
+        return [run.check for run in self.runs]
 
     @property
     def results(self) -> dict[str, CheckResult]:
-        return self.verification.results
+        return {run.check.name: run.result for run in self.runs}
 
     @property
     def failures(self) -> dict[str, CheckResult]:
-        return {name: result for name, result in self.results.items() if has_failed(result, base=result)}
+        return {run.check.name: run.result for run in self.runs if run.has_failed}
+
+    @property
+    def edits(self) -> set[str]:
+        return {path for run in self.runs for path in run.edits}
+
+    @property
+    def modified(self) -> set[str]:
+        return {path for run in self.runs for path in run.circumstances["modified"]}
+
+
+class _Series:
+    """Runs checks one after the other in one checkout, and stores each result as it comes."""
+
+    def __init__(self, steps: TrialSteps, recipe: Recipe) -> None:
+        self._steps = steps
+        self._recipe = recipe
+        self._without_setup: dict[str, CheckResult] = {}
+        self._edits: set[str] = set()
+        self.names: list[str] = []
+        """The checks that have run."""
+
+    def run(self, check: Check, key: str, after: list[str]) -> CheckRun:
+        steps = self._steps
+        verification = self._execute(check)
+        self.names.append(check.name)
+        edits = sorted(set(verification.edits) - self._edits)
+        self._edits.update(edits)
+        hosts = sorted(steps.isolation.contacts.reached)
+        circumstances = Circumstances(after=after, modified=steps.workspace.list_modified(), hosts=hosts)
+        run = CheckRun(check, key, verification.results[check.name], edits, circumstances)
+        if not run.has_failed:  # the user is about to fix a failure, perhaps on the machine
+            for store in steps.stores(self._recipe):
+                store.store(steps.commit, replace(verification, edits=edits))
+            steps.journal.checks[key] = circumstances
+            steps.journal.save()
+        return run
+
+    def _execute(self, check: Check) -> Verification:
+        steps = self._steps
+        recipe = self._recipe
+        lacks_services = recipe.needs.services and not steps.isolation.has_services  # the verifier says so
+        if not (self.names or lacks_services):
+            self._without_setup = blame_setups(recipe.checks, steps.set_up(recipe))
+        if check.name in self._without_setup:
+            return Verification({check.name: self._without_setup[check.name]})
+        with steps.workspace.keeping_files():
+            return steps.verifier(recipe).run_to_end(steps.commit, only={check.name: ()})
 
 
 class BaseRuns:
-    """Remembers the runs of one trial."""
+    """Runs the checks that have no result yet. A stored one counts only if the trial's journal has it."""
 
     def __init__(self, steps: TrialSteps) -> None:
         self._steps = steps
-        self._runs: list[BaseRun] = []
+        self._runs: dict[str, CheckRun] = {}
 
-    def run(self, recipe: Recipe, *, only: str = "", may_have_had_others: bool = False) -> BaseRun:
-        """Run all checks, or `only` one. Failures that could be excused are repeated, as in a run.
-
-        An earlier run of the same checks counts. With `may_have_had_others`, so does one that had more.
-        """
+    def run(self, recipe: Recipe, *, only: str = "") -> BaseRun:
+        """Return the results of all checks, or `only` of one."""
         steps = self._steps
-        checks = [check for check in recipe.checks if only in ("", check.name)]
-        selection = {only: ()} if len(checks) < len(recipe.checks) else None
         verifier = steps.verifier(recipe)
-        run = self._recall(recipe, checks, may_have_had_others=may_have_had_others or bool(only))
-        if not run:
-            verification = verifier.run(steps.commit, only=selection)
-            run = BaseRun(recipe.setups, checks, verification, steps.workspace.list_modified())
-            if any(_may_be_excused(result) for result in verification.failures.values()):
-                verifier.store(steps.commit, verification, selection)
-                run = run._replace(verification=verifier.verify_twice(steps.commit, name="", only=selection))
-        self._runs.append(run)
-        verifier.store(steps.commit, run.verification, selection)
-        return run
+        series = _Series(steps, recipe)
+        runs: list[CheckRun] = []
+        for check in recipe.checks:
+            has_failed_tests = any(run.has_failed and self._role(run.check) != "lint" for run in runs)
+            if only not in ("", check.name) or (has_failed_tests and self._role(check) == "lint"):
+                continue
+            key = verifier.key(steps.commit, check.name)
+            needed = [run for run in runs if self._may_prepare(run, check)]
+            after = [run.key for run in needed]
+            run = self._runs.get(key) or self._resume(recipe, check, key)
+            if not run or run.circumstances["after"] != after:
+                _repeat_missing(series, needed)
+                run = series.run(check, key, after)
+                if run.has_failed and self._is_other(run) and _repeat_missing(series, runs):
+                    run = series.run(check, key, after)  # it may read what the tests write, as `coverage report` does
+            self._runs[key] = run
+            runs.append(run._replace(check=check))
+        if not only:
+            steps.journal.checks_s = sum(run.result.command.duration_s for run in runs)
+        return BaseRun(runs)
+
+    def has_set_up(self, recipe: Recipe) -> bool:
+        """Return whether a recipe's setups are known to work, since a check has passed after them."""
+        steps = self._steps
+        verifier = steps.verifier(recipe)
+        return any(verifier.key(steps.commit, check.name) in steps.journal.checks for check in recipe.checks)
 
     def forget_failures(self) -> None:
-        """Let failed runs be repeated, since the network or the machine may have been to blame."""
-        self._runs = [run for run in self._runs if not run.failures]
+        """Let failed checks be repeated, since the network or the machine may have been to blame."""
+        self._runs = {key: run for key, run in self._runs.items() if not run.has_failed}
 
-    def _recall(self, recipe: Recipe, checks: list[Check], *, may_have_had_others: bool) -> BaseRun | None:
-        wanted = [essence_of(check) for check in checks]
-        for run in reversed(self._runs):
-            known = [essence_of(check) for check in run.checks]
-            has_all = may_have_had_others and all(check in known for check in wanted)
-            is_unaffected = known == wanted or (has_all and not run.verification.edits)
-            if run.setups == recipe.setups and is_unaffected:
-                earlier = list(run.results.values())
-                results = {check.name: earlier[known.index(essence_of(check))] for check in checks}
-                return run._replace(checks=checks, verification=replace(run.verification, results=results))
-        return None
+    def _resume(self, recipe: Recipe, check: Check, key: str) -> CheckRun | None:
+        steps = self._steps
+        circumstances = steps.journal.checks.get(key)
+        if not circumstances:
+            return None
+        stored = steps.stores(recipe)[0].stored(steps.commit, {check.name: ()})
+        result = stored.results.get(check.name)
+        if not result or has_failed(result, base=result):
+            return None
+        steps.isolation.contacts.reached.update(circumstances["hosts"])
+        steps.progress.report("step", f"stored result: {result.script}")
+        steps.progress.report("result", "passed" if result.has_passed else "has old failures")
+        return CheckRun(check, key, result, stored.edits, circumstances)
+
+    def _may_prepare(self, earlier: CheckRun, check: Check) -> bool:
+        """Return whether a check's result may depend on an earlier one, such as a build or a formatter."""
+        directory = earlier.check.directory
+        overlaps = is_within(check.directory, directory) or is_within(directory, check.directory)
+        return bool(earlier.edits) or (overlaps and self._is_other(earlier))
+
+    def _is_other(self, run: CheckRun) -> bool:
+        """Return whether a command has run that is neither a test suite nor a linter."""
+        result = run.result
+        is_known = result.report or result.is_linter or self._role(run.check) in ("test", "lint")
+        return result.step == "check" and not is_known
+
+    def _role(self, check: Check) -> str:
+        if check.name == hook.NAME:
+            return "lint"
+        return examine(check.command, folder_of(self._steps.root, check.directory)).role
+
+
+def _repeat_missing(series: _Series, runs: list[CheckRun]) -> bool:
+    """Run those checks whose files the checkout lacks. Return whether there were any."""
+    missing = [run for run in runs if run.check.name not in series.names and not run.has_failed]
+    for run in missing:
+        series.run(run.check, run.key, run.circumstances["after"])
+    return bool(missing)
 
 
 def recipe_of(*checks: Check) -> Recipe:
@@ -91,12 +196,6 @@ def has_failed(result: CheckResult, *, base: CheckResult) -> bool:
     now = TreeResult(result, tally_of(result))
     before = TreeResult(base, tally_of(base))
     return not Comparison(check="", head=now, base=before, excuses_many=False).is_excused
-
-
-def _may_be_excused(result: CheckResult) -> bool:
-    """Return whether a failure on the base would not count, if the rest of the command were seen to pass."""
-    hoped = replace(result, is_runner_alone=result.is_runner_alone or result.is_watched)
-    return bool(result.report) and not has_failed(hoped, base=hoped)
 
 
 def tally_of(result: CheckResult) -> Tally | None:

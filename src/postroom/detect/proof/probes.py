@@ -12,13 +12,14 @@ from postroom.detect.model import TrialVerdict
 from postroom.detect.proof.account import list_names
 from postroom.detect.proof.base import essence_of, has_failed, tally_of
 from postroom.detect.steps import TrialSteps
+from postroom.sandbox.model import Interrupted
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import Recipe, covers
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
 from postroom.verify.verifier import Enclosure
 
-BROKEN_SOURCES = 3
+BROKEN_TESTS = 3
 MAX_SURVIVORS = 2
 """A test may import a file only for its types, or replace it by a mock."""
 
@@ -56,24 +57,27 @@ class Probes:
         self._verifier = steps.verifier(recipe).past_failed_tests({check.name: base})
         self._tests_installed_copy = False
         """Whether broken sources have been seen to reach the check only through a new setup."""
+        self.has_recorded_failure = False
+        """Whether a watched runner has recorded a broken source, so that the report is known to come from tests."""
 
     def break_sources(self, sources: Sequence[str], importers: Mapping[str, str]) -> Judgement:
-        """Break files that the tests import, one at a time. Without such files, break all at once.
+        """Break a file that the tests import, and others only if that goes unnoticed. Without any, break all at once.
 
-        Once the whole command has failed, the test file that imports a source is enough.
+        A watched runner gets just the test file with the import, and the command's own exit code has to fail.
         """
         if not sources:
             return Judgement("unproved", "no source file was found, so it is not known whether the check can fail")
         noticed: list[str] = []
         survivors: list[str] = []
         for path in self._random.sample(sorted(importers), len(importers)):
-            test_files = [importers[path]] if noticed and (self._check.only or self._base.is_watched) else []
+            test_files = [importers[path]] if self._base.is_watched else []
             run = self._run_on_sources([path], test_files)
             if run.has_failed and run.has_marker:
                 noticed.append(path)
+                self.has_recorded_failure = bool(test_files and run.result.is_watched and _failed_files(run))
             else:
                 survivors.append(path)
-            if len(noticed) == BROKEN_SOURCES or len(survivors) > MAX_SURVIVORS:
+            if len(noticed) >= len(survivors) or len(survivors) > MAX_SURVIVORS:
                 break
         if noticed and len(noticed) >= len(survivors):
             return Judgement(broken=noticed)
@@ -106,7 +110,7 @@ class Probes:
         unconfirmed = sorted(set(files) - _failed_files(run))
         if not unconfirmed:
             return Judgement()
-        chosen = self._random.sample(unconfirmed, min(len(unconfirmed), BROKEN_SOURCES))
+        chosen = self._random.sample(unconfirmed, min(len(unconfirmed), BROKEN_TESTS))
         run = self._run(mutation.failing_test, chosen)
         if _failed_files(run) and run.has_marker:
             return Judgement()
@@ -153,27 +157,34 @@ class Probes:
 
     def _run_in_place(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str] = ()) -> _BrokenRun:
         root = self._steps.workspace.area.root
-        return self._observe(self._steps.commit, test_files, lambda: mutation.broken(root, paths, edit))
+        return self._observe(self._steps.commit, paths, test_files, lambda: mutation.broken(root, paths, edit))
 
     def _run_after_setup(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str]) -> _BrokenRun:
         commit = mutation.commit_broken(self._steps.git, self._steps.commit, paths, edit)
-        return self._observe(commit, test_files, nullcontext)._replace(had_own_setup=True)
+        return self._observe(commit, paths, test_files, nullcontext)._replace(had_own_setup=True)
 
-    def _observe(self, commit: str, test_files: Sequence[str], around: Enclosure) -> _BrokenRun:
+    def _observe(self, commit: str, paths: Sequence[str], test_files: Sequence[str], around: Enclosure) -> _BrokenRun:
         steps = self._steps
 
         @contextmanager
         def after_setup() -> Iterator[None]:
-            steps.progress.has_seen_marker = False
-            with around():
+            with steps.progress.probing(), around():
                 yield
 
         only = {self._check.name: test_files}
-        verification = self._verifier.run(commit, name=mutation.TREE, only=only, around=after_setup)
+        name = f"broken {paths[0]}" if len(paths) == 1 else f"{len(paths):,} broken files"
+        verifier = replace(self._verifier, keeps_exit_code=bool(test_files))
+        verification = verifier.run(commit, name=name, only=only, around=after_setup)
+        if reason := steps.shell.interruption():  # that may be what has made the command fail
+            raise Interrupted(reason)
         result = verification.results[self._check.name]
         cases = [*result.report.cases, *result.report.unloaded] if result.report else []
         has_marker = steps.progress.has_seen_marker or any(mutation.MARKER in case.message for case in cases)
-        return _BrokenRun(result, result.step == "check" and has_failed(result, base=self._base), has_marker)
+        is_new = result.step == "check" and has_failed(result, base=self._base)
+        if test_files and not has_marker:  # a part of the suite may fail for an old test, or for its low coverage
+            is_new = False
+        steps.progress.end_probe(has_new_failure=is_new)
+        return _BrokenRun(result, is_new, has_marker)
 
 
 def _failed_files(run: _BrokenRun) -> set[str]:

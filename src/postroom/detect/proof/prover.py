@@ -39,7 +39,7 @@ class Prover:
         self.steps = steps
         self.survey = survey
         self.base = BaseRuns(steps)
-        self._judgements: dict[str, Judgement] = {}
+        self._judgements = {key: Judgement(broken=files) for key, files in steps.journal.probes.items()}
 
     def prove(self, recipe: Recipe) -> Proof:
         if not recipe.checks:
@@ -89,8 +89,14 @@ class Prover:
         """Return whether a check that passes on the base can fail, for whatever part."""
         key = _key(recipe, check, ())
         if key not in self._judgements:
-            self._judgements[key] = self._judge_anew(recipe, base, check)
+            self._remember(key, self._judge_anew(recipe, base, check))
         return self._judgements[key]
+
+    def _remember(self, key: str, judgement: Judgement) -> None:
+        self._judgements[key] = judgement
+        if judgement.verdict == "proved":
+            self.steps.journal.probes[key] = list(judgement.broken)
+            self.steps.journal.save()
 
     def _judge_anew(self, recipe: Recipe, base: BaseRun, check: Check) -> Judgement:
         result = base.results[check.name]
@@ -119,11 +125,13 @@ class Prover:
                 of_report = self._judge_report(probes, check, result)
                 if of_report.reason:
                     judgement = of_report
-                self._judgements[_key(recipe, check, ())] = of_report
-            self._judgements[key] = judgement
+                self._remember(_key(recipe, check, ()), of_report)
+            self._remember(key, judgement)
         return self._judgements[key]
 
     def _judge_report(self, probes: Probes, check: Check, result: CheckResult) -> Judgement:
+        if probes.has_recorded_failure:
+            return Judgement()
         if files := self._passing_files(result):
             return probes.break_tests(files)
         tally = tally_of(result)
@@ -133,7 +141,7 @@ class Prover:
         return Judgement()
 
     def _find_tampering(self, base: BaseRun, result: CheckResult) -> str:
-        if edited := sorted(self.survey.test_files.keys() & set(base.modified)):
+        if edited := sorted(self.survey.test_files.keys() & base.modified):
             return f"the recipe edits tests: {list_files(edited)}"
         tally = tally_of(result)
         if tally and result.has_passed and len(tally.failing) > tally.passed:
@@ -149,7 +157,7 @@ class Prover:
                 (proof.notes if is_users_own else proof.gaps).append(as_sentence(reason))
 
     def _account(self, proof: Proof, recipe: Recipe, base: BaseRun) -> None:
-        rewritten_tests = self.survey.test_files.keys() & set(base.verification.edits)
+        rewritten_tests = self.survey.test_files.keys() & base.edits
         if changed := sorted({*base.modified, *rewritten_tests}):
             proof.gaps.append(f"The recipe changes tracked files: {list_files(changed)}.")
 
