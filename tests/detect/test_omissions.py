@@ -65,7 +65,12 @@ def test_what_cannot_be_read_is_named_and_a_deployment_is_not(omitted):
         "site": {"steps": [{"run": "mkdocs build"}, {"uses": "actions/deploy-pages@v4"}]},
     }
     files = {WORKFLOW: json.dumps({"on": "push", "jobs": jobs}), "Jenkinsfile": ""}
-    assert omitted(files, "pytest") == ["jakebailey/pyright-action", "Jenkinsfile", "job shared in ci.yml"]
+    assert omitted(files, "pytest") == [
+        "jakebailey/pyright-action",
+        "Jenkinsfile",
+        "job shared in ci.yml",
+        "job npm in ci.yml",
+    ]
 
 
 def test_without_ci_nothing_is_named(omitted):

@@ -24,8 +24,6 @@ MAX_DEPTH = 3
 _DEPLOYS = re.compile(
     r"(?i)autofix|/.*(deploy|publish|release|pages|login|credentials|heroku|netlify|vercel|wrangler|ssh|auto-?commit)"
 )
-_SHARED_RELEASE = re.compile(r"[^.].*/(deploy|publish|release)\.ya?ml@.*")
-"""A workflow of another repository. It cannot be read, so one with any other name may be a check."""
 _REPORTS = re.compile(r"cov|test-?re(sult|port)|unit-test|junit|artifact|comment|summary|annotat|slack|discord", re.I)
 _NEEDLESS = re.compile(
     r"checkout|cache|harden-runner|filter|changed|poetry|pnpm|setup-(uv|bun|pdm|just|node|python|biome)"
@@ -82,8 +80,6 @@ class _Reader:
         if not may_hold(job.get("if"), self.contexts) or re.search("(?i)windows|macos", self._fill(job.get("runs-on"))):
             return
         if uses := text(job.get("uses")):
-            if _SHARED_RELEASE.fullmatch(uses):
-                return
             called = self._load(uses)
             yield from self._call(table(called, "on", "workflow_call"), job).jobs(called)
             return
