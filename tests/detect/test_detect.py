@@ -40,6 +40,7 @@ def test_commands_that_prove_nothing_get_their_verdict(trial, setup, check, verd
     outcome = trial.run(setup=setup, check=check)
     assert outcome.verdict == verdict
     assert reason in outcome.reason
+    assert ("failed as it should" in trial.endings) == (verdict == "unproved")
     assert any(trial.folder.glob("data/results/*")) == (verdict in ("unproved", "blind"))
 
 
@@ -129,6 +130,7 @@ def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
         "flake8": "it fails on the base, with output that cannot be compared: error: too long",
         "pylint": "it changes the files of the base",
     }
+    assert trial.steps.count("check web tests") == 1
 
 
 def test_tests_that_ci_starts_beside_the_code_are_not_tried(trial):
@@ -236,7 +238,7 @@ def test_a_linter_is_kept_only_if_it_can_fail_and_a_right_guess_runs_once(trial)
     assert [check["name"] for check in outcome.settings["checks"]] == ["tests", "flake8"]
     assert outcome.recipe.left_out == {"mypy || true": "it was not seen to fail on broken code"}
     assert trial.steps.count("setup") == 1
-    assert trial.steps.count("check tests") == 1
+    assert [step for step in trial.steps if "tests" in step] == ["check tests", "check tests on broken cart.py"]
 
 
 def test_a_folder_without_tests_is_not_tried_and_is_named_as_unchecked(trial):
@@ -356,3 +358,42 @@ def test_a_linter_that_fails_on_the_base_is_kept(trial, linter, fault):
     assert outcome.is_complete
     assert [check["name"] for check in outcome.settings["checks"]] == ["tests", name]
     assert f"`{name}` fails on the base. It is kept, and only its new findings fail a change." in outcome.notes
+
+
+def test_linters_do_not_run_after_the_tests_have_failed(trial):
+    trial.commit(PYTHON | {"cart.py": "import lost\n"})
+    assert trial.run(checks=[{"command": "python3 -m unittest"}, {"command": "mypy"}]).verdict == "red"
+    assert "check mypy" not in trial.steps
+
+
+def test_a_linter_as_the_check_causes_no_install_of_a_test_runner(trial):
+    trial.install("mypy", "false")
+    trial.commit(PYTHON)
+    trial.run(check="mypy cart.py")
+    assert trial.steps.count("setup") == 1
+
+
+def test_a_failed_download_is_named_at_once_and_a_second_one_ends_the_search(trial):
+    trial.install("python3", "echo Could not resolve host: mirror; false")
+    trial.commit(PYTHON | {"tox.ini": "[testenv]"})
+    assert trial.run().verdict == "no_setup"
+    assert trial.warnings[0] == "A download has failed: Could not resolve host: mirror"
+    assert trial.steps.count("setup") == 2
+
+
+def test_a_python_that_the_checks_do_not_need_is_no_problem(trial):
+    trial.commit(PYTHON | {".python-version": "3.99", "requirements.txt": ""})
+    outcome = trial.run()
+    assert trial.warnings == []
+    assert outcome.missing == []
+    assert "Python 3.99" in outcome.notes[0]
+
+
+def test_the_tox_of_ci_comes_before_a_makefile(propose):
+    proposed = propose(SHOP | PYTHON | workflow("pip install tox", "tox -e py"))
+    assert proposed.tests[""]["command"] == "tox -e py"
+
+
+def test_the_variables_of_an_example_are_the_second_guess(propose):
+    proposed = propose(PYTHON | {".env.example": "CURRENCY=EUR\nURL=$HOST/shop\n"})
+    assert proposed.options[""].tests[1].check.environment == {"CURRENCY": "EUR"}

@@ -56,6 +56,8 @@ class Trial:
         self.questions = []
         self.warnings = []
         self.steps = []
+        self.endings = []
+        self.interrupts_at = None
         self.variables = {
             "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
             "HOME": str(self.folder),
@@ -79,7 +81,7 @@ class Trial:
         git(self.repository, "add", ".")
         git(self.repository, "commit", "--quiet", "-m", "Change files")
 
-    def run(self, *, sandbox=False, budget=None, **commands):
+    def run(self, *, sandbox=False, budget=None, resumes=False, **commands):
         """Search as `init` does. With a `budget`, the agent may go on."""
         config = SandboxConfig(
             name="shop", data=f"{self.folder}/data", repository=str(self.repository), sandbox=sandbox
@@ -90,6 +92,7 @@ class Trial:
             commands=commands,
             search="files",
             budget=budget,
+            resumes=resumes,
             learns_hosts=True,
             proposes_extras=True,
         )
@@ -99,6 +102,7 @@ class Trial:
             self.agent,
             scratch=Path(mkdtemp(dir=self.folder)),
             progress=TrialProgress(self._report, self._ask, offer_agent=lambda _: True),
+            interruption=lambda: "Ctrl-C" if self.interrupts_at in self.steps else None,
         )
 
     def _report(self, kind, text):
@@ -106,6 +110,8 @@ class Trial:
             self.warnings.append(text)
         elif kind == "step":
             self.steps.append(text.partition(":")[0])
+        elif kind == "result":
+            self.endings.append(text.partition(",")[0])
 
     def _ask(self, commands):
         self.questions.append(commands)

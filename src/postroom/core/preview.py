@@ -1,5 +1,6 @@
 """How a project's application starts for screenshots. The settings file and `.postroom.toml` both have that."""
 
+import re
 from dataclasses import dataclass, field
 from typing import Any, get_type_hints
 
@@ -19,6 +20,8 @@ class Preview:
     """Shell command that runs before each start, to create sample data and an account."""
     login: list[str] = field(default_factory=list)
     """Steps that log in, such as `["/login", "fill Name = demo", "fill Password = demo", "press Enter"]`."""
+    start_page: str = ""
+    """Path that `init` opens to try the preview. By default `/`, or the page on which the login ends."""
 
 
 def parse_preview(table: Any) -> Preview:
@@ -26,6 +29,8 @@ def parse_preview(table: Any) -> Preview:
     preview = Preview(**parse_table(table, get_type_hints(Preview))) if isinstance(table, dict) else Preview()
     if not (preview.command.strip() and preview.port):
         raise ValueError('preview needs a command and a port: preview = { command = "npm run dev", port = 5173 }')
+    if preview.start_page and not re.fullmatch(r"/\S*", preview.start_page):
+        raise ValueError('the start_page of a preview is a path, such as "/board"')
     try:
         parse_steps(preview.login)
     except ValueError as error:

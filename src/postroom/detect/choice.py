@@ -8,12 +8,14 @@ from postroom.core.checks import Check
 from postroom.detect.model import PartResult
 from postroom.detect.proof.prover import is_about
 from postroom.detect.proposals import Options
-from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_remedy
+from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_failed_download, find_remedy
 from postroom.verify.recipe import setup_of
 
 MAX_CANDIDATES = 8
 MAX_SETUPS = 2
 """For one part, if the agent can go on from there."""
+MAX_FAILED_DOWNLOADS = 2
+"""A second installer may do without the host. If it cannot download either, the network is to blame."""
 MAX_GUESSING_S = 120
 """After that long, a check that fails is left to the agent. Further guesses would repeat a slow suite."""
 
@@ -76,6 +78,8 @@ class Choice:
         setups = {repr(setup_of(attempt.check)) for attempt in self.attempts}
         is_late = result.step == "check" and time.monotonic() > self._deadline
         if self._has_agent and (is_late or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
+            return False
+        if sum(bool(find_failed_download(attempt.result)) for attempt in self.attempts) >= MAX_FAILED_DOWNLOADS:
             return False
         is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
         if result.step == "service":

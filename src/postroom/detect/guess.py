@@ -12,7 +12,7 @@ from postroom.detect.proof import ci_steps
 from postroom.detect.proof.base import describe_failure, recipe_of, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
-from postroom.detect.remedies import find_error
+from postroom.detect.remedies import find_error, find_failed_download
 from postroom.verify.recipe import Recipe, setup_of
 from postroom.verify.recipe_sources import with_findings
 
@@ -78,6 +78,8 @@ class Guess:
             if not failures:
                 return True
             setup, failure = failures[0]  # a later one may have failed for the lack of this one
+            if error := find_failed_download(describe_failure("", failure)):
+                self._steps.progress.report("warning", f"A download has failed: {error}")
             owners = [choice for choice in self._choices if choice.check and setup_of(choice.check) == setup]
             for choice in owners:
                 choice.record_failed_setup(describe_failure(choice.part.name, failure))

@@ -15,6 +15,7 @@ TrialVerdict = Literal["proved", "unproved", "partial", "red", "unsound", "blind
 
 A `partial` recipe works, but has gaps. An `unsound` check edits tests, or its report does not come from them.
 """
+Search = Literal["none", "files", "preview"]
 
 
 class Budget(NamedTuple):
@@ -41,8 +42,8 @@ class TrialRequest:
     fetch: bool = False
     commands: dict[str, Any] = field(default_factory=dict)
     """The settings for setup and checks that the user has written. `.postroom.toml` supplies the others."""
-    search: Literal["none", "files"]
-    """Whether the project's files may supply the commands that are still open."""
+    search: Search
+    """Whether the project's `files` may supply the commands that are still open, or a `preview` for proved checks."""
     learns_hosts: bool
     proposes_extras: bool = False
     """Whether the recipe may gain the user's pre-commit hook and a preview."""
@@ -129,6 +130,8 @@ class TrialOutcome:
     """The versions that the project names, and that cannot be had."""
     preview_gap: str = ""
     """Why pull requests would lack useful screenshots, as a clause."""
+    is_preview_open: bool = False
+    """Whether a search for a preview is still to be made."""
     is_from_agent: bool = False
     is_untried: bool = False
     """Whether only the recipe's setup has run."""

@@ -24,6 +24,7 @@ directory = "web"  # optional; from the repository's root
 prepare = "python manage.py migrate && python manage.py loaddata demo"
 command = "python manage.py runserver --noreload 8000"  # stays in the foreground; no debug toolbar
 port = 8000  # plain HTTP on localhost
+start_page = "/board"  # optional; the page that is tried, if "/" has none
 # Optional. A step is "/PATH", "fill FIELD = TEXT", "click ELEMENT" or "press KEY"; the first is a path.
 # Name a field or an element by its label, text, placeholder or name, or by a CSS selector.
 login = ["/login", "fill Username = demo", "fill Password = demo-password", "click Log in"]
@@ -85,14 +86,10 @@ def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> di
     """Return the settings of a new preview that works. One that the user has written is only tried."""
     if not steps.request.tries_preview:
         return None
-    may_propose = steps.request.proposes_extras and steps.isolation.has_services
-    previews = []
-    if recipe.preview:
-        previews = [recipe.preview]
-    elif may_propose:
-        previews = _propose(steps.root, parts, recipe)
-    if may_propose and not previews and _find_pages(steps):
-        steps.notes.append("No development server was found. For screenshots on pull requests, set `preview`.")
+    if steps.request.search == "preview":
+        previews = propose(steps, parts, recipe)
+    else:
+        previews = [recipe.preview] if recipe.preview else []
     for preview in previews:
         steps.progress.report("part", "preview")
         fault = _find_fault(steps, recipe, preview)
@@ -102,14 +99,16 @@ def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> di
     return None
 
 
-def _propose(root: Folder, parts: Sequence[ProjectPart], recipe: Recipe) -> list[Preview]:
+def propose(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> list[Preview]:
     """Return the previews to try. A front end comes before the server behind it."""
+    if recipe.preview or not (steps.request.proposes_extras and steps.isolation.has_services):
+        return []
     finders = {"node": _in_scripts, "python": _in_python}
     previews: list[Preview] = []
     for language, find in finders.items():
         for part in parts:
             if part.language == language:
-                previews += find(folder_of(root, part.directory), part.directory, recipe)
+                previews += find(folder_of(steps.root, part.directory), part.directory, recipe)
     return previews[:MAX_TRIED]
 
 
@@ -119,9 +118,10 @@ def _find_pages(steps: TrialSteps) -> list[str]:
 
 
 def _open(steps: TrialSteps, recipe: Recipe) -> Session:
-    """Take a picture of the page on which the login ends, or else of the start page."""
+    """Take a picture of the start page. By default, that is the one on which the login ends, or else `/`."""
     assert recipe.preview
-    return photograph(steps.verifier(recipe), steps.commit, ["" if recipe.preview.login else "/"])
+    default = "" if recipe.preview.login else "/"
+    return photograph(steps.verifier(recipe), steps.commit, [recipe.preview.start_page or default])
 
 
 def _find_fault(steps: TrialSteps, recipe: Recipe, preview: Preview) -> str:
@@ -129,6 +129,8 @@ def _find_fault(steps: TrialSteps, recipe: Recipe, preview: Preview) -> str:
     session = _open(steps, replace(recipe, preview=preview))
     if session.problem and session.output:
         return f"{session.problem} ({find_error(session.output)})"
+    if not preview.login and any(shot.status == 404 for shot in session.shots):
+        return f"{session.first_problem}; set the preview's `start_page` to a page that exists"
     return session.first_problem
 
 

@@ -21,6 +21,7 @@ _SECONDARY_JOB = re.compile(
     r"(?i)cover|integration|nightly|canary|minim|lowest|oldest|pypy|smoke|bench|docs|[_-](main|dev)\b"
 )
 """Such a job is hardly the project's main test."""
+_WATCHED_WRAPPER = re.compile(r"\b(tox|nox)\b")
 _BROWSER_SETTINGS = re.compile(r"(playwright|cypress|wdio|nightwatch)\.conf")
 _DOTENV_EXAMPLES = (".env.test.example", ".env.example", ".env.sample", ".env.template", ".env.dist")
 
@@ -78,7 +79,7 @@ class CheckProposer:
         tests = self._usable(tests)
         tools = self._tools(options, tests[0].job if tests else None)
         guesses = [replace(guess, tools=tools) for guess in self._guesses(part)]
-        options.tests = [Proposal(check) for check in self._with_compose(guesses)]
+        options.tests = [Proposal(check) for check in self._with_local_settings(guesses)]
         options.has_browser_tests = any(_BROWSER_SETTINGS.match(file.name) for file in self._folder(part).files)
         if uses_ci:
             if tests:
@@ -112,7 +113,8 @@ class CheckProposer:
             check = checks.check_of(job, command, self.root, is_whole=is_whole)
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
         mixed = [checks.with_job_context(guess, job, command, self.root) for guess in guesses[:3]]
-        ordered = [*mixed, *as_in_ci] if scripts.is_unfit(command.purpose.text) else [*as_in_ci, *mixed]
+        is_unfit = scripts.is_unfit(_WATCHED_WRAPPER.sub("", command.purpose.text))
+        ordered = [*mixed, *as_in_ci] if is_unfit else [*as_in_ci, *mixed]
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests
         options.packages = job.packages
@@ -235,8 +237,8 @@ class CheckProposer:
             guesses = [guess for guess in guesses if may_test_part(guess.check)]
         return [Check(directory=part.directory, setup=guess.setup, command=guess.check) for guess in guesses]
 
-    def _with_compose(self, guesses: list[Check]) -> list[Check]:
-        """Add variants of the first guesses with the services of a Compose file.
+    def _with_local_settings(self, guesses: list[Check]) -> list[Check]:
+        """Add variants of the first guesses with the services of a Compose file, and the variables of `.env.example`.
 
         If the first guess fails by itself, it may need the databases that the project's developers start.
         """
@@ -244,12 +246,15 @@ class CheckProposer:
             return guesses
         first, *others = guesses
         needed = services.distinct(services.from_compose(self.root, first.directory).values())
-        if not needed:
-            return guesses
         folder = folder_of(self.root, first.directory)
         example = folder.first(*_DOTENV_EXAMPLES)
+        if not (needed or example):
+            return guesses
         prepare = f"test -e .env || cp {example} .env" if example else ""
-        variables = services.read_variables(folder, ".env")
+        examples = services.read_variables(folder, example)
+        # A value with a comment or a reference is left to the project's own reader of `.env`.
+        variables = {name: value for name, value in examples.items() if value and not re.search("[#$]", value)}
+        variables |= services.read_variables(folder, ".env")
         variants = [replace(guess, services=needed, prepare=prepare, environment=variables) for guess in guesses[:2]]
         return [first, *variants, *others]
 

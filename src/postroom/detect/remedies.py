@@ -12,7 +12,10 @@ _NO_COMMAND = re.compile(
     r"|(?:Could not run|Can't find) ([\w-]+)"
 )
 _NO_FILE = re.compile(r"fatal error: ([\w./+-]+\.h): No such file|\b(lib[\w.+-]+\.so[\d.]*): cannot open shared")
-_NO_DOWNLOAD = re.compile(r"(?i)tunnel (connection )?(failed|error)|tunneling socket|not resolve host|ENOTFOUND")
+_NO_DOWNLOAD = re.compile(
+    r"(?i)tunnel (connection )?(failed|error)|tunneling socket|not resolve host|\bENOTFOUND|EAI_AGAIN"
+    r"|error sending request|failed to establish a new connection"
+)
 _PACKAGES = {
     r"MYSQLCLIENT_CFLAGS|mysql_config.{0,20}not found": "default-libmysqlclient-dev pkg-config",
     r"pg_config.{0,20}not found|libpq-fe\.h: No": "libpq-dev",
@@ -54,12 +57,18 @@ def find_remedy(result: PartResult, *, missing: Sequence[str] = (), packages: Se
 
 def describe_missing(result: PartResult, packages: Sequence[str]) -> str:
     """Say what the machine lacks, if the output or CI's `packages` show that."""
-    if result.step == "setup" and _NO_DOWNLOAD.search(result.output):
+    if find_failed_download(result):
         return "A download has failed. Try again when its host can be reached."
     advice = _suggest_installation(result.output)
     if lacking := _not_installed(packages):
         advice += f" CI installs packages that this machine lacks: sudo apt install {' '.join(lacking)}"
     return advice.strip()
+
+
+def find_failed_download(result: PartResult) -> str:
+    """Return the line in which a failed setup says that it cannot reach a host, or ""."""
+    lines = result.output.splitlines() if result.step == "setup" else []
+    return next((line.strip()[:300] for line in lines if _NO_DOWNLOAD.search(line)), "")
 
 
 def as_sentence(clause: str) -> str:

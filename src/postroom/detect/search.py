@@ -1,11 +1,11 @@
 """Direct a trial: the rules guess a recipe, the agent goes on where they fall short, and one proof judges both."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from postroom.core.checks import Check
 from postroom.core.preview import parse_preview
-from postroom.detect import ci, hook, previews, written_commands
+from postroom.detect import ci, earlier, hook, previews, written_commands
 from postroom.detect.agent.loop import AgentLoop
 from postroom.detect.choice import Choice
 from postroom.detect.ci.model import Notes
@@ -32,14 +32,21 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
     trial = _Trial(steps)
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.commands]
-    if request.search == "none" or len(fixed) == len(Commands._fields) or project.check == "":
+    if request.search == "preview":
+        assert failed
+        outcome = trial.resume_or(lambda: replace(failed, recipe=steps.recipe, notes=[], is_preview_open=False))
+    elif request.search == "none" or len(fixed) == len(Commands._fields) or project.check == "":
         outcome = trial.prove_written()
     elif fixed:
-        outcome = trial.complete(is_plain=bool(from_project))
+        outcome = trial.resume_or(lambda: trial.complete(is_plain=bool(from_project)))
     else:
-        outcome = trial.find()
-    may_ask = bool(request.budget) and "check" not in fixed
-    outcome = trial.go_on_with_agent(outcome, failed) if may_ask else trial.finish(outcome)
+        outcome = trial.resume_or(trial.find)
+    if request.budget and request.search == "preview":
+        outcome = trial.go_on_with_agent(outcome, None)
+    elif request.budget and "check" not in fixed:
+        outcome = trial.go_on_with_agent(outcome, failed)
+    else:
+        outcome = trial.finish(outcome)
     return replace(
         outcome,
         notes=list(dict.fromkeys([*steps.notes, *outcome.notes])),
@@ -75,6 +82,15 @@ class _Trial:
             self._steps.progress.report("warning", fault)
         return conclude(self._prover, project, self._prover.prove(recipe), is_written=True)
 
+    def resume_or(self, guess: Callable[[], TrialOutcome]) -> TrialOutcome:
+        """Prove what an agent has written earlier, and `guess` only if that falls short."""
+        resumed = earlier.prove_agent_recipes(self._prover)
+        if not resumed:
+            return guess()
+        if resumed.is_complete:
+            return resumed
+        return min(resumed, guess(), key=lambda outcome: outcome.rank)
+
     def find(self) -> TrialOutcome:
         """Search for the commands of each part."""
         proposer = self._proposer()
@@ -93,12 +109,14 @@ class _Trial:
         if is_plain:
             proposer = replace(proposer, jobs=[], toolbox=None, has_services=False)
         parts = [part for part in self._parts if part.directory == directory] or self._parts
-        languages = examine(project.check or "", folder_of(self._steps.root, directory)).languages
-        part = min(parts, key=lambda part: part.language not in languages)
+        purpose = examine(project.check or "", folder_of(self._steps.root, directory))
+        part = min(parts, key=lambda part: part.language not in purpose.languages)
         fixed = {"setup": project.setup, "command": project.check, "only": project.only}
         fixed = {name: text for name, text in fixed.items() if text is not None}
         [options] = self._approved_options(proposer, [part])
         proposals = [proposal for proposal in options.tests if proposal.check.directory == directory]
+        if purpose.role == "lint":
+            proposals = [proposal for proposal in proposals if not _adds_runner(proposal.check, proposals[0].check)]
         options.tests = [Proposal(replace(check, **fixed), origin) for check, origin in proposals]  # type: ignore[arg-type]
         options.further = []
         return self._guess(proposer, [options]) if options.tests else self.prove_written()
@@ -108,7 +126,7 @@ class _Trial:
         progress = self._steps.progress
         is_complete = guessed.is_complete
         outcome = self.finish(guessed) if is_complete else guessed
-        if is_complete and not outcome.preview_gap:
+        if is_complete and (outcome.is_preview_open or not outcome.preview_gap):
             return outcome
         progress.keep(outcome)
         if progress.offer_agent(outcome):
@@ -120,7 +138,7 @@ class _Trial:
         return outcome if is_complete else self.finish(guessed)
 
     def finish(self, outcome: TrialOutcome) -> TrialOutcome:
-        """Add the preview, if it works."""
+        """Try the recipe's preview. A new one is added only by the trial that searches for it."""
         steps = self._steps
         steps.progress.keep(outcome)
         recipe = outcome.recipe
@@ -132,7 +150,9 @@ class _Trial:
             table = previews.prove(steps, self._parts, recipe)
             if table:
                 outcome = replace(outcome, recipe=with_findings(outcome.recipe, preview=parse_preview(table)))
-            outcome = replace(outcome, preview_gap=previews.falls_short(steps, outcome.recipe.preview))
+            gap = previews.falls_short(steps, outcome.recipe.preview)
+            may_find = bool(gap or previews.propose(steps, self._parts, recipe))
+            outcome = replace(outcome, preview_gap=gap, is_preview_open=may_find and steps.request.search != "preview")
         outcome = replace(outcome, notes=steps.notes)  # they hold only for this recipe
         steps.notes = earlier_notes
         return outcome
@@ -142,11 +162,10 @@ class _Trial:
     ) -> TrialOutcome:
         steps = self._steps
         missing = list(dict.fromkeys(problem for options in all_options for problem in options.missing))
-        for problem in missing:
-            steps.progress.report("warning", problem)
         for options in all_options:
             tests = self._project.tests or []
             options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
+            earlier.prefer_learned(steps, options)
         choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_untried_checks() if steps.request.only_sets_up else guess.find_checks()
@@ -167,6 +186,9 @@ class _Trial:
         proof.notes = [*self._rule_notes.sentences, *changes, *guess.notes, *proof.notes]
         is_written = self._project.check is not None
         outcome = conclude(self._prover, project, proof, is_written=is_written, has_dropped_failures=passes_together)
+        if all(result.has_passed and not result.old_failures for result in outcome.results):
+            notes = [f"The checks pass with another version than the project names. {problem}" for problem in missing]
+            return replace(outcome, notes=[*outcome.notes, *notes])
         return replace(outcome, missing=missing)
 
     def _proposer(self) -> CheckProposer:
@@ -188,12 +210,18 @@ class _Trial:
         for options in all_options:
             from_ci += [proposal.check for proposal in options.tests if proposal.origin]
         for options in all_options:
-            from_ci += [check for _, check in proposer.linters(options, None)]
+            from_ci += [check for _, check in replace(proposer, toolbox=None).linters(options, None)]
         needs_approval = bool(from_ci) and not self._steps.request.config.sandbox
         if not needs_approval or self._steps.progress.ask(_list_commands(from_ci)):
             return all_options
         self._steps.notes.append("CI's commands are not used. Outside the sandbox, they run only if you agree to them.")
         return [proposer.options(part, uses_ci=False) for part in parts]
+
+
+def _adds_runner(check: Check, first: Check) -> bool:
+    """Return whether a guess only installs and starts another test runner than the `first`."""
+    package = check.setup.rpartition(" ")[2]
+    return package in check.command and package not in first.command
 
 
 def _with_history(result: PartResult, choices: list[Choice]) -> PartResult:

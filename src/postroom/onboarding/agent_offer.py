@@ -32,12 +32,13 @@ def offer(
         place = "in the sandbox, and may reach any outside host"
     else:
         place = "with all your rights"
+    goal = "a preview" if outcome.is_complete else "better commands"
     dialog.say(
-        f"{program} can try to find better commands. It stops after {budget.minutes:g} minutes, or when it has "
+        f"{program} can try to find {goal}. It stops after {budget.minutes:g} minutes, or when it has "
         f"reported a cost of ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are "
         "downloaded from conda-forge."
     )
-    return is_agreed or dialog.confirm(f"Let {program} find the commands?", default=True)
+    return is_agreed or dialog.confirm(f"Let {program} look for {goal}?", default=True)
 
 
 def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:

@@ -87,6 +87,8 @@ def _connect_locally(checkout: Checkout, options: Options, settings: Settings, d
         settings.data.mkdir(0o700, parents=True, exist_ok=True)
         document.store(plan.file, plan.changes)
     notes.append(steps.record(outcome))
+    outcome, preview_notes = steps.add_preview(outcome, fetch_variables={}, token="")
+    notes += preview_notes
     invitation = 'Give it a task: postroom do "…"'
     return Connected(
         plan=plan, name=root.name, is_update=plan.has_runner, invitation=invitation, outcome=outcome, notes=notes
@@ -145,6 +147,8 @@ def _connect_to_forge(
     if plan.changes:
         plan.write(credential)
     notes.append(steps.record(outcome))
+    outcome, preview_notes = steps.add_preview(outcome, fetch_variables=fetch_variables, token=credential.token)
+    notes += preview_notes
     return Connected(
         plan=plan,
         name=location.repository,

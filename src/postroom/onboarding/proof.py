@@ -1,14 +1,15 @@
 """Run a runner's trial, and keep its record."""
 
 import asyncio
+import math
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
-from typing import Literal
 
 from postroom.core.settings import Runner, Settings
-from postroom.detect.model import Budget, FailedTrial, PartResult, TrialOutcome, TrialRequest
+from postroom.detect.journal import Journal
+from postroom.detect.model import Budget, FailedTrial, PartResult, Search, TrialOutcome, TrialRequest
 from postroom.git.repository import Git
 from postroom.onboarding import agent_offer, plan, summary
 from postroom.onboarding.dialog import Dialog
@@ -23,6 +24,7 @@ from postroom.verify.recipe import Recipe
 SHOWN_LINES = 20
 """How many lines of output the failed parts share."""
 MIN_LINES_PER_PART = 10
+_TASKS = {"none": "Trying the commands", "files": "Looking for checks", "preview": "Looking for a preview"}
 
 
 def prove(
@@ -32,9 +34,10 @@ def prove(
     dialog: Dialog,
     *,
     fetch_variables: Mapping[str, str],
-    search: Literal["none", "files"] = "none",
+    search: Search = "none",
     learns_hosts: bool = False,
     proposes_extras: bool = False,
+    resumes: bool = False,
     failed: TrialOutcome | None = None,
     reads_file: bool = True,
     budget: Budget | None = None,
@@ -53,6 +56,7 @@ def prove(
         search=search,
         learns_hosts=learns_hosts,
         proposes_extras=proposes_extras,
+        resumes=resumes,
         reads_file=reads_file,
         budget=budget if is_agreed or dialog.may_ask else None,
     )
@@ -64,11 +68,10 @@ def prove(
         is_sandboxed=config.sandbox,
     )
     environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
-    task = "Trying the commands" if search == "none" else "Looking for checks"
     place = f"in a fresh checkout of {runner.base}"
     if runner.sandbox:
         place += ", inside the sandbox"
-    dialog.say(f"{task} {place}:")
+    dialog.say(f"{_TASKS[search]} {place}:")
     so_far: list[TrialOutcome] = []
 
     def offer_agent(guessed: TrialOutcome) -> bool:
@@ -90,8 +93,11 @@ def prove(
                 failed=failed,
             )
     except KeyboardInterrupt:
-        if so_far:
-            _show_unfinished(so_far[-1], runner, dialog)
+        if search != "preview":
+            if so_far:
+                _show_unfinished(so_far[-1], runner, dialog)
+            if resumes:
+                dialog.say("To go on, repeat the command. Checks that have passed and any agent's recipe are kept.")
         raise
     _show_output(outcome, dialog)
     agent_offer.show_proposal(outcome, dialog)
@@ -100,21 +106,36 @@ def prove(
 
 def _show_unfinished(outcome: TrialOutcome, runner: Runner, dialog: Dialog) -> None:
     _show_output(outcome, dialog)
-    rows = [*summary.describe_checks(outcome, Recipe([])), *summary.describe_problems(outcome, runner)]
+    problems = summary.describe_problems(outcome, runner, with_remedies=False)
+    rows = [*summary.describe_checks(outcome, Recipe([])), *problems]
     dialog.say()
-    dialog.show("Interrupted, so nothing was saved. So far:", rows)
+    dialog.show("Interrupted, so no settings were written. So far:", rows)
     if outcome.settings:
         dialog.say(f"The best recipe so far, as a {FILE}:")
         dialog.quote(render(outcome.settings))
 
 
 def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> TrialOutcome:
-    """Try a runner as it is written."""
+    """Try a runner as it is written, with no earlier result."""
+    open_journal(runner, settings).forget_observations()
     with dialog.waiting("asking the forge"):
         fetch_variables = asyncio.run(plan.fetch_variables(settings.config, runner))
     outcome = prove(runner, settings, Secrets.of(settings), dialog, fetch_variables=fetch_variables)
     record(runner, outcome, settings)
     return outcome
+
+
+def open_journal(runner: Runner, settings: Settings) -> Journal:
+    return Journal.open(config_of(variants(runner)[0], settings.data.resolve(), private=()).sandbox_config)
+
+
+def describe_duration(runner: Runner, settings: Settings) -> str:
+    """Say how long a trial is expected to take."""
+    journal = open_journal(runner, settings)
+    if not journal.checks_s:
+        return "If its first guess is right, that takes about twice as long as one install, lint and test by hand."
+    seconds = math.ceil(journal.setup_s + journal.checks_s)
+    return f"Expect up to {math.ceil(2 * seconds / 60)} min: setup and checks took {seconds} s last time."
 
 
 def record(runner: Runner, outcome: TrialOutcome, settings: Settings) -> None:
@@ -154,7 +175,7 @@ def allow_ci_commands(dialog: Dialog, commands: str) -> bool:
     """Ask whether CI's commands may run. `--yes` was given before they were known, so it does not cover them."""
     if not dialog.may_ask:
         return False
-    dialog.say("The project's CI has these commands. Without the sandbox, they would run with all your rights:")
+    dialog.say("Without the sandbox, these commands from CI or the set-up agent would run with all your rights:")
     dialog.quote(commands)
     return dialog.confirm("Run them?", default=False)
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from shutil import which
 
@@ -77,6 +77,22 @@ class RecipePlanner:
             self._adopt(outcome)
         return outcome
 
+    def find_preview(
+        self, proved: TrialOutcome, fetch_variables: Mapping[str, str], *, token: str, is_new: bool
+    ) -> TrialOutcome:
+        """Plan a preview, if one is found and the user wants it. Return the outcome that then holds."""
+        search = self._build_search(fetch_variables, token=token)
+        outcome = search.find_preview(self.plan.planned_runner, proved, is_new=is_new)
+        if not outcome.has_passed:
+            return replace(proved, notes=[f"The search for a preview has failed: {outcome.reason}."])
+        is_wanted = outcome.recipe.preview != proved.recipe.preview
+        if is_wanted and outcome.is_from_agent and self.dialog.may_ask:
+            is_wanted = self.dialog.confirm("Write these settings?", default=True)
+        if not is_wanted:
+            return replace(proved, notes=outcome.notes)
+        self._adopt(outcome)
+        return outcome
+
     def _build_search(self, fetch_variables: Mapping[str, str], *, token: str) -> RecipeSearch:
         secrets = Secrets.of(self.settings)
         secrets.learn({"token": token})
@@ -88,6 +104,7 @@ class RecipePlanner:
             fetch_variables=fetch_variables,
             learns_hosts=True,
             proposes_extras=True,
+            resumes=True,
         )
         return RecipeSearch(
             prove=prove, flags=self.flags, dialog=self.dialog, ask_agent=self.ask_agent, budget=self.budget

@@ -41,6 +41,13 @@ class RecipeSearch:
             return self._search(runner, outcome)
         return outcome
 
+    def find_preview(self, runner: Runner, proved: TrialOutcome, *, is_new: bool) -> TrialOutcome:
+        """Search for a preview beside the checks that are `proved`."""
+        is_wanted = self.ask_agent or (is_new and not proved.is_check_fixed)
+        offers_agent = is_wanted and proved.is_complete and not self.flags
+        budget = self.budget if offers_agent else None
+        return self.prove(runner, search="preview", failed=proved, budget=budget, is_agreed=self.ask_agent)
+
     def _follow_ci(self, runner: Runner, present: TrialOutcome) -> tuple[Runner, TrialOutcome]:
         """Return the runner with CI's changes applied and its outcome, or else the runner as it is."""
         self.dialog.say("CI has changed since the recipe was proved.")
@@ -120,7 +127,7 @@ class RecipeSearch:
         if outcome.verdict == "impossible":
             return False
         if self.ask_agent:
-            return not outcome.is_complete or bool(outcome.preview_gap)
+            return not outcome.is_complete
         if outcome.gaps and (outcome.is_behind_ci or self.dialog.may_ask):  # otherwise they may be the user's choice
             return True
         return outcome.verdict not in ("proved", "unproved")

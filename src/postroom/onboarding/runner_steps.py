@@ -1,13 +1,13 @@
 """The steps of `init` that concern the runner, with or without a forge."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.errors import Conflict
-from postroom.onboarding import accounts, programs, proof, sandboxing, summary, tools
+from postroom.onboarding import accounts, document, programs, proof, sandboxing, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.options import Options
@@ -22,7 +22,7 @@ NOT_CONFIRMED = "not confirmed, so nothing was changed"
 
 @dataclass(frozen=True, kw_only=True)
 class RunnerSteps:
-    """Plans a runner. The steps are `begin`, `propose`, `confirm`, `prove` and `record`, in this order."""
+    """Plans a runner, in the order `begin`, `propose`, `confirm`, `prove`, `record` and `add_preview`."""
 
     plan: RunnerPlan
     options: Options
@@ -97,6 +97,7 @@ class RunnerSteps:
         rows = list(access)
         if self.runs_trial:
             rows.append(("trial", _describe_trial(plan.planned_runner)))
+            rows.append(("", proof.describe_duration(plan.planned_runner, self.settings)))
         rows += purpose
         if "runner" in plan.tables:
             rows += self._describe_runner()
@@ -121,6 +122,7 @@ class RunnerSteps:
         tool_notes = []
         if self.runs_trial:
             outcome = self._recipe_planner.prove(fetch_variables, token=token)
+            outcome = self._offer_to_accept_gaps(outcome)
             tool_notes = self._review_tools()
         elif self.options.strict:
             outcome = proof.prove_again(plan.planned_runner, self.settings, self.dialog)
@@ -140,7 +142,51 @@ class RunnerSteps:
         note = self._sharing.write()
         if self.runs_trial and outcome:
             proof.record(self.plan.planned_runner, outcome, self.settings)
+            if outcome.is_from_agent:
+                self._forget_agent_recipes()
         return note
+
+    def add_preview(
+        self, outcome: TrialOutcome | None, *, fetch_variables: Mapping[str, str], token: str
+    ) -> tuple[TrialOutcome | None, list[str]]:
+        """Search for a preview, now that the checks are saved, and save it too. Return the outcome and more notes."""
+        if not (self.runs_trial and outcome and outcome.is_preview_open):
+            return outcome, []
+        saved = self.plan.planned_runner
+        plan = RunnerPlan(file=self.plan.file, name=saved.name, queue=self.plan.queue, runner=saved)
+        plan.tables["runner"] = {"name": saved.name}
+        steps = replace(self, plan=plan, options=replace(self.options, write_recipe=self._sharing.is_agreed))
+        self.dialog.say("The checks are saved. Ctrl-C now skips only the preview.")
+        try:
+            outcome = steps._recipe_planner.find_preview(
+                outcome, fetch_variables, token=token, is_new=not self.plan.has_runner
+            )
+        except KeyboardInterrupt:
+            return outcome, ["The search for a preview was interrupted. To go on: postroom init --update"]
+        notes = list(outcome.notes)
+        if plan.changes:
+            if outcome.is_from_agent and steps._offers_downloads:
+                plan.set_runner(install_tools=True)
+                notes += steps._review_tools()
+            notes.append(steps._sharing.decide(outcome, token=token))
+            document.store(plan.file, plan.changes)
+            notes.append(steps.record(outcome))
+            self.plan.set_runner(**plan.tables["runner"])
+        self._forget_agent_recipes()
+        return outcome, notes
+
+    def _forget_agent_recipes(self) -> None:
+        proof.open_journal(self.plan.planned_runner, self.settings).keep_agent_recipes([])
+
+    def _offer_to_accept_gaps(self, outcome: TrialOutcome) -> TrialOutcome:
+        """Accepted gaps count like those of a recipe that the user has written: they are listed, but no problem."""
+        has_only_gaps = outcome.gaps and all(result.verdict == "proved" for result in outcome.results)
+        if not (self.dialog.may_ask and outcome.verdict == "partial" and has_only_gaps):
+            return outcome
+        self.dialog.show("The checks work, with these gaps", [("gap", gap) for gap in outcome.gaps])
+        if self.dialog.confirm("Accept them? Reports will still name the steps of CI that do not run.", default=False):
+            return replace(outcome, verdict="proved", reason="")
+        return outcome
 
     def _plan_sandbox(self) -> None:
         """Decide about the sandbox, unless the settings have done so and no flag says otherwise."""
@@ -194,6 +240,7 @@ class RunnerSteps:
         if outcome.has_passed:
             has_seen_settings = self._shows_settings or outcome.is_from_agent
             if has_seen_settings and not dialog.confirm("Write these settings?", default=True):
+                self._forget_agent_recipes()
                 raise Conflict(NOT_CONFIRMED, hint="postroom init --setup COMMAND --check COMMAND")
             return
         problems = summary.describe_problems(outcome, self.plan.planned_runner)

@@ -59,9 +59,13 @@ class Sharing:
             if self.is_wanted:
                 note = f"{FILE} was not written, since there is no working check."
         elif self.is_wanted or (self.is_wanted is None and not is_in_file):
-            note = self._offer(recipe, in_file, token=token)
+            note = self._offer(recipe, in_file, token=token, is_shown=bool(outcome and outcome.is_from_agent))
         self._plan_runner(recipe, in_file, is_in_file=is_in_file)
         return note
+
+    @property
+    def is_agreed(self) -> bool:
+        return self._file is not None
 
     def write(self) -> str:
         """Write the file, if that was agreed. Return a note, if any."""
@@ -84,8 +88,8 @@ class Sharing:
             recipe.setdefault("setup", "")  # or a colleague's `init` would search for one
         return recipe
 
-    def _offer(self, recipe: dict[str, Any], in_file: Project, *, token: str) -> str:
-        """Prepare the file if the user wants it. Return a note, if any."""
+    def _offer(self, recipe: dict[str, Any], in_file: Project, *, token: str, is_shown: bool) -> str:
+        """Prepare the file if the user wants it, and print it unless the recipe `is_shown`. Return a note, if any."""
         if recipe == in_file.recipe_settings:
             return ""
         if not (self.is_wanted or self.dialog.may_ask):
@@ -105,10 +109,9 @@ class Sharing:
         except (OSError, ValueError) as error:
             return _describe_refusal(error)
         if not self.is_wanted:
-            self.dialog.say(
-                f"With this {FILE} in the repository, colleagues and `postroom verify` use the same checks:"
-            )
-            self.dialog.quote(text.rstrip())
+            self.dialog.say(f"With this recipe in {FILE}, colleagues and `postroom verify` use the same checks.")
+            if not is_shown:
+                self.dialog.quote(text.rstrip())
             if not self.dialog.confirm("Write it into your clone?", default=True):
                 return ""
         self._file = file

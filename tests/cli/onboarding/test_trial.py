@@ -144,6 +144,7 @@ def test_an_interrupt_shows_the_best_recipe_and_its_diagnosis(variables, github,
         process.send_signal(signal.SIGINT)
         output = process.stdout.read().partition("asking")[2]
     assert "no printer" in output
+    assert "--update" not in output
     assert 'check = "make test"' in output
     wait_until(lambda: not (tmp_path / "d").exists())
 
@@ -157,6 +158,34 @@ def test_yes_alone_asks_no_agent_and_ask_agent_prints_its_recipe_and_caveat(begi
 
     output, runner = begin({}, "--update", "--ask-agent", "--agent-usd", "2")
     assert "$2." in output
+    assert "twice as long" in output
     assert "The agent's recipe: check =" in output
     assert "It only imports." in output
     assert runner["check"] == IMPORT_CART
+
+
+def test_an_accepted_gap_is_listed_and_is_no_problem(github, init, tmp_path):
+    github.commit("main", SHOP | workflow("lefthook run gate"))
+    answers = Keyboard("y\nn\ny\nn\n\n\n")
+    clone = github.clone(tmp_path / "shop")
+    code, said = init(clone, "--no-service", "--no-sandbox", typed=answers, GH_LOGIN=github.tokens["bot"])
+    assert code == 0, said
+    assert "lefthook run gate" in said.partition("The checks work, but note this")[2]
+    assert not any(tmp_path.glob("d/trials/*"))
+
+
+def test_a_preview_is_added_after_the_checks_are_saved_and_repeats_none(begin, tmp_path):
+    require("bwrap")
+    require("chromium")
+    command = "python3 -m http.server --bind 127.0.0.1 8000"
+    preview = f'[preview]\ncommand = "{command}"\nport = 8000\nstart_page = "/templates/board.html"'
+    (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\necho '{preview}' >> .postroom.toml")
+    files = SHOP | {"templates/board.html": "Board"}
+    said, runner = begin(files, "--sandbox", "--program", "fixer", "--ask-agent", "--write-recipe")
+    later = said.partition("The checks are saved")[2]
+    assert "can try to find a preview" in later
+    assert "The preview works: /templates/board.html" in later
+    assert "check: make test" not in later
+    assert runner["check"] == "make test"
+    assert runner["provisional"]
+    assert tomllib.loads((tmp_path / "shop/.postroom.toml").read_text())["preview"] == runner["preview"]

@@ -15,8 +15,7 @@ from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.detect.proof.prover import Prover
 from postroom.sandbox.model import Interrupted
-from postroom.verify.project import FILE
-from postroom.verify.project_file import render
+from postroom.verify.project import FILE, MAX_BYTES
 
 MAX_TURNS = 8
 POLL_S = 0.1
@@ -39,9 +38,9 @@ class AgentLoop:
         self._started_at = time.monotonic()
         steps.isolation.config = replace(steps.isolation.config, install_tools=True)  # the offer has said so
         self._shell = steps.open_second_checkout()
-        checkout = UntrustedFolder(self._shell.area.root)
-        checkout.write(FILE, render(guessed.settings).encode())
-        self._tool = RecipeTool(prover, checkout, guessed)
+        self._checkout = UntrustedFolder(self._shell.area.root)
+        self._checkout.write(FILE, task.render_guess(guessed).encode())
+        self._tool = RecipeTool(prover, self._read_recipe, guessed)
 
     @property
     def caveats(self) -> list[str]:
@@ -52,7 +51,10 @@ class AgentLoop:
         """Return the agent's best recipe, if it works and is no worse than the guess."""
         with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
             channel = Channel(Path(folder).resolve()) if self._steps.request.config.sandbox else None
-            ending = self._converse(channel)
+            try:
+                ending = self._converse(channel)
+            finally:
+                self._save_recipes()
         spent = self._spent()
         has_cost = any(turn.cost_usd is not None for turn in self._turns)
         cost = f"cost ${spent.usd:.2f}" if has_cost else "reported no cost"
@@ -61,6 +63,19 @@ class AgentLoop:
         if last is not self._guessed and last is not self._tool.best:
             self._steps.notes.append(f"The agent's last recipe is not used: {last.reason or last.preview_gap}")
         return self._tool.best
+
+    def _read_recipe(self) -> bytes:
+        return self._checkout.read(FILE, MAX_BYTES + 1) if self._checkout.is_file(FILE) else b""
+
+    def _save_recipes(self) -> None:
+        """Keep the best recipe, and one that still lacks its proof, in case `init` is interrupted."""
+        contents = [self._tool.best_content]
+        if self._tool.has_news:
+            contents.append(self._read_recipe())
+        recipes = [content.decode(errors="replace") for content in contents if content]
+        if recipes:
+            self._steps.journal.caveats = self.caveats
+            self._steps.journal.keep_agent_recipes(recipes)
 
     def _converse(self, channel: Channel | None) -> str:
         """Return why the agent was stopped, or "" if it has ended by itself."""

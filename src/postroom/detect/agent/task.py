@@ -7,6 +7,7 @@ from string import Template
 from postroom.detect import previews
 from postroom.detect.model import Budget, PartResult, TrialOutcome
 from postroom.detect.proof.account import list_files, list_names
+from postroom.detect.proof.ci_steps import name_of
 from postroom.detect.proof.prover import Prover
 from postroom.verify.project import FILE
 from postroom.verify.project_file import render
@@ -40,7 +41,8 @@ services = [                # they start empty on 127.0.0.1, for each command
 _PREVIEW = """
 If this is a web application, also add a preview, from which pull requests get screenshots: with sample data, and \
 with a login if it has one. It gets the setups, variables, tools and services of all checks; where they differ, \
-the first one's. The checks matter more.
+the first one's. It reaches only the hosts that the checks have reached, so do not count on a registry: \
+install what it needs in a check's `setup`. The checks matter more.
 
 ```toml
 {example}
@@ -72,17 +74,26 @@ def _list_facts(prover: Prover, guessed: TrialOutcome, known: TrialOutcome | Non
     facts = [f"CI: {list_names(ci_files) or 'none was read'}. Tests: {list_files(survey.test_files) or 'none found'}."]
     if survey.directory:
         facts.append(f"Only the project in {survey.directory}/ counts.")
-    if prover.steps.project.setup is not None:
+    if prover.steps.project.setup is not None and prover.steps.request.search != "preview":
         facts.append(f"The maintainer has fixed the top-level `setup` to `{prover.steps.project.setup}`.")
     if known:
         facts.append("The maintainer's present recipe falls short. Keep what is right in it:")
         facts += [f"```toml\n{render(known.recipe.written.recipe_settings)}```", describe(known)]
-    if guessed.settings:
-        facts += [
-            f"Simple rules have guessed this recipe, which is in {FILE} now:",
-            f"```toml\n{render(guessed.settings)}```",
-        ]
+    if prover.steps.request.search == "preview":
+        facts.append("The checks are proved and saved. Only the preview is wanted, so change no more than it needs.")
+    if recipe := render_guess(guessed):
+        facts += [f"This is the best recipe so far, and it is in {FILE} now:", f"```toml\n{recipe}```"]
+    steps = [command for job in survey.jobs for command in job.commands if command.purpose.role == "lint"]
+    if steps and not guessed.has_passed:
+        linters = ", ".join(dict.fromkeys(f"`{name_of(step.text)}`" for step in steps))
+        facts.append(f"CI also has these linters, which are tried only once the tests pass: {linters}.")
     return [*facts, describe(guessed)]
+
+
+def render_guess(guessed: TrialOutcome) -> str:
+    """Return the recipe from which the agent starts. Whatever it lacks would count as removed by the agent."""
+    settings = guessed.recipe.written.recipe_settings
+    return render({name: value for name, value in settings.items() if name not in ("from_ci", "unchecked")})
 
 
 def describe(outcome: TrialOutcome) -> str:
@@ -107,7 +118,9 @@ def describe(outcome: TrialOutcome) -> str:
 
 
 def describe_result(result: PartResult, *, room: int = MAX_OUTPUT) -> str:
-    text = result.reason or f"`{result.command}` passes ({result.tests} tests passed; {result.skipped} skipped)"
+    text = result.reason or f"`{result.command}` passes"
+    if result.tests and not result.reason:
+        text += f" ({result.tests} tests passed; {result.skipped} skipped)"
     if result.old_failures:
         text += f", except for {list_names(result.old_failures)}, which you should make pass if you can"
     if result.verdict == "no_check":

@@ -1,38 +1,35 @@
 """Prove the recipe that the agent has written, or run a part of it, and remember the best one."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from postroom.core.checks import Check
-from postroom.core.untrusted import UntrustedFolder
 from postroom.detect import previews, written_commands
 from postroom.detect.agent import task
 from postroom.detect.model import TrialOutcome
 from postroom.detect.outcomes import conclude
 from postroom.detect.proof.base import describe_failure
 from postroom.detect.proof.prover import Prover
-from postroom.verify.project import FILE, MAX_BYTES, Project
+from postroom.verify.project import FILE, Project
 from postroom.verify.recipe import Recipe, needs_of
 from postroom.verify.recipe_sources import with_findings
 from postroom.verify.results import digest
 
 
 class RecipeTool:
-    """Takes nothing but the recipe's file from the agent's `checkout`. `guessed` is the outcome to beat."""
+    """Takes nothing from the agent but the recipe that `read` returns. `guessed` is the outcome to beat."""
 
-    def __init__(self, prover: Prover, checkout: UntrustedFolder, guessed: TrialOutcome) -> None:
+    def __init__(self, prover: Prover, read: Callable[[], bytes], guessed: TrialOutcome) -> None:
         self._prover = prover
         self._steps = prover.steps
-        self._checkout = checkout
+        self.read = read
         self._guessed = guessed
         self._working_previews: dict[str, previews.PreviewTrial] = {}
         self._proved_content = self.read()
         self.last = guessed
         """The outcome of the latest proof."""
         self.best: TrialOutcome | None = None
-
-    def read(self) -> bytes:
-        return self._checkout.read(FILE, MAX_BYTES + 1) if self._checkout.is_file(FILE) else b""
+        self.best_content = b""
 
     @property
     def has_news(self) -> bool:
@@ -65,16 +62,17 @@ class RecipeTool:
             self.last = TrialOutcome(verdict="impossible", reason=f"{FILE}: {error}")
         else:
             self.last = outcome
-            self._keep_if_best(outcome)
+            self._keep_if_best(outcome, content)
         self._proved_content = content
         return self.last
 
-    def _keep_if_best(self, outcome: TrialOutcome) -> None:
+    def _keep_if_best(self, outcome: TrialOutcome, content: bytes) -> None:
         rival = self.best or self._guessed
         if outcome.rank <= rival.rank:
             self._steps.progress.keep(outcome)
             if outcome.has_passed:
                 self.best = outcome
+                self.best_content = content
 
     def _prove(self, project: Project) -> TrialOutcome:
         recipe = Recipe.of(project)
@@ -133,6 +131,9 @@ class RecipeTool:
         """Return the user's settings with the agent's commands; raise ValueError or OSError."""
         written = Project.parse(self.read())
         project = self._steps.project
+        if self._steps.request.search == "preview":  # the saved setup may have to install more
+            project = replace(project, setup=None)
+        fixed_setup = project.setup
         project = replace(
             project,
             setup=written.setup if project.setup is None else project.setup,
@@ -142,7 +143,7 @@ class RecipeTool:
             left_out=written.left_out,
             preview=written.preview or project.preview,
         )
-        if project.checks and (written.check or project.setup != self._steps.project.setup):
+        if project.checks and (written.check or project.setup != fixed_setup):
             raise ValueError("beside [[checks]], move the top-level `setup` and `check` into one of those tables")
         recipe = Recipe.of(project)
         if not recipe.checks:

@@ -105,7 +105,7 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         )
         command = f"{preview.prepare} && {preview.command}" if preview.prepare else preview.command
         log = _PreviewLog(shell.log, script=script, command=command)
-        shell = replace(shell, log=log, area=area._replace(read_only=[*area.read_only, folder]))
+        shell = replace(shell, log=log, defers_end=True, area=area._replace(read_only=[*area.read_only, folder]))
         answer = thread.submit(_exchange, listener, request)
         try:
             result = shell.run(script, step=step, directory=preview.directory, needs=verifier.recipe.needs)
@@ -114,8 +114,12 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
     if result.failure:
         what = {"prepare": "prepare", "command": "the preview"}.get(result.stage)
         problem = f"{what} failed ({result.failure})" if what else result.failure
-        return Session(problem=problem, output=result.tail, refused=log.refused)
-    return replace(_read(answer.result(), paths, shell.redactor.text), output=result.tail, refused=log.refused)
+        session = Session(problem=problem)
+    else:
+        session = _read(answer.result(), paths, shell.redactor.text)
+    if result.stage == "command":
+        log.end(step, result._replace(failure=result.failure or session.first_problem or None))
+    return replace(session, output=result.tail, refused=log.refused)
 
 
 def _exchange(listener: socket.socket, request: PreviewRequest) -> bytes:
