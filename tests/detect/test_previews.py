@@ -22,7 +22,10 @@ def propose(tmp_path, monkeypatch):
         monkeypatch.setattr(previews, "photograph", lambda *_: session)
         trial = Trial(tmp_path)
         trial.commit(files)
-        return trial.run(sandbox=True, setup="true", check="! grep -E 'raise|throw' cart.*")
+        commands = {"setup": "true", "check": "! grep -E 'raise|throw' cart.*"}
+        proved = trial.run(sandbox=True, **commands)
+        assert proved.is_preview_open
+        return trial.run(sandbox=True, proved=proved, **commands)
 
     return run
 

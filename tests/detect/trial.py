@@ -81,8 +81,8 @@ class Trial:
         git(self.repository, "add", ".")
         git(self.repository, "commit", "--quiet", "-m", "Change files")
 
-    def run(self, *, sandbox=False, budget=None, resumes=False, **commands):
-        """Search as `init` does. With a `budget`, the agent may go on."""
+    def run(self, *, sandbox=False, budget=None, resumes=False, proved=None, **commands):
+        """Search as `init` does. With a `budget`, the agent may go on. For `proved` checks, find a preview."""
         config = SandboxConfig(
             name="shop", data=f"{self.folder}/data", repository=str(self.repository), sandbox=sandbox
         )
@@ -90,7 +90,7 @@ class Trial:
             config=config,
             base="HEAD",
             commands=commands,
-            search="files",
+            search="preview" if proved else "files",
             budget=budget,
             resumes=resumes,
             learns_hosts=True,
@@ -100,6 +100,7 @@ class Trial:
             request,
             Environment(variables=self.variables, secrets={}),
             self.agent,
+            failed=proved,
             scratch=Path(mkdtemp(dir=self.folder)),
             progress=TrialProgress(self._report, self._ask, offer_agent=lambda _: True),
             interruption=lambda: "Ctrl-C" if self.interrupts_at in self.steps else None,

@@ -40,7 +40,8 @@ def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
     for recipe in recipes:
         if steps.request.config.sandbox or steps.progress.ask(recipe):
             outcome = RecipeTool(prover, recipe.encode, TrialOutcome(verdict="no_check")).prove()
-            if outcome.has_passed:
+            replaces_saved = steps.request.search == "preview" and outcome.recipe.summary != steps.recipe.summary
+            if outcome.has_passed and not replaces_saved:
                 outcomes.append(replace(outcome, caveats=caveats))
     return min(outcomes, key=lambda outcome: outcome.rank, default=None)
 

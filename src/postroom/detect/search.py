@@ -170,6 +170,7 @@ class _Trial:
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_untried_checks() if steps.request.only_sets_up else guess.find_checks()
         if checks and steps.request.only_sets_up:
+            steps.notes += missing
             return conclude_untried(self._prover, with_checks(self._project, checks), choices)
 
         if checks:

@@ -17,6 +17,7 @@ from postroom.detect.candidates.folder import Folder
 from postroom.detect.journal import Journal
 from postroom.detect.model import TrialOutcome, TrialRequest
 from postroom.detect.toolbox import Toolbox
+from postroom.detect.workspace import TrialWorkspace
 from postroom.git import partial, remotes
 from postroom.git.copies import check_copy_paths
 from postroom.git.repository import Repository
@@ -28,7 +29,7 @@ from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
-from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.check_workspace import HOME
 from postroom.verify.conditions import conditions_of, is_same_in_quarantine
 from postroom.verify.model import CheckResult
 from postroom.verify.project import Project
@@ -107,30 +108,6 @@ class TrialProgress(Progress):
         self.refused.update(hosts)
 
 
-class TrialWorkspace(CheckWorkspace):
-    """A check workspace in which checks can be started one by one, each on the files that the last has left."""
-
-    _keeps_files = False
-
-    @contextmanager
-    def keeping_files(self) -> Iterator[None]:
-        self._keeps_files = True
-        try:
-            yield
-        finally:
-            self._keeps_files = False
-
-    def checkout(self, commit: str, recipe: Recipe) -> None:
-        if self._keeps_files:
-            self.is_set_up = True
-        else:
-            super().checkout(commit, recipe)
-
-    def renew(self) -> bool:
-        self._keeps_files = False
-        return super().renew()
-
-
 class TrialSteps:
     """The workspace, the shell and the base commit with which a trial runs its commands.
 
@@ -179,6 +156,7 @@ class TrialSteps:
         self.workspace = TrialWorkspace(
             scratch, self.isolation, base=self.commit, credentials=environment.fetch_variables
         )
+        self.workspace.backs_up_caches = request.is_quarantined  # only `postroom verify` goes on in this workspace
         self.root = Folder(self.workspace.area.root, self.workspace.area.root, shutil.which)
         """The files of the base, after `check_out`."""
         self.notes: list[str] = []

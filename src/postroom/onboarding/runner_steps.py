@@ -142,7 +142,7 @@ class RunnerSteps:
         note = self._sharing.write()
         if self.runs_trial and outcome:
             proof.record(self.plan.planned_runner, outcome, self.settings)
-            if outcome.is_from_agent:
+            if outcome.has_passed and not outcome.is_preview_open:
                 self._forget_agent_recipes()
         return note
 
@@ -180,7 +180,7 @@ class RunnerSteps:
 
     def _offer_to_accept_gaps(self, outcome: TrialOutcome) -> TrialOutcome:
         """Accepted gaps count like those of a recipe that the user has written: they are listed, but no problem."""
-        has_only_gaps = outcome.gaps and all(result.verdict == "proved" for result in outcome.results)
+        has_only_gaps = outcome.gaps and all(result.verdict in ("proved", "no_check") for result in outcome.results)
         if not (self.dialog.may_ask and outcome.verdict == "partial" and has_only_gaps):
             return outcome
         self.dialog.show("The checks work, with these gaps", [("gap", gap) for gap in outcome.gaps])

@@ -1,0 +1,40 @@
+"""The check workspace of a trial."""
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+
+from postroom.verify.base_cache import BaseCache
+from postroom.verify.check_workspace import CheckWorkspace
+from postroom.verify.recipe import Recipe
+
+
+class TrialWorkspace(CheckWorkspace):
+    """Lets checks be started one by one, each on the files that the last has left."""
+
+    backs_up_caches = True
+    """If not, the backup waits until another commit than the base is checked out. It takes longer than many setups."""
+    _keeps_files = False
+
+    @contextmanager
+    def keeping_files(self) -> Iterator[None]:
+        self._keeps_files = True
+        try:
+            yield
+        finally:
+            self._keeps_files = False
+
+    def checkout(self, commit: str, recipe: Recipe) -> None:
+        if self._keeps_files:
+            self.is_set_up = True
+            return
+        if commit != self._base and not self.backs_up_caches:
+            self.backs_up_caches = True
+            self._save_caches()
+        super().checkout(commit, recipe)
+
+    def renew(self) -> bool:
+        self._keeps_files = False
+        return super().renew()
+
+    def _caches(self, tracked: Collection[str]) -> dict[str, BaseCache]:
+        return super()._caches(tracked) if self.backs_up_caches else {}
