@@ -1,9 +1,8 @@
 """The check workspace of a trial."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 
-from postroom.verify.base_cache import BaseCache
 from postroom.verify.check_workspace import CheckWorkspace
 from postroom.verify.recipe import Recipe
 
@@ -11,8 +10,6 @@ from postroom.verify.recipe import Recipe
 class TrialWorkspace(CheckWorkspace):
     """Lets checks be started one by one, each on the files that the last has left."""
 
-    backs_up_caches = True
-    """If not, the backup waits until another commit than the base is checked out. It takes longer than many setups."""
     _keeps_files = False
 
     @contextmanager
@@ -27,7 +24,7 @@ class TrialWorkspace(CheckWorkspace):
         if self._keeps_files:
             self.is_set_up = True
             return
-        if commit != self._base and not self.backs_up_caches:
+        if commit != self._base and not self.backs_up_caches:  # broken code must not stay in them
             self.backs_up_caches = True
             self._save_caches()
         super().checkout(commit, recipe)
@@ -35,6 +32,3 @@ class TrialWorkspace(CheckWorkspace):
     def renew(self) -> bool:
         self._keeps_files = False
         return super().renew()
-
-    def _caches(self, tracked: Collection[str]) -> dict[str, BaseCache]:
-        return super()._caches(tracked) if self.backs_up_caches else {}

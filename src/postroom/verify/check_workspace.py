@@ -69,6 +69,8 @@ class CheckWorkspace:
     """
 
     is_clean = True
+    backs_up_caches = True
+    """A workspace that sees only the base can do without the backup, which takes longer than many setups."""
 
     def __init__(
         self,
@@ -340,6 +342,8 @@ class CheckWorkspace:
         return str(quarantine) if quarantine and not self._source.contains(self._base, commit) else ""
 
     def _caches(self, tracked: Collection[str]) -> dict[str, BaseCache]:
+        if not self.backs_up_caches:
+            return {}
         return {
             "home": BaseCache(self._home, caches.IN_HOME, store=self._folder / "caches/home"),
             "checkout": BaseCache(self._files, caches.in_checkout(tracked), store=self._folder / "caches/checkout"),
