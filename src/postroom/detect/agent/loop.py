@@ -61,7 +61,8 @@ class AgentLoop:
         self._steps.notes.append(f"The agent took {spent.minutes:.0f} min, and {cost}. {ending}".strip())
         last = self._tool.last
         if last is not self._guessed and last is not self._tool.best:
-            self._steps.notes.append(f"The agent's last recipe is not used: {last.reason or last.preview_gap}")
+            reason = last.reason or f"it gives no better preview: {last.preview_gap}".splitlines()[0]
+            self._steps.notes.append(f"The agent's last recipe is not used: {reason}")
         return self._tool.best
 
     def _read_recipe(self) -> bytes:

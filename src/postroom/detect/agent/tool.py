@@ -68,7 +68,8 @@ class RecipeTool:
 
     def _keep_if_best(self, outcome: TrialOutcome, content: bytes) -> None:
         rival = self.best or self._guessed
-        if outcome.rank <= rival.rank:
+        adds_nothing = self._guessed.is_complete and outcome.recipe.preview == self._guessed.recipe.preview
+        if outcome.rank <= rival.rank and not adds_nothing:
             self._steps.progress.keep(outcome)
             if outcome.has_passed:
                 self.best = outcome
