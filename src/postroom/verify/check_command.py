@@ -34,6 +34,8 @@ class Instrument(NamedTuple):
     wrap: Callable[[str, Path], str]
     """Returns the script to run in place of the command."""
     read: Callable[[Path], Measurement]
+    only_measures: bool = False
+    """Whether the run gives no verdict."""
 
 
 class CheckCommand:
@@ -64,6 +66,8 @@ class CheckCommand:
             select=() if uses_only else test_files,
             keeps_going=keeps_going,
             measure=instrument.sources if instrument else (),
+            only_measures=bool(instrument and instrument.only_measures),
+            tracked=tracked if instrument else (),
             sample=sample,
             keeps_exit_code=keeps_exit_code,
         )
@@ -92,6 +96,8 @@ class CheckCommand:
         if _may_be_disturbed(result) or (self._instrument and result.report_problem):
             return replace(result, is_doubtful=True)
         failed = _list_failed(result)
+        if not failed and result.coverage and result.coverage.problem:
+            return replace(result, is_doubtful=True)
         if not (failed and (result.is_watched or result.is_runner_alone)):
             return result
         files = sorted({file for file, _ in failed})[:MAX_REPEATED_FILES]

@@ -5,7 +5,7 @@ import os
 import posixpath
 import shlex
 import shutil
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -36,6 +36,10 @@ class WatchRequest:
     """Whether a runner exits with 0 if nothing but tests has failed, so that the rest of the command runs too."""
     measure: Sequence[str] = ()
     """The source files whose lines are recorded."""
+    only_measures: bool = False
+    """Whether the run gives no verdict, so that the hooks may measure in ways that could change its result."""
+    tracked: Collection[str] = ()
+    """The commit's files, by which the hooks that measure tell a build from a source."""
     sample: Sample | None = None
     """With one, only what is selected runs, which may be nothing. A runner that can, lists all other tests."""
     keeps_exit_code: bool = False
@@ -72,6 +76,8 @@ def open_watch(request: WatchRequest, *, area: Area, directory: str) -> Iterator
         (folder / RECORDS).mkdir()
         if request.measure:
             (folder / COVERAGE).mkdir()
+            scripts = [path for path in request.tracked if path.endswith((".js", ".cjs", ".mjs"))]
+            (folder / "tracked-scripts.json").write_text(json.dumps(scripts))
         _write_request(folder, request, Path(os.path.realpath(area.root)))
         startup_files = _write_startup_files(area, directory, folder)
         _write_shims(folder, _SHIMS if startup_files else _SHIMS + _PYTHON_SHIMS)
@@ -97,6 +103,7 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "keeps_exit_code": request.keeps_exit_code,
         "keeps_going": keeps_going,
         "measure": [str(root / path) for path in request.measure],
+        "only_measures": request.only_measures,
     }
     (folder / "request.json").write_text(json.dumps(values))
 
@@ -105,6 +112,7 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "postroom_keeps_going": json.dumps(keeps_going),
         "postroom_selects": json.dumps(request.is_narrowed),
         "postroom_keeps_exit_code": json.dumps(request.keeps_exit_code),
+        "postroom_only_measures": json.dumps(request.only_measures),
         "postroom_cargo_targets": " ".join(cargo.select(request.select)),
     }
     assignments = [f"{name}={shlex.quote(value)}\n" for name, value in variables.items()]
