@@ -37,7 +37,7 @@ ABOUT = f"""\
 Each project has {FILES} modules, each with {TESTS} tests that call a small function in a loop. *Plain* is the command
 in a shell. The other columns are ratios to that, and include preparing the hooks and reading their records. Coverage
 measures one module, and its peer is coverage.py or the runner's usual tool. The tests do nothing but call functions,
-which is the worst case for the trace function that Python needs before 3.12.
+which is the worst case for the probes that Python needs before 3.12.
 """
 
 

@@ -23,6 +23,10 @@ class Measurement:
     taken: dict[str, list[int]] = field(default_factory=dict)
     """Those of which all were taken."""
     partly_taken: dict[str, list[int]] = field(default_factory=dict)
+    skipped: dict[str, list[list[int]]] = field(default_factory=dict)
+    """From the hooks for Node: each line that has run, followed by the columns of its code that has not."""
+    escapes: dict[str, str] | None = None
+    """Why each of some files may have run unseen. None if the report is not the hooks', so that nobody has looked."""
     ambiguous: list[str] = field(default_factory=list)
     """Those whose name in the report fits another file too. They have no lines."""
     languages: list[str] = field(default_factory=list)

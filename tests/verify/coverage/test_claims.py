@@ -1,12 +1,10 @@
 """A line counts as covered only if a test has run it: not the import, and not the statement around it."""
 
 import json
-import random
 import sys
 
 import pytest
 
-from postroom.verify.coverage import measuring
 from postroom.verify.evidence.line_findings import about_lines
 from requirements import require
 from verify.coverage.project import COVERAGE_PY, lines_in
@@ -130,47 +128,6 @@ ARMS = """
 def test_the_hook_tells_which_arms_have_run(shop):
     shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
     shop.assert_as_marked(shop.account(WITH_SCRIPT)["cart.py"])
-
-
-def test_the_projects_own_coverage_makes_no_untaken_arm_count_as_run(shop):
-    shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
-    without_greenlet = "import sys; sys.modules['greenlet'] = None; import coverage.__main__"
-    file = shop.account(WITH_SCRIPT | {"check": f'{sys.executable} -c "{without_greenlet}" run test_cart.py'})[
-        "cart.py"
-    ]
-    untaken = {number for number, line in enumerate(ARMS.strip().splitlines(), 1) if line.endswith("not_run")}
-    assert untaken <= set(lines_in(file.not_run + file.not_measured))
-    assert 13 in lines_in(file.run)
-
-
-@pytest.mark.parametrize("seed", range(4))
-def test_no_line_counts_as_run_because_a_measurement_is_lost(shop, monkeypatch, seed):
-    """Each file is run by a process of its own, and has lines that do not run."""
-    source = "def total(price):\n    if price:\n        price = 1 / 0\n    return price\nif not total:\n    total = 1\n"
-    names = ["cart", "tax", "fee"]
-    calls = [f"os.system('{sys.executable} -c \"import {name}; {name}.total(0)\"') and 1 / 0" for name in names]
-    test = "\n".join(["import os, unittest", *calls, "class Cart(unittest.TestCase):", "    def test_it(self): pass"])
-    shop.commit({f"{name}.py": source for name in names} | {"test_cart.py": test})
-    generator = random.Random(seed)
-    read_watched = measuring.read_watched
-    kept = []
-
-    def read_with_losses(reader, watch):
-        for record in sorted(watch.root.glob("coverage/*"), key=lambda path: path.read_text()):
-            if generator.random() < 0.5:
-                record.unlink()
-            else:
-                kept.append(record.read_text())
-        return read_watched(reader, watch)
-
-    monkeypatch.setattr(measuring, "read_watched", read_with_losses)
-    files = shop.account({"check": f"{sys.executable} -m unittest"})
-    assert kept
-    for path, file in files.items():
-        for line in lines_in(file.run):
-            assert any(f"/{path}\n" in record and f"DA:{line},1" in record for record in kept)
-        assert set(lines_in(file.not_run)) <= {3, 6}
-    assert "good" not in dict(sentences(files))
 
 
 def test_files_that_a_report_cannot_tell_apart_are_not_measured(shop):

@@ -150,9 +150,11 @@ def test_a_body_on_the_line_of_its_condition(shop, script, dependencies):
           if (price < 0) return // not_run
           if (price > 99) { price = 99 } // not_run
           if (price === 2) return 0 // run
+          if (price || NaN) price++ // not_measured
           return price // run
         }
     """
     test = "(global.test || require('node:test'))('total', () => { [1, 2].map(require('./cart').total) })"
     shop.commit(package(script, **dependencies) | {"cart.js": source, "cart.test.js": test})
     shop.assert_as_marked(account_with_npm(shop)["cart.js"])
+    assert "crashes" not in " ".join(shop.log.steps)

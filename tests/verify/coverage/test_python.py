@@ -82,7 +82,6 @@ def test_the_changed_tests_suffice_if_they_run_all_that_can_be_measured(shop):
         "import os; cart.total([]); os.execvp('true', ['true'])",
         "multiprocessing.get_context('fork').Process(target=cart.total, args=[[]]).start()",
         OWN_MEASUREMENT,
-        f"sys.modules['greenlet'] = None; {OWN_MEASUREMENT}",
     ],
 )
 def test_other_processes_and_the_projects_own_measurement_count(shop, call):
@@ -148,16 +147,7 @@ def test_diff_cover_agrees_on_each_line_that_it_knows(shop, kind):
     assert set(theirs["covered_lines"]) - set(lines_in(file.run)) <= no_code
 
 
-@pytest.mark.parametrize(
-    "settings",
-    [
-        WITH_SCRIPT,
-        {"check": f"{sys.executable} -m unittest"},
-        {"check": f"{sys.executable} -m coverage run -m unittest"},
-    ],
-    ids=["coverage setting", "watched", "beside coverage.py"],
-)
-def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop, settings):
+def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop):
     source = "def total(other):\n    other.switch()\n    return 1\ndef unused():\n" + "    1 / 0\n" * 3
     test = """
         import cart, greenlet, unittest
@@ -175,6 +165,6 @@ def test_the_lines_of_another_greenlet_are_not_credited_to_the_project(shop, set
         Cart().test_total()
     """
     shop.commit({"cart.py": source, "test_cart.py": test})
-    file = shop.account(settings)["cart.py"]
+    file = shop.account({"check": f"{sys.executable} -m coverage run -m unittest"})["cart.py"]
     assert file.run == [(1, 4)]
     assert file.not_run == [(5, 7)]

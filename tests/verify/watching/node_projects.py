@@ -9,7 +9,9 @@ from pathlib import Path
 import pytest
 
 from patience import PATIENCE_S
+from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.isolation import Area
+from postroom.verify.coverage.escapes import read_escapes
 from postroom.verify.testing.paths import Paths
 from postroom.verify.watching.records import Recording, read_records
 from postroom.verify.watching.watch import COVERAGE, WatchRequest, open_watch
@@ -100,6 +102,7 @@ class Watched:
     recording: Recording | None
     lcov: list[str]
     problems: list[str]
+    escapes: dict[str, str]
 
     @property
     def report(self):
@@ -129,7 +132,8 @@ class Watched:
 
 
 def run_watched(root: Path, command: str, **request) -> Watched:
-    with open_watch(WatchRequest(**request), area=Area(root, [root], []), directory="") as watch:
+    tracked = [str(path.relative_to(root)) for pattern in ("*js", "*/*js") for path in root.glob(pattern)]
+    with open_watch(WatchRequest(tracked=tracked, **request), area=Area(root, [root], []), directory="") as watch:
         done = run_plain(root, watch.prelude + command)
         print(done.stdout)
         reports = [report.read_text() for report in (watch.folder / COVERAGE).glob("*.lcov")]
@@ -139,4 +143,5 @@ def run_watched(root: Path, command: str, **request) -> Watched:
             recording=read_records(watch.folder, Paths(root, "", [])),
             lcov="".join(reports).splitlines(),
             problems=[problem.read_text() for problem in (watch.folder / COVERAGE).glob("*.problem")],
+            escapes=read_escapes(UntrustedFolder(watch.folder), Paths(root, "", []), request.get("measure", [])),
         )

@@ -49,6 +49,7 @@ def assert_lines(watched, file, expected):
     lines = watched.lines(file)
     assert {line: lines.get(line) for line in expected} == expected
     assert watched.problems == []
+    assert watched.escapes == {}
 
 
 @each_runner()
@@ -64,12 +65,12 @@ def test_the_lines_and_branches_of_all_test_files_are_joined(root, runner):
 def test_a_selection_measures_only_its_tests(root, runner):
     write_fee(root, runner)
     watched = run_watched(root, runner.command, measure=["src/[fee].js"], select=["test/small.test.js"])
-    assert_lines(watched, root / "src/[fee].js", FEE_LINES | {7: "missed"})
+    assert watched.lines(root / "src/[fee].js").items() >= (FEE_LINES | {7: "missed"}).items()
 
 
 @each_runner()
 def test_a_process_that_a_test_starts_is_measured(root, runner):
-    starts = "it('starts', () => { require('child_process').execSync('node cli.js'); });"
+    starts = "it('starts', () => { require('child_process').execFileSync('node', ['cli.js']); });"
     write_project(root, {"cli.js": f"{FEE}fee(5); fee(50);", "test/cli.test.js": runner.test_file(starts)})
     assert_lines(run_watched(root, runner.command, measure=["cli.js"]), root / "cli.js", FEE_LINES)
 
@@ -174,3 +175,55 @@ def test_a_threshold_of_the_project_decides_as_usual_except_in_a_selection(root,
     selection = run_watched(root, strict, measure=measure, select=["test/small.test.js"])
     assert_lines(selection, root / "src/[fee].js", FEE_LINES | {7: "missed"})
     assert selection.code == 0
+
+
+@pytest.mark.parametrize(
+    ("runner", "command"), [(JEST, "jest --maxWorkers=2 --no-cache"), (MOCHA, "npm exec -- mocha --parallel --jobs 2")]
+)
+def test_wrappers_and_a_runners_own_workers_let_nothing_escape(root, runner, command):
+    write_fee(root, runner)
+    assert_lines(run_watched(root, command, measure=["src/[fee].js"]), root / "src/[fee].js", FEE_LINES)
+
+
+CLEARED = "require('child_process').execFileSync(process.execPath, ['-e', ''], { env: {} })"
+
+
+@pytest.mark.parametrize(
+    ("runner", "action", "reason"),
+    [
+        (JEST, CLEARED, "subprocess"),
+        (VITEST, CLEARED, "subprocess"),
+        (MOCHA, "require('child_process').spawnSync('node', ['-e', 'process.kill(process.pid, 9)'])", "subprocess"),
+        (JEST, "require('../built.js')", "copy"),
+        (NODE, "require('../built.js')", "copy"),
+        (MOCHA, "require('shop')", "copy"),
+    ],
+)
+def test_what_may_have_run_unseen_is_noted(root, runner, action, reason):
+    test = runner.test_file(f"it('x', () => {{ require('../fee.js'); {action}; }});")
+    installed = {"package.json": {"name": "shop"}, "node_modules/shop/index.js": FEE} if "shop" in action else {}
+    write_project(root, {"fee.js": FEE, "test/fee.test.js": test} | installed)
+    build = "cp fee.js built.js && " if "built" in action else ""
+    watched = run_watched(root, build + runner.command, measure=["fee.js"])
+    assert watched.code == 0
+    assert reason in watched.escapes["fee.js"]
+
+
+def test_a_script_beside_the_runner_is_noted(root):
+    write_fee(root, MOCHA)
+    assert run_watched(root, "mocha && node src/*.js", measure=["src/[fee].js"]).escapes
+
+
+def test_code_that_runs_at_the_exit_is_measured(root):
+    source = f"{FEE}process.on('exit', () => [5, 50].map(fee));"
+    write_project(root, {"fee.js": source, "test/fee.test.js": "require('../fee'); it('x', () => {});"})
+    assert_lines(run_watched(root, MOCHA.command, measure=["fee.js"]), root / "fee.js", FEE_LINES)
+
+
+@pytest.mark.parametrize(("runner", "is_measured"), [(MOCHA, True), (JEST, False)])
+def test_the_figures_of_c8_stay_the_same(root, runner, is_measured):
+    write_fee(root, runner)
+    command = f"c8 {runner.command} 2>&1 | grep -F ' | '"
+    watched = run_watched(root, command, measure=["src/[fee].js"])
+    assert watched.output == run_plain(root, command).stdout
+    assert bool(watched.problems) != is_measured

@@ -21,6 +21,7 @@ MAX_MB = 100
 _NAMES_IN_FOLDER = ("lcov.info", "cobertura-coverage.xml", "cobertura.xml", "coverage.xml")
 _CHUNK_BYTES = 1024 * 1024
 _MAX_DEPTH = 32
+_MAX_COLUMNS = 50
 _MAX_NAMES = 1000
 """Of XML elements and attributes, and of Cobertura's source folders, and of a file's functions."""
 _BRANCH_COUNTS = re.compile(r"\((\d+)/(\d+)\)")
@@ -31,14 +32,18 @@ class CoverageReader:
     """Reads one report. `wanted` has the number of lines of each file, and `go_modules` the folder of each module."""
 
     def __init__(self, paths: Paths, wanted: Mapping[str, int], go_modules: Mapping[str, str]) -> None:
-        self._paths = paths
+        self.paths = paths
+        self.wanted = wanted
         self._go_modules = go_modules
         self._run = {path: bytearray(count + 1) for path, count in wanted.items()}
         self._missed = {path: bytearray(count + 1) for path, count in wanted.items()}
         self._is_taken: dict[str, dict[int, set[bool]]] = {path: {} for path in wanted}
+        self._skipped: dict[str, dict[int, list[int]]] = {path: {} for path in wanted}
         self._listed: set[str] = set()
         self._ambiguous: set[str] = set()
         self._has_other_files = False
+        self.unprofiled: set[str] = set()
+        """The wanted Go files that some profile lacks. Its tests may have run them."""
         self._bytes_read = 0
 
     def read(self, folder: UntrustedFolder, path: str) -> Measurement:
@@ -67,6 +72,7 @@ class CoverageReader:
             untaken={path: self._branch_lines(path, {False}) for path in listed},
             taken={path: self._branch_lines(path, {True}) for path in listed},
             partly_taken={path: self._branch_lines(path, {False, True}) for path in listed},
+            skipped={path: list(self._skipped[path].values()) for path in listed if self._skipped[path]},
             ambiguous=[path for path in listed if path in self._ambiguous],
             languages=sorted(set(map(language_of, self._listed))),
         )
@@ -103,12 +109,19 @@ class CoverageReader:
             elif line.startswith(b"BRDA:") and path in self._run:
                 number, *_, count = line[5:].strip().split(b",")
                 self.mark_branch(path, int(number), is_taken=count not in (b"0", b"-"))
+            elif line.startswith(b"SKIP:") and path in self._run:
+                self._read_skipped(path, line)
             elif line.startswith((b"FN:", b"FNDA:")) and path in self._run and language_of(path) == "javascript":
                 self._read_function(path, line, functions)
             elif line.startswith(b"end_of_record"):
                 path = None
         if path is not None:
             raise BadReport("is cut off")
+
+    def _read_skipped(self, path: str, line: bytes) -> None:
+        numbers = [int(number) for number in line.removeprefix(b"SKIP:").split(b",")[:_MAX_COLUMNS]]
+        if 0 < numbers[0] <= self.wanted[path]:
+            self._skipped[path][numbers[0]] = numbers
 
     def _read_function(self, path: str, line: bytes, functions: dict[bytes, int]) -> None:
         """Count a function as a branch on its first line. `functions` has that line for each name so far."""
@@ -125,11 +138,15 @@ class CoverageReader:
 
     def _read_go(self, file: BufferedReader) -> None:
         locate = lru_cache(maxsize=1)(self._locate_go)
+        absent = {path for path in self.wanted if path.endswith(".go")}
         for line in read_lines(file):
             if block := _GO_BLOCK.fullmatch(line):
-                self.mark(locate(os.fsdecode(block[1])), int(block[2]), int(block[3]), has_run=int(block[4]) != 0)
+                path = locate(os.fsdecode(block[1]))
+                absent.discard(path)
+                self.mark(path, int(block[2]), int(block[3]), has_run=int(block[4]) != 0)
             elif line.strip() and not line.startswith(b"mode:"):
                 raise BadReport("is cut off or malformed")
+        self.unprofiled |= absent
 
     def _locate_go(self, name: str) -> str:
         modules = [module for module in self._go_modules if name.startswith(f"{module}/")]
@@ -140,12 +157,10 @@ class CoverageReader:
 
     def locate(self, *names: str) -> str:
         """Return the tracked file that the report lists by one of these names, or "" unless there is exactly one."""
-        matches = {path for path in map(self._paths.of_path, names) if path in self._paths.tracked}
+        matches = {path for path in map(self.paths.of_path, names) if path in self.paths.tracked}
         if not matches:
             for name in names:
-                matches.update(
-                    path for path in self._paths.named(posixpath.basename(name)) if path.endswith(f"/{name}")
-                )
+                matches.update(path for path in self.paths.named(posixpath.basename(name)) if path.endswith(f"/{name}"))
         self._listed |= matches
         if len(matches) == 1:
             return matches.pop()

@@ -48,8 +48,9 @@ def account_lines(
         try:
             changed = verifier.git.changes("diff-tree", "-r", "--diff-filter=d", base, commit)
             tests = [path for path in changed if is_test(path, verifier.recipe) and path not in misnamed]
-            _Survey(verifier, measurable, commit=commit, head=head).measure(checks, tests)
-            confirm(verifier, _unsettled(sources), commit=commit, head=head)
+            survey = _Survey(verifier, measurable, commit=commit, head=head)
+            survey.measure(checks, tests)
+            confirm(verifier, _unsettled(sources), commit=commit, head=head, measurements=survey.whole)
         except OSError as error:
             for source in measurable:
                 source.reason = verifier.sanitize(f"the measurement failed: {error}")
@@ -101,6 +102,8 @@ class _Survey:
         self._head = head
         self._languages: set[str] = set()
         """Those that the reports have."""
+        self.whole: dict[str, Measurement] = {}
+        """The measurements of whole suites, by the name of their check."""
 
     def measure(self, checks: Sequence[Check], changed_tests: Sequence[str]) -> None:
         """Use what the checks have measured. For what remains, measure the changed test files, and then all."""
@@ -123,7 +126,8 @@ class _Survey:
         paths = {source.path for source in self._sources if covers(check, source.path)}
         if check.coverage or not result.coverage or result.coverage.problem or not paths.issubset(result.measured):
             return False
-        self._add(measurement_of(result, check))
+        self.whole[check.name] = measurement_of(result, check)
+        self._add(self.whole[check.name])
         return True
 
     def _measure_changed_tests(self, check: Check, changed_tests: Sequence[str]) -> bool:
@@ -137,6 +141,7 @@ class _Survey:
 
     def _measure_suite(self, check: Check) -> None:
         result, measurement = self._measure(check, [])
+        self.whole[check.name] = measurement
         problem = measurement.problem
         if not (problem or is_as_good(result, self._head.results[check.name])):
             problem = "some tests did not pass during the measurement"

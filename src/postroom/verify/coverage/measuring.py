@@ -12,6 +12,7 @@ from postroom.core.checks import COVERAGE, FILES, TESTS, Check
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.check_command import Instrument
 from postroom.verify.coverage import launchers
+from postroom.verify.coverage.escapes import UNMEASURED, read_escapes
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.model import CheckResult, Measurement, Verification
@@ -107,7 +108,8 @@ def _run(
     if check.coverage and not TESTS.search(check.coverage):
         measuring = replace(check, command=FILES.sub("", check.coverage), only=check.coverage)
         verifier = replace(verifier, recipe=verifier.recipe.with_check(measuring))
-    verifier = replace(verifier, instruments={check.name: instrument_for(verifier, check, commit, wanted)})
+    instrument = instrument_for(verifier, check, commit, wanted)._replace(only_measures=True)
+    verifier = replace(verifier, instruments={check.name: instrument})
     step = "some test files, with coverage" if test_files else "the change, with coverage"
     result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
     return replace(result, coverage=measurement_of(result, check))
@@ -130,7 +132,9 @@ def read_watched(reader: CoverageReader, watch: UntrustedFolder) -> Measurement:
     for path in paths:
         if path.endswith(".problem") and watch.is_file(path):
             return Measurement(problem=text.name(watch.read(path, _MAX_PROBLEM_BYTES).decode(errors="replace").strip()))
-    return reader.read_all(watch, [path for path in paths if path.endswith((".lcov", ".out"))])
+    measurement = reader.read_all(watch, [path for path in paths if path.endswith((".lcov", ".out"))])
+    escapes = dict.fromkeys(reader.unprofiled, UNMEASURED) | read_escapes(watch, reader.paths, reader.wanted)
+    return replace(measurement, escapes=escapes)
 
 
 def _insert_tests(script: str, tests: str) -> str:

@@ -37,6 +37,8 @@ class Source:
     """Whether each line that a report lists has run."""
     branches: dict[int, bool] = field(default_factory=dict)
     """For each line on which a report lists branches, whether all were taken."""
+    skipped: dict[int, set[int]] = field(default_factory=dict)
+    """For lines that have run, the columns of the code that has not, if the reports tell."""
     has_run: dict[Statement, bool | None] = field(default_factory=dict)
     reason: str = ""
     """Why code that was not seen to run may have run all the same."""
@@ -76,6 +78,25 @@ class Source:
                 doubtful.append(statement)
         return doubtful
 
+    @property
+    def inferred(self) -> list[Statement]:
+        """The remaining statements of which the reports only suggest that they have not run."""
+        return [statement for statement in self.remaining if not self._is_seen_missed(statement)]
+
+    def _is_seen_missed(self, statement: Statement) -> bool:
+        assert self.outline
+        if statement.kind in ("clause", "declaration") and statement.first_child:
+            statement = statement.first_child
+        while statement.parent and self.has_run.get(statement.parent) is False and not statement.parent.is_inline:
+            statement = statement.parent
+        if self.hits.get(statement.start):
+            return statement.column in self.skipped.get(statement.start, ())
+        if statement.is_top_level:  # Istanbul lists only the parts of a class or an export
+            return False
+        if any(line in self.hits for line in [statement.start, *statement.lines]):
+            return True
+        return not (statement.first_child or self.outline.has_hints)  # like `let total`, it leads to the next one
+
     def add_hits(self, measurement: Measurement) -> None:
         assert self.outline
         if self.path in measurement.ambiguous:
@@ -87,6 +108,8 @@ class Source:
             if statement and statement.is_branch and statement.start == line and not statement.is_inline:
                 run.discard(line)  # V8 counts its indentation as run
                 missed.add(line)
+        for line, *columns in measurement.skipped.get(self.path, []):
+            self.skipped[line] = self.skipped.get(line, set(columns)).intersection(columns)
         self.hits = dict.fromkeys(missed, False) | self.hits | dict.fromkeys(run, True)
         for line in measurement.untaken[self.path] + measurement.partly_taken.get(self.path, []):
             self.branches.setdefault(line, False)

@@ -13,6 +13,7 @@ from postroom.verify.coverage.model import LineRange
 
 PARSE_TIMEOUT_S = 20
 _CHUNK_BYTES = 4096
+_MAX_COLUMN = 1000
 _BRACED = ("block", "statement_block", "switch_body", "class_body")
 _CONDITIONALS = ("if_statement", "elif_clause", "for_statement", "for_in_statement", "while_statement")
 _STRINGS = ("string", "raw_string_literal")
@@ -37,6 +38,8 @@ class Statement:
     kind: Literal["statement", "clause", "declaration", "arm"] = "statement"
     """An arm is a part of an expression that may be skipped, such as the `else` of `a if b else c`."""
     start: int
+    column: int | None = None
+    """None in minified code, and where bytes and characters would give different numbers."""
     lines: list[int] = field(default_factory=list)
     """The lines whose first code belongs to it."""
     is_top_level: bool = False
@@ -78,6 +81,8 @@ class Outline:
     """Each named function that is no stub, by the first statement of its body."""
     ignored: set[int] = field(default_factory=set)
     """The lines under a comment such as `c8 ignore next`, which reports list as run."""
+    has_hints: bool = False
+    """Whether a comment such as `istanbul ignore next` may keep statements out of a report."""
 
 
 def read_outline(path: str, content: bytes) -> Outline:
@@ -112,6 +117,7 @@ class _OutlineBuilder:
         self._grammar = grammar
         self._content = content
         self._outline = Outline(is_parsed=True, ignored=_find_ignored(content))
+        self._outline.has_hints = bool(re.search(rb"(istanbul|[cv]8) ignore", content))
         self._last_in_block: dict[Node, Statement] = {}
         self._function: Node | None = None
         """The function whose first statement comes next."""
@@ -238,6 +244,9 @@ class _OutlineBuilder:
 
     def _add(self, statement: Statement, node: Node, parent: Node, owner: Statement) -> None:
         self._outline.statements.append(statement)
+        column = node.start_point[1]
+        if column < _MAX_COLUMN and self._content[node.start_byte - column : node.start_byte].isascii():
+            statement.column = column
         statement.is_conditional = node.type in _CONDITIONALS
         statement.raises = _RAISES.get(node.type, "")
         if statement.kind == "arm" and parent == self._function:

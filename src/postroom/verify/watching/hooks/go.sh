@@ -1,5 +1,8 @@
 # The hook for `go test`. The positional parameters are its arguments.
 
+coverage=$postroom_watch/coverage
+[ ! -d "$coverage" ] || echo "started go-$$ go" >>"$coverage/notes"
+
 for word; do
     case "${word#-}" in
         json | -json | c | args | list | list=* | fuzz | fuzz=* | C | C=*) [ "$word" = "${word#-}" ] || exec go test "$@" ;;
@@ -38,8 +41,29 @@ if $postroom_selects; then # a file does not compile without the rest of its pac
     set -- -count=1 "$@"
 fi
 
-if [ -d "$postroom_watch/coverage" ]; then
-    set -- -coverpkg=./... -coverprofile="$postroom_watch/coverage/$$.out" "$@"
-    after_run() { [ -z "$profile" ] || cp "$profile" "$postroom_watch/coverage/$$.out"; }
+# Our options would change the project's own figures, and atomic counters can hide a race. Before Go 1.20, `-coverpkg`
+# also links every package into every test, and runs its `init`.
+may_change_result() {
+    case " $* $(go env GOFLAGS)" in
+        *" -cover"* | *" --cover"* | *" -race"* | *" --race"*) return 0 ;;
+    esac
+    case "$(go version)" in
+        *" go1.1"[0-9][.\ ]*) [ "$(go list ./... 2>/dev/null | wc -l)" -gt 1 ] ;;
+        *) return 1 ;;
+    esac
+}
+
+if [ -d "$coverage" ] && ! $postroom_only_measures && may_change_result "$@"; then
+    echo "measuring could change the result of go test" >"$coverage/go.problem"
+elif [ -d "$coverage" ]; then
+    set -- -coverpkg=./... -coverprofile="$coverage/$$.out" "$@"
+    after_run() {
+        [ -z "$profile" ] || cp "$profile" "$coverage/$$.out"
+        if [ "$status" != 0 ] && ! $postroom_only_measures && ! grep -q "$failed_test" "$record.log"; then
+            echo "go test failed outside of its tests" >"$coverage/go.problem"
+        fi
+        # A package that panics writes no profile.
+        grep -q '^panic: ' "$record.log" || echo "measured go-$$" >>"$coverage/notes"
+    }
 fi
 record_and_exit '^--- FAIL' go test -v "$@"

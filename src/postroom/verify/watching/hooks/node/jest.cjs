@@ -6,7 +6,6 @@ const { pathToFileURL } = require("url");
 const { REPEATED, Record } = require("./record.cjs");
 const watch = require("./watch.cjs");
 
-const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
 const SUITE_FAILED = "Test suite failed to run";
 
 /** The run in progress: its `record`, `globalConfig` and `results`. */
@@ -78,7 +77,7 @@ async function adjust(read) {
     await narrow(globalConfig.testSequencer);
     Object.assign(globalConfig, { passWithNoTests: true, collectCoverage: false, coverageThreshold: undefined });
   }
-  if (watch.isMeasuring() && !globalConfig.collectCoverage) {
+  if (watch.isMeasuring() && !globalConfig.collectCoverage && !require("./coverage/parts.cjs").yieldsToWrapper()) {
     const collectCoverageFrom = [...new Set(configs.flatMap((config) => measuredGlobs(config.rootDir)))];
     if (collectCoverageFrom.length) {
       const coverage = { collectCoverage: true, collectCoverageFrom };
@@ -101,7 +100,7 @@ async function narrow(sequencerPath) {
 }
 
 function measuredGlobs(rootDir) {
-  const files = watch.request().measure.filter((file) => file.startsWith(`${rootDir}/`) && SCRIPT.test(file));
+  const files = watch.measuredScripts().filter((file) => file.startsWith(`${rootDir}/`));
   return files.map((file) => path.relative(rootDir, file).replace(/[()[\]{}*?!+@|^$]/g, "\\$&"));
 }
 
@@ -109,8 +108,8 @@ function finish({ record, globalConfig, results }, { hasReturned }) {
   if (!results) return false;
   const suites = results.testResults;
   const haveOwnFailure = suites.map((suite) => addSuite(record, suite));
-  if (watch.isMeasuring() && globalConfig.collectCoverage && suites.length) {
-    require("./coverage/istanbul.cjs").save(() => results.coverageMap.toJSON());
+  if (watch.isMeasuring() && suites.length) {
+    require("./coverage/istanbul.cjs").save(() => (globalConfig.collectCoverage ? results.coverageMap.toJSON() : {}));
   }
   const hasThreshold = globalConfig.collectCoverage && Object.keys(globalConfig.coverageThreshold || {}).length > 0;
   const hasObsoleteSnapshot = results.snapshot.failure && (results.snapshot.unchecked || results.snapshot.filesRemoved);

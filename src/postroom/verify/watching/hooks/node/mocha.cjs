@@ -16,7 +16,7 @@ function attach(script) {
   wrap(prototype, "loadFiles", loadFiles);
   wrap(prototype, "loadFilesAsync", loadFilesAsync);
   wrap(prototype, "run", run);
-  watch.attempt(() => require("./coverage/v8.cjs").measureProcess());
+  watch.attempt(() => require("./coverage/v8.cjs").start());
 }
 
 function wrap(prototype, name, replacement) {

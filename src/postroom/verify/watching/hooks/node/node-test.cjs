@@ -19,7 +19,7 @@ function attach() {
   trackFiles(run.entryFiles);
   listenToStream((type, data) => record.guard(() => run.handle(type, data)));
   if (watch.request().select) skipOtherFiles();
-  if (/isolation[= ]none/.test(options())) watch.attempt(() => require("./coverage/v8.cjs").measureProcess());
+  if (/isolation[= ]none/.test(options())) watch.attempt(() => require("./coverage/v8.cjs").start());
   process.prependListener("exit", () => {
     if (record.guard(() => run.finish())) process.exitCode = 0;
   });

@@ -23,9 +23,6 @@ const BY_MODULE = [
   [/\/executors\/test\/vitest\.impl(\.js)?$/, "./nx.cjs"],
 ];
 
-/** The workers of Jest and Vitest are measured by their hooks. */
-const WORKER = /\/node_modules\/(jest-worker|tinypool|vitest\/dist\/workers)\//;
-
 function attach(hook, subject) {
   return watch.attempt(() => require(hook).attach(subject));
 }
@@ -53,11 +50,10 @@ function watchModules() {
   };
 }
 
-if (!watch.isOutermost()) {
-  if (!WORKER.test(process.argv[1])) watch.attempt(() => require("./coverage/v8.cjs").measureProcess());
-} else if (process.execArgv.includes("--test")) {
+watch.attempt(() => watch.isMeasuring() && require("./coverage/processes.cjs").begin());
+if (watch.isOutermost() && process.execArgv.includes("--test")) {
   attach("./node-test.cjs");
-} else {
+} else if (watch.isOutermost()) {
   process.env.PATH = watch.withShimsFirst(process.env.PATH);
   watchScript();
   watchModules();

@@ -24,6 +24,7 @@ class Record {
     this.write({ event: "start", runner, folder: process.cwd() });
     this.flush();
     watch.claim();
+    if (watch.isMeasuring()) this.endMeasuring = require("./coverage/processes.cjs").beginRunner(runner);
     process.on("exit", () => this.close());
   }
 
@@ -77,7 +78,7 @@ class Record {
   close() {
     if (this.isClosed) return;
     this.isClosed = true;
-    if (watch.isMeasuring()) watch.attempt(() => require("./coverage/lcov.cjs").write());
+    if (this.endMeasuring) watch.attempt(this.endMeasuring);
     if (!this.isBroken) {
       this.write({ event: "end", is_whole: this.isWhole, hides_failure: this.hidesFailure });
       if (watch.request().select) process.exitCode = this.leavesResultToRecord() ? 0 : process.exitCode || 1;

@@ -110,6 +110,7 @@ function prepareCoverage(vitest, configs) {
     coverage.reportOnFailure = true;
     return report;
   }
+  if (!watch.measuredScripts().length || require("./coverage/parts.cjs").yieldsToWrapper()) return "";
   const runsInNode = (config) => !config.browser?.enabled && /^(vm)?(threads|forks)$/i.test(config.pool || "threads");
   if (!configs.every(runsInNode)) {
     require("./coverage/parts.cjs").saveProblem("Vitest runs tests outside of Node");

@@ -7,6 +7,7 @@ const path = require("path");
 const FOLDER = path.dirname(__dirname);
 const BIN = path.join(FOLDER, "bin");
 const PRELOAD_OPTION = `--require "${path.join(__dirname, "preload.cjs")}"`;
+const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
 
 /** Tests may replace it later. Loading `crypto` instead would slow down every process. */
 const random = Math.random;
@@ -21,6 +22,10 @@ function request() {
 
 function isMeasuring() {
   return request().measure.length > 0;
+}
+
+function measuredScripts() {
+  return request().measure.filter((file) => SCRIPT.test(file));
 }
 
 function isSelected(file) {
@@ -82,6 +87,7 @@ module.exports = {
   isMeasuring,
   isOutermost,
   isSelected,
+  measuredScripts,
   realPath,
   request,
   uniqueName,

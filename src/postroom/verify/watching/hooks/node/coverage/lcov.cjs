@@ -17,14 +17,17 @@ function write() {
   }
 }
 
-/** A line that has run gets a second branch, which says whether all of the line has run. */
+/** A line that has run gets a second branch, which says whether all of it has. `SKIP` is our own entry. */
 function describeFile(file, lines) {
   const entries = [`SF:${file}`];
   for (const [line, { hasRun, missed }] of Object.entries(lines)) {
     entries.push(`DA:${line},${Number(hasRun)}`);
     if (hasRun) entries.push(`BRDA:${line},0,0,1`, `BRDA:${line},0,1,${Number(!missed.length)}`);
+    if (hasRun) entries.push(`SKIP:${[line, ...missed].join(",")}`);
   }
   return `${entries.join("\n")}\nend_of_record\n`;
 }
 
 module.exports = { write };
+
+//# sourceURL=postroom:coverage/lcov.cjs

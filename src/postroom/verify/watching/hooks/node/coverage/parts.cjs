@@ -54,6 +54,13 @@ function saveProblem(reason) {
   watch.attempt(() => publish(REPORTS, "node.problem", reason));
 }
 
+/** Leaves the lines to a run of their own if c8 or nyc is around the runner, since their figures would change. */
+function yieldsToWrapper() {
+  const yields = Boolean(process.env.NODE_V8_COVERAGE || process.env.NYC_CONFIG) && !watch.request().only_measures;
+  if (yields) saveProblem("measuring would change the project's own coverage");
+  return yields;
+}
+
 /** Writes a file that no reader can see half written. */
 function publish(folder, name, text) {
   mkdirSync(folder, { recursive: true });
@@ -62,6 +69,6 @@ function publish(folder, name, text) {
   renameSync(draft, path.join(folder, name));
 }
 
-module.exports = { join, list, save, saveProblem, saveReport };
+module.exports = { join, list, save, saveProblem, saveReport, yieldsToWrapper };
 
 //# sourceURL=postroom:coverage/parts.cjs

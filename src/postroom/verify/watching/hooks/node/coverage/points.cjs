@@ -1,8 +1,9 @@
 // Turns V8's ranges of one script into points of the measured files: one for each word or string of their code.
 "use strict";
 
-const { readFileSync } = require("fs");
+const { existsSync, readFileSync } = require("fs");
 const watch = require("../watch.cjs");
+const copies = require("./copies.cjs");
 const parts = require("./parts.cjs");
 const sourceMap = require("./source-map.cjs");
 
@@ -18,6 +19,8 @@ function pointsOf(script) {
   const hasRunAt = markRun(script);
   if (isMeasured && keepsPositions(script)) return plainPoints(script, hasRunAt);
   const map = script.sourceMapURL && watch.attempt(() => sourceMap.read(script.sourceMapURL, script.file));
+  const leadsToSource = map && map.files.some((file) => file !== script.file && existsSync(file));
+  if (!isMeasured) copies.noteBuilds(leadsToSource ? map.files : [script.file]);
   if (!map) {
     if (isMeasured && hasOwnCode(script)) parts.saveProblem("a changed file is compiled without a source map");
     return [];

@@ -6,41 +6,53 @@ const { readFileSync, readdirSync } = require("fs");
 const path = require("path");
 const { fileURLToPath } = require("url");
 const watch = require("../watch.cjs");
+const copies = require("./copies.cjs");
 
 /** Set by c8 and by Node's own coverage, which count in this process too. */
 const SHARED_FOLDER = process.env.NODE_V8_COVERAGE && path.resolve(process.env.NODE_V8_COVERAGE);
 
 let session = null;
 
-/** Measures from now until the process ends, if Postroom has asked for coverage. */
-function measureProcess() {
-  if (!watch.isMeasuring() || session) return;
-  start();
-  process.on("exit", () => save());
-}
-
-function start() {
-  if (session) return;
+function connect() {
   session = new (require("inspector").Session)();
   session.connect();
+}
+
+/** Measures from now on, if Postroom has asked for that. */
+function start() {
+  if (session || !watch.measuredScripts().length) return;
+  connect();
   if (SHARED_FOLDER) return;
   post("Profiler.enable");
   post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
 }
 
-/** Saves what has run since the last call. `findSourceMapURL` is asked about scripts that name none. */
+function isStarted() {
+  return Boolean(session);
+}
+
+/** Returns the files that a process has loaded without being measured. */
+function listLoaded() {
+  connect();
+  return post("Profiler.getBestEffortCoverage").result.map((script) => fileOf(script.url));
+}
+
+/** Saves what has run since the last call, or returns false. `findSourceMapURL` is for scripts that name none. */
 function save(findSourceMapURL = () => "") {
   const parts = require("./parts.cjs");
   try {
-    const scripts = take()
-      .map((script) => ({ ...script, file: fileOf(script.url) }))
-      .filter((script) => mayHoldMeasuredCode(script.file));
-    if (!scripts.length) return;
+    const loaded = take().map((script) => ({ ...script, file: fileOf(script.url) }));
+    const scripts = loaded.filter((script) => mayHoldMeasuredCode(script.file));
+    copies.noteBuilds(loaded.filter((script) => !scripts.includes(script)).map((script) => script.file));
+    copies.noteInstalled((folder) => loaded.some((script) => script.url.includes(folder)));
+    if (!scripts.length) return false;
     addSources(scripts);
     for (const script of scripts) script.sourceMapURL = script.sourceMapURL || findSourceMapURL(script);
     parts.save(scripts.flatMap(require("./points.cjs").pointsOf));
+    return true;
   } catch {
     parts.saveProblem("the coverage of a Node process could not be read");
+    return false;
   }
 }
 
@@ -92,6 +104,6 @@ function post(method, parameters) {
   return answer.result;
 }
 
-module.exports = { measureProcess, save, start };
+module.exports = { isStarted, listLoaded, save, start };
 
 //# sourceURL=postroom:coverage/v8.cjs

@@ -15,6 +15,6 @@ function findSourceMapURL({ file, source }) {
 
 export default {
   startCoverage: () => attempt(v8.start),
-  takeCoverage: () => v8.save(findSourceMapURL),
+  takeCoverage: () => void v8.save(findSourceMapURL),
   stopCoverage() {},
 };

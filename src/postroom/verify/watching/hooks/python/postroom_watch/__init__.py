@@ -26,16 +26,19 @@ PATCHES = {
 
 
 def install() -> None:
-    patches = {}
+    _patch({"coverage": "own_coverage"})
     if is_watched(os.environ):
-        patches.update(PATCHES)
+        _patch(PATCHES)
     if os.path.isdir(COVERAGE):
         _load("lines").start()
-        patches["coverage"] = "lines"
+        _patch(dict.fromkeys(("os", "subprocess", "multiprocessing.util"), "escapes"))
+
+
+def _patch(patches: dict[str, str]) -> None:
+    pending = dict(patches)
     for name in patches.keys() & sys.modules.keys():
-        _load(patches.pop(name)).patch(sys.modules[name])
-    if patches:
-        sys.meta_path.insert(0, _Finder(patches))
+        _load(pending.pop(name)).patch(sys.modules[name])
+    sys.meta_path.insert(0, _Finder(pending))
 
 
 def is_watched(environment: Any) -> bool:

@@ -1,8 +1,7 @@
 """What a file's bytecode says about its lines.
 
-Python gives some jumps the line of code that they skip: that of `a` in `a if b else c` before 3.12, and that of the
-element in `[a for b in c if d]` since. So a jump does not show that its line has run, unless the line does nothing
-else, as with `continue`.
+Python gives some jumps the line of code that they skip, such as that of the element in `[a for b in c if d]`. So a jump
+does not show that its line has run, unless the line does nothing else, as with `continue`.
 """
 
 from __future__ import annotations
@@ -23,8 +22,6 @@ class Instructions:
         """By offset."""
         self.stray: set[int] = set()
         """The offsets of the instructions that do not show that their line has run."""
-        self.body: set[int] = set()
-        """The lines that can run. The first line of a function belongs to the code that defines it."""
         starts = dict(dis.findlinestarts(code))
         jumps = []
         loading_lines = set()
@@ -37,8 +34,6 @@ class Instructions:
             offsets.append(instruction.offset)
             if name == "EXTENDED_ARG":  # belongs to the next instruction
                 continue
-            if line and name != "RESUME":
-                self.body.add(line)
             if "_IF_" in name or name in ("NOT_TAKEN", "RETURN_VALUE"):
                 self.stray.update(offsets)
             elif instruction.opcode in _JUMPS:
@@ -47,14 +42,6 @@ class Instructions:
                 loading_lines.add(line)
             offsets = []
         self.stray.update(offset for offset in jumps if self.lines[offset] in loading_lines)
-
-    @property
-    def unclear_lines(self) -> set[int]:
-        """Those that start with a stray instruction. A tracer of lines cannot tell whether they have run."""
-        first_offsets: dict[int | None, int] = {}
-        for offset, line in self.lines.items():
-            first_offsets.setdefault(line, offset)
-        return {line for line, offset in first_offsets.items() if line and offset in self.stray}
 
 
 class InstructionCache:
@@ -69,15 +56,11 @@ class InstructionCache:
         return self._by_id[id(code)]
 
 
-def compile_all(content: bytes, path: str) -> list[CodeType]:
-    """Return the code of a module, and of all that it defines."""
+def find_lines(content: bytes, path: str) -> set[int]:
+    """Return the lines of a file that have bytecode."""
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")
-        codes = [compile(content, path, "exec", dont_inherit=True)]
+        codes = [compile(content, path, "exec", dont_inherit=True, optimize=0)]
     for code in codes:  # grows during the loop
         codes += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
-    return codes
-
-
-def find_lines(code: CodeType) -> set[int]:
-    return {line for _, line in dis.findlinestarts(code) if line}
+    return {line for code in codes for _, line in dis.findlinestarts(code) if line}
