@@ -118,7 +118,7 @@ def test_node_without_c8(shop):
     files = account_with_npm(shop)
     shop.assert_as_marked(files["cart.js"])
     assert files["cart.js"].gaps == [(19, 19), (21, 22)]
-    assert files["new.js"].not_run == [(1, 1)]
+    assert files["new.js"].reason == "no test was seen to load it"
 
 
 def test_jest_and_a_process_that_its_test_starts(shop):

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from contextlib import suppress
 from importlib.machinery import SourceFileLoader
 
-from . import TYPE_CHECKING, escapes
+from . import COVERAGE, TYPE_CHECKING, escapes
 from .lines import UNCOMPILABLE, Lines, Report, read
 from .probes import Probe, ProbedTree
+from .request import Request
 
 if TYPE_CHECKING:
     from typing import Any
@@ -25,7 +27,7 @@ def start(report: Report) -> None:
                 tracer.add(code.co_filename, lines)
 
     if hasattr(sys, "addaudithook"):
-        SourceFileLoader.get_code = _GetCode(report)  # type: ignore[method-assign]
+        SourceFileLoader.get_code = _GetCode(report)  # type: ignore[method-assign, assignment]
         sys.addaudithook(on_audit)
     else:  # Python 3.7
         for lines in filter(None, map(report.lines_of, report.sources)):
@@ -38,11 +40,16 @@ class _GetCode:
     def __init__(self, report: Report) -> None:
         self._report = report
         self._original = SourceFileLoader.get_code
+        # Older ones jump past some `break` and `continue`. With probes, coverage.py would see those lines run.
+        self._yields_to_coverage = sys.version_info < (3, 10) and not Request().only_measures
 
     def __get__(self, loader: Any, owner: Any = None) -> Any:
         is_plain = type(loader) is SourceFileLoader  # a subclass may compile in its own way
         lines = self._report.lines_of(str(loader.path)) if is_plain else None
-        if lines:
+        if lines and self._yields_to_coverage and "coverage" in sys.modules:
+            with suppress(OSError), open(os.path.join(COVERAGE, "python.problem"), "wb") as file:
+                file.write(b"measuring would change the project's own coverage")
+        elif lines:
             with suppress(*UNCOMPILABLE):
                 content = read(loader.path)
                 if b"numba" not in content:  # it translates bytecode, and rejects a probe

@@ -7,7 +7,6 @@ branch between lines, and the project's own coverage.py sees what it always sees
 from __future__ import annotations
 
 import ast
-import sys
 import warnings
 from types import CodeType
 
@@ -151,8 +150,6 @@ def find_lines(content: bytes, path: str) -> set[int]:
 
 
 def _allows_probe(statement: ast.stmt) -> bool:
-    if isinstance(statement, (ast.Break, ast.Continue)):
-        return sys.version_info >= (3, 10)  # older ones jump past these, so a probe would add to coverage.py's lines
     if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
         return not isinstance(statement.value.value, str)  # a docstring
     return not (isinstance(statement, ast.ImportFrom) and statement.module == "__future__")
