@@ -56,6 +56,7 @@ def test_a_wrong_guess_is_explained_and_replaced_for_good(check_change, verify, 
     result = check_change(BASE | makefile | workflow("python -m unittest discover -s absent"), FIX)
     assert result.returncode == 0, result.stderr
     assert result.stderr.index("fails on the base") < result.stderr.index("Trying the likely commands")
+    assert "-s absent" not in result.stderr.partition("Trying the likely commands")[2]
     assert not list_checks(verify(folder=tmp_path / "project"))
 
 

@@ -125,12 +125,12 @@ def test_a_test_that_passes_only_with_its_own_leftovers_fails(shop, starts):
 
 
 def test_the_change_and_the_base_are_each_installed_once(shop, starts):
-    check_change(shop, FIX + NEW_TEST, setup=f"read line < cart.py; echo setup >> {starts}", check=PYTEST)
+    check_change(shop, FIX + NEW_TEST, setup=f"ls; cat cart.py; echo setup >> {starts}", check=PYTEST)
     assert starts.read_text().split() == ["setup", "slow", "setup"]
     check_change(
         shop,
         f"{FIX}{NEW_TEST}echo >> cart.py; echo >> test_cart.py",
-        setup=f"read line < cart.py; echo setup >> {starts}",
+        setup=f"ls; cat cart.py; echo setup >> {starts}",
         check=PYTEST,
     )
     assert starts.read_text().split().count("setup") == 3

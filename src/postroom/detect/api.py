@@ -31,7 +31,8 @@ def detect(
     try:
         data.mkdir(0o700, parents=True, exist_ok=True)
         (data / SHARED_SOCKET).parent.mkdir(exist_ok=True)  # an isolation mounts it
-        progress.report("step", f"fetch: {request.base}")
+        if not request.is_quarantined:  # `postroom verify` has named its base already
+            progress.report("step", f"fetch: {request.base}")
         steps = TrialSteps(
             request, environment, scratch=scratch, progress=progress, agent=agent, interruption=interruption
         )

@@ -34,14 +34,18 @@ class Guess:
         self.notes: list[str] = []
 
     def find_checks(self) -> list[Check]:
+        depth = self._steps.request.depth
         if self._set_up():
-            self._prover.base.run(self._recipe())
+            if depth == "setup":
+                return self._recipe().checks
+            if depth == "proof":
+                self._prover.base.run(self._recipe())
         for choice in self._choices:
             while choice.is_open:
                 self._try(choice)
                 self._keep_progress()
         while self._set_up():
-            if not self._drop_unfit():
+            if depth == "tests" or not self._drop_unfit():
                 return self._recipe().checks
         return []
 
@@ -64,10 +68,6 @@ class Guess:
             if run.edits:  # the later ones have seen its edits
                 break
         return self._recipe() != recipe
-
-    def find_untried_checks(self) -> list[Check]:
-        """Return the first proposals whose setups work."""
-        return self._recipe().checks if self._set_up() else []
 
     def _set_up(self) -> bool:
         """Replace or drop the checks whose setups fail, until all pass. Return whether a part has a check left."""

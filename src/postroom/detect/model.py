@@ -16,6 +16,7 @@ TrialVerdict = Literal["proved", "unproved", "partial", "red", "unsound", "blind
 A `partial` recipe works, but has gaps. An `unsound` check edits tests, or its report does not come from them.
 """
 Search = Literal["none", "files", "preview"]
+Depth = Literal["setup", "tests", "proof"]
 
 
 class Budget(NamedTuple):
@@ -56,8 +57,8 @@ class TrialRequest:
     tries_preview: bool = True
     is_quarantined: bool = False
     """Whether commands get only what a fork's code gets."""
-    only_sets_up: bool = False
-    """Whether the trial ends with the first recipe whose setup works. No check runs, so nothing is proved."""
+    depth: Depth = "proof"
+    """How much of a guess has to work: its `setup`, its `tests` too, or the whole `proof`. Only the last proves it."""
 
 
 @dataclass(frozen=True, kw_only=True)

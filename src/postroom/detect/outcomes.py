@@ -60,7 +60,7 @@ def conclude(
 
 
 def conclude_untried(prover: Prover, project: Project, choices: list[Choice]) -> TrialOutcome:
-    """Return the outcome for settings of which only setup has run."""
+    """Return the outcome for settings whose linters have not run, and perhaps not even their tests."""
     results = []
     problems = []
     unchecked = set(project.unchecked or ())
@@ -77,7 +77,12 @@ def conclude_untried(prover: Prover, project: Project, choices: list[Choice]) ->
     steps = ci_steps.account_for_steps(survey.jobs, recipe, prover.steps.root, directory=survey.directory)
     gaps = [f"{problem}: {', '.join(dict.fromkeys(names))}." for problem, names in steps.gaps.items()]
     return TrialOutcome(
-        verdict="unproved", reason="; ".join(problems), recipe=recipe, results=results, gaps=gaps, is_untried=True
+        verdict="unproved",
+        reason="; ".join(problems),
+        recipe=recipe,
+        results=results,
+        gaps=gaps,
+        is_untried=prover.steps.request.depth == "setup",
     )
 
 

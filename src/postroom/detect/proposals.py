@@ -113,7 +113,10 @@ class CheckProposer:
             check = checks.check_of(job, command, self.root, is_whole=is_whole)
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
         mixed = [checks.with_job_context(guess, job, command, self.root) for guess in guesses[:3]]
-        is_unfit = scripts.is_unfit(_WATCHED_WRAPPER.sub("", command.purpose.text))
+        text = command.purpose.text
+        if not options.missing:  # tox and nox insist on CI's version of Python
+            text = _WATCHED_WRAPPER.sub("", text)
+        is_unfit = scripts.is_unfit(text)
         ordered = [*mixed, *as_in_ci] if is_unfit else [*as_in_ci, *mixed]
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests

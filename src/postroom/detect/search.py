@@ -29,7 +29,7 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
     """Return the best outcome. `failed` is that of the user's present recipe, of which the agent is told."""
     request = steps.request
     project = steps.project
-    trial = _Trial(steps)
+    trial = _Trial(steps, known=failed.results if failed and request.depth == "tests" else [])
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.commands]
     if request.search == "preview":
@@ -59,7 +59,9 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
 class _Trial:
     """Proves, completes or finds the commands."""
 
-    def __init__(self, steps: TrialSteps) -> None:
+    def __init__(self, steps: TrialSteps, *, known: Sequence[PartResult]) -> None:
+        """The `known` failures of first guesses on the base are not repeated."""
+        self._known = known
         self._steps = steps
         self._project = steps.project
         self._survey = Survey.of(steps)
@@ -73,7 +75,7 @@ class _Trial:
     def prove_written(self) -> TrialOutcome:
         project = self._project
         recipe = Recipe.of(project)
-        if self._steps.request.only_sets_up and recipe.checks:
+        if self._steps.request.depth == "setup" and recipe.checks:
             failures = [describe_failure("", failure) for _, failure in self._steps.set_up(recipe)]
             if failures:
                 return conclude(self._prover, project, Proof(failures[:1]), is_written=True)
@@ -167,9 +169,13 @@ class _Trial:
             options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
             earlier.prefer_learned(steps, options)
         choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
+        for choice in choices:
+            for result in self._known:
+                if choice.check and (result.name, result.command) == (choice.part.name, choice.check.command):
+                    choice.record(choice.check, result, has_run_tests=bool(result.tests))
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
-        checks = guess.find_untried_checks() if steps.request.only_sets_up else guess.find_checks()
-        if checks and steps.request.only_sets_up:
+        checks = guess.find_checks()
+        if checks and steps.request.depth != "proof":
             steps.notes += missing
             return conclude_untried(self._prover, with_checks(self._project, checks), choices)
 

@@ -20,14 +20,14 @@ class TrialWorkspace(CheckWorkspace):
         finally:
             self._keeps_files = False
 
-    def checkout(self, commit: str, recipe: Recipe) -> None:
+    def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         if self._keeps_files:
             self.is_set_up = True
             return
         if commit != self._base and not self.backs_up_caches:  # broken code must not stay in them
             self.backs_up_caches = True
             self._save_caches()
-        super().checkout(commit, recipe)
+        super().checkout(commit, recipe, is_narrowed=is_narrowed)
 
     def renew(self) -> bool:
         self._keeps_files = False

@@ -1,9 +1,9 @@
 """Check a change with one recipe, and tell a fault of the change from a fault of that recipe."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from postroom.detect import mutation
-from postroom.detect.model import TrialOutcome
+from postroom.detect.model import PartResult, TrialOutcome
 from postroom.detect.remedies import as_sentence, describe_missing, find_error
 from postroom.onboarding.dialog import Dialog
 from postroom.sandbox.model import CommandResult
@@ -21,7 +21,8 @@ class Attempt:
     """The report that a recipe gives."""
 
     report: ChangeReport
-    needs_other_recipe: bool = False
+    problems: list[PartResult] = field(default_factory=list)
+    """Why the recipe's tests do not work on the base."""
     blindness: str = ""
     """Why the report's pass means nothing, as a clause."""
 
@@ -43,25 +44,27 @@ def show_results(checked: CheckedChange, dialog: Dialog) -> None:
 
 def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, dialog: Dialog) -> Attempt:
     """Write the report. A recipe that `is_guessed`, as a whole or in its setup, has to show that it works."""
-    needs_other_recipe = False
+    problems: list[PartResult] = []
     if is_guessed and checked.verification.failures:
-        checked, needs_other_recipe = _sort_out_failures(checked, outcome, dialog)
+        checked, problems = _sort_out_failures(checked, outcome, dialog)
     report = checked.assessment.report()
     if not report.has_passed:
-        return Attempt(report, needs_other_recipe)
+        return Attempt(report, problems)
     sources = blindness.list_changed_sources(checked)
     reason = blindness.find(checked, report) if is_guessed or sources else ""
     if reason and not is_guessed:  # the user may have chosen to run only linters
         return Attempt(replace(report, findings=[*report.findings, Finding.about("uncovered", sources)]))
-    return Attempt(report, needs_other_recipe=bool(reason), blindness=reason)
+    return Attempt(report, blindness=reason)
 
 
-def _sort_out_failures(checked: CheckedChange, outcome: TrialOutcome, dialog: Dialog) -> tuple[CheckedChange, bool]:
-    """Leave out the linters that do not work on the base. Also return whether the tests do not work there."""
+def _sort_out_failures(
+    checked: CheckedChange, outcome: TrialOutcome, dialog: Dialog
+) -> tuple[CheckedChange, list[PartResult]]:
+    """Leave out the linters that do not work on the base. Also return why the tests do not work there."""
     from postroom.standalone import failures  # slow to load
 
     tests = {result.command for result in outcome.results}
-    needs_other_recipe = False
+    problems: list[PartResult] = []
     for name, problem in failures.find_unusable(checked).items():
         result = checked.verification.results[name]
         cause = as_sentence(f"{problem.reason}: {find_error(problem.messages or problem.output)}")
@@ -71,8 +74,10 @@ def _sort_out_failures(checked: CheckedChange, outcome: TrialOutcome, dialog: Di
             checked = failures.without_check(checked, name)
         else:
             dialog.say(" ".join(filter(None, [cause, problem.remedy, describe_missing(problem, packages=[])])))
-            needs_other_recipe |= not result.command.was_cut_off  # another guess would hang too
-    return checked, needs_other_recipe
+            if not result.command.was_cut_off:  # another guess would hang too
+                part = name.removesuffix(" tests") if len(outcome.results) > 1 else ""
+                problems.append(replace(problem, name=part))
+    return checked, problems
 
 
 def _describe(name: str, result: CheckResult) -> str:

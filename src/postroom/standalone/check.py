@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
+from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.detect.omissions import with_omissions
 from postroom.git.files import Busy, locked
@@ -27,7 +28,6 @@ from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import resolve_recipe
 from postroom.verify.report import ChangeReport
-from postroom.verify.results import digest
 
 MAX_WAIT_S = 4 * 3600
 _BASE_TROUBLE = ("base_fails", "base_unobserved")
@@ -69,7 +69,7 @@ class BranchCheck:
             chooser = self._chooser(revisions, folder)
             chosen = chooser.choose(redetect=self.options.redetect)
             attempt = self._attempt(revisions, chooser, chosen)
-            if attempt.needs_other_recipe and (better := chooser.find_better(chosen)):
+            if (attempt.problems or attempt.blindness) and (better := chooser.find_better(chosen, attempt.problems)):
                 attempt = self._attempt(revisions, chooser, better)
         if attempt.blindness:
             raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
@@ -144,7 +144,7 @@ class BranchCheck:
     def _take_turn(self) -> Iterator[Path]:
         """Wait for other calls in this clone, and yield its folder. Those share a workspace, and perhaps ports."""
         data = Path(self._config.data)
-        folder = data / "recipes" / digest(self._config.repository)[:8]
+        folder = recipes_folder(self._config)
         data.mkdir(0o700, parents=True, exist_ok=True)
         folder.mkdir(parents=True, exist_ok=True)
         with ExitStack() as stack:

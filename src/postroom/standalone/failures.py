@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from postroom.detect.model import PartResult
-from postroom.detect.proof.base import describe_failure, has_failed
+from postroom.detect.proof.base import describe_failure, has_failed, tally_of
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.change_check import CheckedChange
 
@@ -33,11 +33,12 @@ def find_unusable(checked: CheckedChange) -> dict[str, PartResult]:
     head = checked.verification
     only = dict.fromkeys(head.with_prerequisites(head.failures, list(head.results)), ())
     on_base = checked.verifier.verify_base(checked.change.base.commit, only=only)
-    return {
-        name: describe_failure(name, result)
-        for name, result in on_base.failures.items()
-        if name in head.failures and has_failed(result, base=result)
-    }
+    unusable = {}
+    for name, result in on_base.failures.items():
+        if name in head.failures and has_failed(result, base=result):
+            tally = tally_of(result)
+            unusable[name] = replace(describe_failure(name, result), tests=tally.passed if tally else 0)
+    return unusable
 
 
 def without_check(checked: CheckedChange, name: str) -> CheckedChange:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
-from postroom.detect.model import Budget, TrialOutcome, TrialRequest
+from postroom.detect.model import Budget, Depth, PartResult, TrialOutcome, TrialRequest
 from postroom.detect.remedies import describe_missing
 from postroom.git.files import move_to_trash
 from postroom.git.repository import Repository
@@ -62,21 +62,22 @@ class RecipeChooser:
         if redetect:
             self._memory.forget_all()
         remembered = None if is_behind_ci else self._memory.recall(self.base.commit)
-        chosen = remembered or self._run_trial(only_sets_up=not redetect)
+        chosen = remembered or self._run_trial("proof" if redetect else "setup")
         if self.searches:
             self._require_check(chosen.outcome)
         if chosen.outcome.reason:
             self.dialog.warn(chosen.outcome.reason)
         return chosen
 
-    def find_better(self, failed: Remembered) -> Remembered | None:
+    def find_better(self, failed: Remembered, problems: list[PartResult]) -> Remembered | None:
         """Try the other guesses on the base, unless that was done there. Return None if none works."""
         was_searched = failed.commit == self.base.commit and not failed.outcome.is_untried
         may_want_agent = self.dialog.may_ask and not failed.outcome.has_passed
         is_fixed = self.completes and self.recipe.written.setup is not None
         if is_fixed or not self.searches or (was_searched and not may_want_agent):
             return None
-        better = self._run_trial(only_sets_up=False)
+        is_first_guess = failed.outcome.is_untried and failed.commit == self.base.commit
+        better = self._run_trial("tests", replace(failed.outcome, results=problems) if is_first_guess else None)
         if not better.outcome.has_passed or better.outcome.recipe.entries == failed.outcome.recipe.entries:
             return None
         if better.outcome.reason:
@@ -90,12 +91,12 @@ class RecipeChooser:
         self._memory.store(chosen)
         return chosen
 
-    def _run_trial(self, *, only_sets_up: bool) -> Remembered:
+    def _run_trial(self, depth: Depth, failed: TrialOutcome | None = None) -> Remembered:
         self.approve(f"the usual commands that install and test a project, on {self.base.name}")
         if self.searches:
-            task = "Looking for the checks" if only_sets_up else "Trying the likely commands"
+            task = "Looking for the checks" if depth == "setup" else "Trying the likely commands"
         else:
-            task = "Running setup" if only_sets_up else "Proving the checks"
+            task = "Running setup" if depth == "setup" else "Proving the checks"
         self.dialog.say(f"{task} on {self.base.name} (the result is saved for next time):")
         request = TrialRequest(
             config=self.config,
@@ -106,10 +107,10 @@ class RecipeChooser:
             proposes_extras=self.searches,
             is_quarantined=True,
             tries_preview=False,
-            only_sets_up=only_sets_up,
+            depth=depth,
         )
         hosts = self._memory.list_hosts() if self.learns_hosts else set()
-        outcome = self._detect(request, needs_empty_caches=self.learns_hosts and not hosts)
+        outcome = self._detect(request, failed, needs_empty_caches=self.learns_hosts and not hosts)
         if outcome.verdict == "impossible":
             raise CannotCheck(outcome.reason)
         for note in outcome.notes:
@@ -127,7 +128,7 @@ class RecipeChooser:
             self._memory.store(chosen)
         return chosen
 
-    def _detect(self, request: TrialRequest, *, needs_empty_caches: bool) -> TrialOutcome:
+    def _detect(self, request: TrialRequest, failed: TrialOutcome | None, *, needs_empty_caches: bool) -> TrialOutcome:
         """Run a trial in the check workspace, so that the change finds it set up."""
         from postroom.detect.api import detect  # slow to load, and seldom needed
         from postroom.detect.steps import TrialProgress
@@ -149,7 +150,7 @@ class RecipeChooser:
             if needs_empty_caches:
                 move_to_trash(folder)
             folder.mkdir(exist_ok=True)
-            outcome = detect(request, self.environment, agent, scratch=folder, progress=progress)
+            outcome = detect(request, self.environment, agent, scratch=folder, progress=progress, failed=failed)
             move_to_trash(folder / "agent")
         if agent:
             agent.show_proposal(outcome)

@@ -26,23 +26,23 @@ class BaseCache:
         self.discarded_bytes = 0
         """The size of the files that `restore` has deleted."""
 
-    def save(self) -> None:
-        """Bring the backup up to date. Only the base's code may have run since `restore`."""
+    def save(self) -> int:
+        """Update the backup, and return the new files' size. Only the base's code may have run since `restore`."""
         current = self._take_inventory()
         if current == self._saved:
-            return
+            return 0
         self._store.delete("stamps.json")  # an interrupted backup must not be used
         if not self._saved:
             self._backup.delete("")
         for path, stamp in self._saved.items():
             if current.get(path) != stamp:
                 self._backup.delete(path)
-        self._saved = {
-            path: stamp
-            for path, stamp in current.items()
-            if self._backup.stat(path) or _copy(self._root, self._backup, path)
-        }
+        present = self._backup.stat_all(current)
+        added = [path for path in current if path not in present]
+        uncopied = {path for path in added if not _copy(self._root, self._backup, path)}
+        self._saved = {path: stamp for path, stamp in current.items() if path not in uncopied}
         self._write_stamps()
+        return sum(status.st_size for status in self._root.stat_all(added).values())
 
     def differences(self) -> Inventory:
         """Return the entries that differ from the backup. The stamp of a deleted one is ""."""

@@ -5,7 +5,7 @@ Runs, reviews, rechecks and `verify()` differ only in the `Placement` that they 
 
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Protocol
 
@@ -21,6 +21,7 @@ from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.model import Verification
 from postroom.verify.verifier import Enclosure, Verifier
+from postroom.verify.watching.watch import Sample
 
 
 @dataclass(frozen=True)
@@ -80,7 +81,11 @@ class CleanCheckout:
     preferred: Verifier
 
     def warm_caches(self, base: str) -> None:
-        self.preferred.warm_caches(base)
+        """Run the base's commands without their tests, since the change waits for this."""
+        verifier = self.preferred
+        if verifier.workspace.wants_base_check(base):
+            samples: dict[str, Sample] = {check.name: {} for check in verifier.recipe.checks}
+            replace(verifier, samples=samples).run(base, name="the base, to fill the caches")
 
     def check(self, commit: str, around: Enclosure, *, keep_edits: bool) -> Verification:
         return self.preferred.verify_change(commit, keep_edits=keep_edits, around=around)

@@ -16,7 +16,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.git import submodules
 from postroom.git.clone import SHARED_REFS, Clone, ignore
 from postroom.git.copies import check_copy_paths, copy_files
-from postroom.git.files import delete
+from postroom.git.files import delete, move_to_trash
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
@@ -27,7 +27,7 @@ from postroom.verify.inputs import ReadWatcher
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
-from postroom.verify.setups import runs_only_package_managers, setup_holds
+from postroom.verify.setups import differs_in_unread_tests, runs_only_package_managers, setup_holds
 from postroom.verify.shelf import Shelf
 
 HOME = "home"
@@ -60,6 +60,8 @@ class _State:
     """If setup has run a stranger's code, the quarantine of that change. No other may use what it has left."""
     is_of_base: bool = False
     """Whether setup has run on the base. It is then kept while a change has a setup of its own."""
+    holds_for: str = ""
+    """The last commit for which setup would have had the same result. `commit` may have other test files."""
 
 
 class CheckWorkspace:
@@ -131,7 +133,7 @@ class CheckWorkspace:
     def tracked(self) -> Collection[str]:
         return self._listings.files(self._state.commit)
 
-    def checkout(self, commit: str, recipe: Recipe) -> None:
+    def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         versions = versions_of(Recipe(recipe.setups), self._isolation)
         self._movable = environments.list_movable(recipe, self._isolation.config)
         setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), *versions)
@@ -142,15 +144,16 @@ class CheckWorkspace:
         set_up_for = commit if self.has_own_setup(commit) else ""
         self._set_up_for = ""
         self._state_file.unlink(missing_ok=True)
-        if may_reuse and not self._holds(state, setup, commit, recipe):
+        if may_reuse and not self._holds(state, setup, commit, recipe, is_narrowed):
             shelved = _read_state(self._shelved_state_file)
-            may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe)
+            may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe, is_narrowed)
             if may_reuse:
                 self._shelved_state_file.unlink()
                 self._shelf.take(self._cache_paths(commit))
                 state = shelved
         if may_reuse and state:
             self._state = state
+            state.holds_for = (state.holds_for or state.commit) if is_narrowed else commit
             with suppress(OSError, ValueError):  # then nothing there can be relied on
                 if self._index.exists() and self._switch(commit):
                     self._store()
@@ -237,14 +240,17 @@ class CheckWorkspace:
         delete(self._folder)
         return True
 
-    def _holds(self, state: _State | None, setup: str, commit: str, recipe: Recipe) -> bool:
+    def _holds(self, state: _State | None, setup: str, commit: str, recipe: Recipe, is_narrowed: bool) -> bool:
         """Return whether an earlier setup would have had the same result on a commit."""
         if not state or state.setup != setup:
             return False
         if state.quarantine and state.quarantine != self._quarantine_of(commit):
             return False
         with suppress(OSError, ValueError):  # git may have pruned its commit
-            return setup_holds(recipe, self._listings, old=state.commit, new=commit, read=state.read)
+            old = state.holds_for or state.commit
+            if is_narrowed and differs_in_unread_tests(recipe, self._listings, old=old, new=commit, read=state.read):
+                return True
+            return setup_holds(recipe, self._listings, old=old, new=commit, read=state.read)
         return False
 
     def _make_room(self, state: _State | None, commit: str) -> None:
@@ -272,8 +278,10 @@ class CheckWorkspace:
         new = self._listings.files(commit)
         old_folders = inventory.parents(old)
         new_folders = inventory.parents(new)
-        lost = _sweep(self._files, state.files, caches.in_checkout(old))
-        if _sweep(self._home, state.home, caches.IN_HOME) or _sweep(self._environments, state.environments, ()):
+        lost = self._sweep(self._files, state.files, caches.in_checkout(old))
+        if self._sweep(self._home, state.home, caches.IN_HOME) or self._sweep(
+            self._environments, state.environments, ()
+        ):
             return False
         if caches.in_checkout(old) != caches.in_checkout(new) or not self._restore_caches(new, keep=state.cached):
             return False
@@ -305,6 +313,13 @@ class CheckWorkspace:
         caches.forget_own_artifacts(self._files, self._home, new)
         self._write_git_directory(commit)
         return True
+
+    def _sweep(self, root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
+        """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
+        swept = UntrustedFolder(self._folder / "swept")
+        lost = inventory.sweep(root, expected, cache_folders, swept)
+        move_to_trash(swept.root)
+        return {path for path in lost if not caches.is_bytecode(path)}
 
     def _start_afresh(self, commit: str, setup: str) -> None:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
@@ -351,7 +366,8 @@ class CheckWorkspace:
 
     def _save_caches(self) -> None:
         for cache in self._caches(self.tracked).values():
-            cache.save()
+            if cache.save() > COLD_CACHE_BYTES:
+                self._cold_marker.unlink(missing_ok=True)
         self._state.cached = {}
 
     def _restore_caches(self, tracked: Collection[str], *, keep: dict[str, Inventory]) -> bool:
@@ -394,11 +410,6 @@ def _read_state(file: Path) -> _State | None:
     with suppress(OSError, ValueError):
         return _State(**json.loads(file.read_text()))
     return None
-
-
-def _sweep(root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
-    """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
-    return {path for path in inventory.sweep(root, expected, cache_folders) if not caches.is_bytecode(path)}
 
 
 def _only_bytecode(stamps: Inventory) -> Inventory:

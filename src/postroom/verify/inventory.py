@@ -3,6 +3,7 @@
 import os
 import stat
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 
 from postroom.core.untrusted import UntrustedFolder
 
@@ -33,8 +34,13 @@ def take(root: UntrustedFolder, caches: Collection[str] = (), *, below: str = ""
     return inventory
 
 
-def sweep(root: UntrustedFolder, inventory: Inventory, caches: Collection[str]) -> set[str]:
-    """Leave only the caches, and what is as in the inventory. Return the paths of the inventory that are gone."""
+def sweep(
+    root: UntrustedFolder, inventory: Inventory, caches: Collection[str], trash: UntrustedFolder | None = None
+) -> set[str]:
+    """Leave only the caches, and what is as in the inventory. Return the paths of the inventory that are gone.
+
+    Unwanted folders are moved into `trash`, if there is one.
+    """
     kept = set()
     around_caches = parents(caches)
     folders = [""]
@@ -44,6 +50,9 @@ def sweep(root: UntrustedFolder, inventory: Inventory, caches: Collection[str]) 
             if inventory.get(path) == stamp(status):
                 kept.add(path)
             elif not (is_folder and path in around_caches):
+                if trash and is_folder:
+                    with suppress(OSError):
+                        root.move_to(trash, path)
                 root.delete(path)
                 continue
             if is_folder:

@@ -148,7 +148,8 @@ class Verification:
             result = self.results.get(name)
             may_need_suite = result is not None and not (result.report or result.is_linter)
             for earlier in order[: order.index(name)]:
-                if earlier in self.results and (may_need_suite or not self.results[earlier].report):
+                other = self.results.get(earlier)
+                if other and (may_need_suite if other.report else other.has_passed or other.diagnostics):
                     needed.add(earlier)
         return [name for name in order if name in needed]
 
@@ -176,8 +177,11 @@ class VerifierWorkspace(Protocol):
     def tracked(self) -> Collection[str]:
         """The files of the commit that is checked out."""
 
-    def checkout(self, commit: str, recipe: Recipe) -> None:
-        """Put a commit's files there. The work of the recipe's setup is kept if it still holds."""
+    def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
+        """Put a commit's files there. The work of the recipe's setup is kept if it still holds.
+
+        A run that `is_narrowed` to some test files gives no verdict, so it may keep a setup made with other tests.
+        """
 
     def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
         """Whether the verdict on a commit must not rely on the setup of another tree."""

@@ -67,6 +67,15 @@ def setup_holds(recipe: Recipe, listings: Listings, *, old: str, new: str, read:
     return not _may_have_asked(recipe, listings, old, read=read, changed=changed, test_modules=probed)
 
 
+def differs_in_unread_tests(
+    recipe: Recipe, listings: Listings, *, old: str, new: str, read: Collection[str] | None
+) -> bool:
+    """Return whether two commits differ only in test modules that a setup has not read."""
+    if read is None:
+        return False
+    return all(is_test_module(path, recipe) and path not in read for path in listings.changed(old, new))
+
+
 def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) -> bool:
     """Return whether setup starts no other program. What such a program asks about a file can only be guessed."""
     if not recipe.setups:

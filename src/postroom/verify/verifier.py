@@ -194,7 +194,7 @@ class Verifier:
             return Verification({check.name: unmet for check in checks})
 
         def attempt() -> Verification:
-            self.workspace.checkout(commit, self.recipe)
+            self.workspace.checkout(commit, self.recipe, is_narrowed=bool(selection) and all(selection.values()))
             is_set_up = self.workspace.is_set_up
             failed_setups = [] if is_set_up else self.set_up(name)
             self.workspace.begin_checks()

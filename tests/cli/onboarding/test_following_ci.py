@@ -134,13 +134,13 @@ def test_a_plain_check_in_the_file_becomes_a_list_without_repeating_its_setup(be
     assert "--write-recipe" in gaps(tmp_path)
 
 
-def test_verify_proves_the_recipe_once_and_its_report_says_what_is_missing(connect, change, init, tmp_path):
+def test_verify_compares_the_recipe_once_and_its_report_says_what_is_missing(connect, change, init, tmp_path):
     connect("file", "--no-sandbox")
     change(CHANGES["STRICT"])
     (tmp_path / "shop/README").write_text("Shop")
     for is_first in (True, False):
         _, output = init(tmp_path / "shop", "--no-sandbox", name="verify")
-        assert ("Proving the checks" in output) == is_first
+        assert ("Running setup" in output) == is_first
         assert "the checks no longer match it; to update them, run postroom init --update" in output
 
 

@@ -70,7 +70,7 @@ class InPlaceWorkspace:
         """Record each further setup that passes on the last save, so that the next run can skip it."""
         self._setup_key = key
 
-    def checkout(self, commit: str, recipe: Recipe) -> None:
+    def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         is_temporary = commit != self.saved_commit
         if is_temporary and self._listings.changes_submodule(self.saved_commit, commit):
             raise OSError("the change moves a submodule")

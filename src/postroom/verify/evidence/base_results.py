@@ -46,7 +46,8 @@ class BaseResults:
             result = self._head.results[check.name]
             if check.name in whole or check.name in stored or result.is_linter:
                 continue
-            if self._is_reconfigured or result.report_problem:
+            may_have_tests = result.report or any(covers(check, path) for path in self._unreported)
+            if result.report_problem or (may_have_tests and self._is_reconfigured):
                 whole.add(check.name)
             elif result.report and (sample := self._sample(check, result)):
                 sampled[check.name] = sample

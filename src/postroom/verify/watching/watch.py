@@ -111,6 +111,7 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "postroom_watch": str(folder),
         "postroom_keeps_going": json.dumps(keeps_going),
         "postroom_selects": json.dumps(request.is_narrowed),
+        "postroom_selects_nothing": json.dumps(request.is_narrowed and not selected),
         "postroom_keeps_exit_code": json.dumps(request.keeps_exit_code),
         "postroom_only_measures": json.dumps(request.only_measures),
         "postroom_cargo_targets": " ".join(cargo.select(request.select)),

@@ -30,7 +30,9 @@ for word; do
     set -- "$@" "$word"
 done
 
-if $postroom_selects; then # a file does not compile without the rest of its package
+if $postroom_selects_nothing; then # it only fills the build cache
+    set -- "$@" -run '^$' ./...
+elif $postroom_selects; then # a file does not compile without the rest of its package
     count=$#
     while IFS= read -r package; do
         if go list "$package" >/dev/null 2>&1; then # else it is in another module
