@@ -124,6 +124,8 @@ class RunChecks:
         observations.check_output = checked.verification.output
         observations.phase = "evidence"
         assessment = checked.assessment
+        if checked.verification.is_clean and not (checked.verification.failures or self._has_base_result(checked)):
+            assessment.evidence()  # its trees need the change's setup, which is gone once the base has run
         self._journal.warn(assessment.base_refusals)
         observations.evidence = self._evidence.get(commit) or [*assessment.verdict(), *self._merge_caveats(commit)]
         is_inherited = not assessment.has_passed and self._is_inherited(commit)
@@ -176,6 +178,9 @@ class RunChecks:
             return advised
         kinds = {finding.kind for finding in advised}
         return [finding for finding in own_part.assessment.evidence() if finding.kind in kinds]
+
+    def _has_base_result(self, checked: CheckedChange) -> bool:
+        return checked.verifier.stored(checked.change.base.commit).results.keys() == checked.verification.results.keys()
 
     def _find_evidence(self, commit: str) -> list[Finding]:
         checked = self._checked.get(commit)
