@@ -30,7 +30,7 @@ def install() -> None:
     if is_watched(os.environ):
         _patch(PATCHES)
     if os.path.isdir(COVERAGE):
-        _load("lines").start()
+        _load("measuring").start()
         _patch(dict.fromkeys(("os", "subprocess", "multiprocessing.util"), "escapes"))
 
 

@@ -13,7 +13,7 @@ from contextlib import suppress
 from io import FileIO
 
 from . import COVERAGE, TYPE_CHECKING, escapes
-from .request import Request, find_original
+from .request import find_original
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -21,20 +21,6 @@ if TYPE_CHECKING:
     LineFinder = Callable[[bytes, str], set[int]]
 
 UNCOMPILABLE = (OSError, SyntaxError, ValueError, RecursionError)
-
-
-def start() -> None:
-    with suppress(OSError):  # the process then counts as not measured
-        sources = [source for source in Request().measure if source.endswith(".py")]
-        if sources and hasattr(sys, "monitoring"):
-            from . import bytecode, monitoring
-
-            monitoring.start(Report(sources, bytecode.find_lines), sys.monitoring)
-        elif sources:
-            from . import loading, probes
-
-            loading.start(Report(sources, probes.find_lines))
-        escapes.note("measured", os.getpid())
 
 
 class Lines:
