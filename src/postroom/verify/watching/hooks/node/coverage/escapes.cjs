@@ -16,22 +16,22 @@ function note(...words) {
   });
 }
 
-/** Notes each process that this one starts from now on. */
-function watchChildren() {
+/** Notes each process that this one starts from now on, unless one of its arguments `isExempt`. */
+function watchChildren(isExempt = () => false) {
   try {
-    noteSpawns(require("child_process").ChildProcess.prototype);
-    noteSpawns(syncBinding());
+    noteSpawns(require("child_process").ChildProcess.prototype, isExempt);
+    noteSpawns(syncBinding(), isExempt);
   } catch {
     note("started", 0, "node");
   }
 }
 
-function noteSpawns(owner) {
+function noteSpawns(owner, isExempt) {
   const spawn = owner.spawn;
   owner.spawn = function (options) {
     const result = spawn.apply(this, arguments);
     const pid = this.pid || result?.pid;
-    if (pid) note("started", pid, path.basename(options.file));
+    if (pid && !options.args?.some(isExempt)) note("started", pid, path.basename(options.file));
     return result;
   };
 }

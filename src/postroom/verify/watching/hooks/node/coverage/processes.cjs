@@ -71,7 +71,7 @@ function markOf(runner, pid) {
 /** Makes this process an outermost runner, and returns the function that ends that. */
 function beginRunner(runner) {
   ownRunner = runner;
-  escapes.watchChildren();
+  escapes.watchChildren((argument) => WORKER.test(argument)); // a spare worker may be killed before its preload
   mkdirSync(RUNNERS, { recursive: true });
   writeFileSync(markOf(runner, process.pid), "");
   return () => {
