@@ -84,6 +84,7 @@ class Facts:
             "check_excused": lambda: self.is_excused and number == self.head.count,
             "check_fails": lambda: self.verdict == "check_fails",
             "base_passes": lambda: self.base.passes,
+            "old_tests_not_compared": lambda: self.head.passes,
             "base_fails": lambda: not self.base.passes,
             "fails_without_fix": lambda: not self.unfixed.passes,
             "passes_without_fix": lambda: self.unfixed.passes,
