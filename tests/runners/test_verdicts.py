@@ -135,7 +135,7 @@ async def test_a_check_that_needs_ignored_files_stays_in_place_if_only_the_base_
     await rig.configure("echo new > requirements.txt")
     await rig.finish(await rig.create(subject="cart"))
     settings = {"setup": "mkdir out", "check": "cat lib/notes", "clean_check": False}
-    run, lines = await begin(f"{FIX}mkdir lib; touch lib/notes", subject="cart", **settings)
+    run, lines = await begin(f"{FIX}mkdir lib; touch lib/notes test_new.py", subject="cart", **settings)
     assert (run.outcome, run.check_exit_code, "has no result on `main`" in str(lines)) == ("done", 0, True)
 
 
