@@ -27,7 +27,7 @@ def test_all():
 """
 ABOUT = f"""\
 The change adds Python functions, in files of up to {FILE_LINES} lines, and one existing test calls them all. There is
-no sandbox. The first call of `postroom verify` also checks the base branch. The peer is pytest under coverage.py,
+no sandbox. The first call of `postroom verify` also lists the base's tests. The peer is pytest under coverage.py,
 followed by diff-cover. "Unchanged" is the median of {ROUNDS} further calls for the same files. Times are in seconds.
 """
 

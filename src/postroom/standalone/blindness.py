@@ -4,7 +4,6 @@ from postroom.detect import mutation
 from postroom.git.listings import Listings
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.coverage.measuring import is_as_good
-from postroom.verify.evidence.changes import Changes
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import is_checked, is_test
 from postroom.verify.report import ChangeReport
@@ -13,10 +12,8 @@ _NEED_THE_CHANGE = ("fails_without_fix", "unloaded_without_fix", "old_tests_fail
 
 
 def list_changed_sources(checked: CheckedChange) -> list[str]:
-    """Return the changed source files, or none if only comments, types or documentation have changed."""
-    verifier = checked.verifier
-    changes = Changes.read(verifier.git, checked.change.base.commit, checked.change.commit, verifier.recipe)
-    return [path for path in _list_sources(checked) if path in changes.code] if changes.has_fix() else []
+    changed = checked.assessment.changed_code
+    return [path for path in _list_sources(checked) if path in changed]
 
 
 def find(checked: CheckedChange, report: ChangeReport) -> str:

@@ -93,6 +93,11 @@ class Assessment:
         """Whether setup has failed on one of the other trees that were checked so far."""
         return self._trees.has_setup_error
 
+    @cached_property
+    def changed_code(self) -> set[str]:
+        """The changed files that are no tests. Empty if only comments, types or documentation have changed."""
+        return set(self._changes.code) if self._changes.has_fix() else set()
+
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
         if self.has_passed:
