@@ -1,4 +1,4 @@
-"""Measure `postroom init` with a right first guess, against one setup and three runs of the check by hand."""
+"""Measure `postroom init` and `postroom verify` with a right first guess, against one setup and one run by hand."""
 
 import argparse
 import json
@@ -12,9 +12,18 @@ from verify_speed import time_command
 FILES = 20
 ABOUT = f"""\
 Each project has {FILES} source files, and each file has a test that takes one second. There is no sandbox, and the
-package caches are warm. The ratio compares `postroom init` with running the setup once and the tests three times by
-hand. Times are in seconds.
+package caches are warm. *By hand* is the setup and one run of the tests in a fresh clone, and the other columns are
+ratios to that. `init` and the first `verify` each start without stored results. Each change has a fix, an edited test
+and a line that no test runs. Between the two changes, a commit on the base edits the manifest.
 """
+CHANGES = {
+    "pytest": r"""
+        printf 'def fee(n):\n    if n:\n        return 2\n    return 0\n' >> part$n.py
+        echo "def test_fee(): assert part$n.fee(1) == 2" >> test_$n.py""",
+    "Jest": r"""
+        printf 'exports.fee = (n) => {\n  if (n) {\n    return 2\n  }\n  return 0\n}\n' >> part$n.js
+        echo "test('fee', () => expect(require('./part$n').fee(1)).toBe(2))" >> part$n.test.js""",
+}
 
 
 def python_project() -> tuple[dict[str, str], str, str]:
@@ -44,14 +53,21 @@ def measure(repository: Path, files: dict[str, str], setup: str, check: str) -> 
     init_s = time_command(init, repository, expected="✓ proved")
     setup_s = time_command(f"{setup} && echo passed", repository, expected="passed")
     check_s = time_command(f"{check} && echo passed", repository, expected="passed")
-    return [setup_s, check_s, init_s, init_s / (setup_s + 3 * check_s)]
+    sh(repository, f"git clean -qfdx; git clone -q . {repository}-verify")
+    clone = Path(f"{repository}-verify")
+    seconds = [init_s]
+    for number in (1, 2):
+        sh(clone, f"echo >> {next(iter(files))}; git commit -am bump")
+        sh(clone, f"n={number}\n{CHANGES[repository.name]}\ngit commit -am fix")
+        seconds.append(time_command("postroom verify HEAD --base HEAD~ --no-sandbox", clone, expected="Not run: part"))
+    return [setup_s, check_s, *(duration / (setup_s + check_s) for duration in seconds)]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
-    rows = [["runner", "setup", "one run", "init", "ratio"]]
+    rows = [["runner", "setup, seconds", "one run, seconds", "`init`", "first `verify`", "next `verify`"]]
     with TemporaryDirectory(prefix="postroom-") as folder:
         for name, project in {"pytest": python_project(), "Jest": node_project()}.items():
             figures = measure(Path(folder, name), *project)

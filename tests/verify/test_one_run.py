@@ -30,8 +30,12 @@ def commit(shop, **modules):
     sh(shop, "git add -A; git commit -qm more")
 
 
-def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, starts):
-    checks = [{"name": "tests", "command": PYTEST}, {"name": "lint", "command": f"echo lint >> {starts}"}]
+AS_IN_0_6 = {"command": f"{PYTEST} --junitxml={{report}}", "coverage": "postroom-coverage-py {coverage} {tests}"}
+
+
+@pytest.mark.parametrize("tests", [{"command": PYTEST}, AS_IN_0_6], ids=["plain", "with a coverage command"])
+def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, starts, tests):
+    checks = [{"name": "tests", **tests}, {"name": "lint", "command": f"echo lint >> {starts}"}]
     report = check_change(shop, FIX + NEW_TEST + r"printf 'def fee():\n    return 0\n' >> cart.py", checks=checks)
     assert starts.read_text().split() == ["slow", "lint"]
     assert statuses(report) == {

@@ -80,7 +80,9 @@ class _Doubts:
 
     def is_unobserved(self, source: Source) -> bool:
         """Whether a `coverage` command measures the file, which does not say what it has missed."""
-        return any(check.coverage and covers(check, source.path) for check in self._checks)
+        by_hooks = [name for name, measurement in self._measurements.items() if measurement.escapes is not None]
+        others = [check for check in self._checks if check.name not in by_hooks]
+        return any(check.coverage and covers(check, source.path) for check in others)
 
     def find_escape(self, source: Source) -> str:
         """Return why the hooks may have missed some of the file's lines, or else ""."""

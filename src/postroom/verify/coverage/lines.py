@@ -1,11 +1,13 @@
 """The entry point: account for each changed line as run, not run, not measured or no code."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from postroom.core.checks import REPORT, Check
 from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.confirmation import confirm
 from postroom.verify.coverage.languages import is_auxiliary, language_of
+from postroom.verify.coverage.launchers import COVERAGE_PY
 from postroom.verify.coverage.measuring import (
     can_select_files,
     instrument_for,
@@ -67,7 +69,7 @@ def list_instruments(
     instruments = {}
     for check in recipe.checks:
         if _uses_hooks(check, recipe) and any(covers(check, path) for path in wanted):
-            instruments[check.name] = instrument_for(verifier, check, commit, wanted)
+            instruments[check.name] = instrument_for(verifier, replace(check, coverage=""), commit, wanted)
     return instruments
 
 
@@ -77,6 +79,8 @@ def _can_measure(check: Check, recipe: Recipe, head: Verification) -> bool:
 
 def _uses_hooks(check: Check, recipe: Recipe) -> bool:
     """A command with `{report}` has chosen its own reporting, and is measured only by its `coverage`."""
+    if check.coverage == f"{COVERAGE_PY} {{coverage}} {{tests}}":  # as release 0.6 wrote it; that program is the hook
+        return True
     return recipe.measures_lines and not (check.coverage or REPORT.search(check.command))
 
 
@@ -124,7 +128,9 @@ class _Survey:
         """Return whether the run that gave the verdict has measured the check's files."""
         result = self._head.results[check.name]
         paths = {source.path for source in self._sources if covers(check, source.path)}
-        if check.coverage or not result.coverage or result.coverage.problem or not paths.issubset(result.measured):
+        if not (result.is_watched and _uses_hooks(check, self._verifier.recipe)):
+            return False
+        if not result.coverage or result.coverage.problem or not paths.issubset(result.measured):
             return False
         self.whole[check.name] = measurement_of(result, check)
         self._add(self.whole[check.name])
