@@ -394,6 +394,12 @@ def test_the_tox_of_ci_comes_before_a_makefile(propose):
     assert proposed.tests[""]["command"] == "tox -e py"
 
 
+def test_all_environments_of_tox_come_before_a_makefile_and_after_a_plain_runner(propose):
+    files = PYTHON | workflow("pip install tox", "tox")
+    assert propose(files).tests[""]["command"] != "tox"
+    assert propose(SHOP | files).tests[""]["command"] == "tox"
+
+
 def test_the_variables_of_an_example_are_the_second_guess(propose):
     proposed = propose(PYTHON | {".env.example": "CURRENCY=EUR\nURL=$HOST/shop\n"})
     assert proposed.options[""].tests[1].check.environment == {"CURRENCY": "EUR"}

@@ -120,7 +120,7 @@ async def test_a_session_has_the_services_and_the_keyboard_ends_only_its_foregro
 @on_sqlite
 async def test_an_edit_that_a_person_makes_while_the_base_is_checked_is_kept(rig, seat):
     edit_on_the_base = "test -e test_cart.py || echo idea > notes"
-    await configure(rig, f"touch cart test_cart.py; {STARTED} hold", check=edit_on_the_base, evidence=True)
+    await configure(rig, f"touch test_cart.py; {STARTED} hold", check=edit_on_the_base, evidence=True)
     id = await rig.create()
     await rig.held()
     await seat.take(id, then=READY)

@@ -60,6 +60,14 @@ def test_a_wrong_guess_is_explained_and_replaced_for_good(check_change, verify, 
     assert not list_checks(verify(folder=tmp_path / "project"))
 
 
+def test_a_guess_that_fails_after_its_tests_gives_way_to_one_with_another_setup(check_change):
+    makefile = {"Makefile": f"install:\n\ttrue\nci:\n\t{UNITTEST}\n\tfalse\n"}
+    result = check_change(BASE | makefile | workflow("make install", "make ci"), FIX)
+    assert "`make ci` fails on the base" in result.stderr
+    assert result.returncode == 0, result.stderr
+    assert list_checks(result).count("check on the base") == 1
+
+
 def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, tmp_path):
     (tmp_path / "site-packages").mkdir()
     (tmp_path / "site-packages/cart.py").write_text(BASE["cart.py"])

@@ -26,7 +26,7 @@ class Attempt(NamedTuple):
     check: Check
     result: PartResult
     has_run_tests: bool
-    """Whether some have passed, which shows that the installation works."""
+    """Whether some have passed and others have failed. Another installation would not change that."""
 
 
 class Choice:

@@ -98,7 +98,7 @@ class Guess:
         base = self._prover.base.run(recipe, only=name)
         tally = tally_of(base.results[name])
         result = self._prover.judge_part(recipe, base, choice.part)
-        choice.record(base.checks[0], result, has_run_tests=bool(tally and tally.passed))
+        choice.record(base.checks[0], result, has_run_tests=bool(tally and tally.passed and tally.failing))
 
     def _keep_progress(self) -> None:
         tried = [choice for choice in self._choices if choice.attempts]

@@ -22,6 +22,8 @@ _SECONDARY_JOB = re.compile(
 )
 """Such a job is hardly the project's main test."""
 _WATCHED_WRAPPER = re.compile(r"\b(tox|nox)\b")
+_ALL_ENVIRONMENTS = re.compile(r"\b(tox|nox)\s*$")
+"""These would also build the documentation and run the linters, in each run of a few test files."""
 _BROWSER_SETTINGS = re.compile(r"(playwright|cypress|wdio|nightwatch)\.conf")
 _DOTENV_EXAMPLES = (".env.test.example", ".env.example", ".env.sample", ".env.template", ".env.dist")
 
@@ -114,7 +116,9 @@ class CheckProposer:
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
         mixed = [checks.with_job_context(guess, job, command, self.root) for guess in guesses[:3]]
         text = command.purpose.text
-        if not options.missing:  # tox and nox insist on CI's version of Python
+        has_plain_runner = bool(guesses) and scripts.runs_tests(guesses[0].command)
+        is_wasteful = has_plain_runner and _ALL_ENVIRONMENTS.search(command.text)
+        if not (options.missing or is_wasteful):  # tox and nox insist on CI's version of Python
             text = _WATCHED_WRAPPER.sub("", text)
         is_unfit = scripts.is_unfit(text)
         ordered = [*mixed, *as_in_ci] if is_unfit else [*as_in_ci, *mixed]

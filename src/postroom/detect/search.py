@@ -172,7 +172,7 @@ class _Trial:
         for choice in choices:
             for result in self._known:
                 if choice.check and (result.name, result.command) == (choice.part.name, choice.check.command):
-                    choice.record(choice.check, result, has_run_tests=bool(result.tests))
+                    choice.record(choice.check, result, has_run_tests=bool(result.tests and result.messages))
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_checks()
         if checks and steps.request.depth != "proof":

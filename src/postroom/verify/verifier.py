@@ -110,13 +110,9 @@ class Verifier:
         return self.verify_twice(commit, name=name, only=only)
 
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
-        """Like `verify`, but a failure counts only if a second run shows it too. A linter's findings need none."""
+        """Like `verify`, but a failure counts only if a second run shows it too."""
         first = self.verify(commit, name=name, only=only)
-        unconfirmed = [
-            check
-            for check, result in first.failures.items()
-            if not (result.is_repeated or result.diagnostics or result.command.was_cut_off)
-        ]
+        unconfirmed = [check for check, result in first.failures.items() if _needs_repetition(result)]
         if not unconfirmed:
             return first
         again = self._with_prerequisites(unconfirmed, first, only)
@@ -365,6 +361,13 @@ class Verifier:
 def _essence_of(check: Check) -> Check:
     """Return a check without what the result of its command does not depend on."""
     return replace(check, name="", only="", coverage="", tests=[])
+
+
+def _needs_repetition(result: CheckResult) -> bool:
+    """Return whether a failure may be that of a flaky test."""
+    if result.is_repeated or result.diagnostics or result.command.was_cut_off:
+        return False
+    return not result.report or bool(flaky.count_failures(result))
 
 
 def _is_infrastructure_failure(result: CheckResult) -> bool:
