@@ -56,7 +56,8 @@ def test_a_wrong_guess_is_explained_and_replaced_for_good(check_change, verify, 
     result = check_change(BASE | makefile | workflow("python -m unittest discover -s absent"), FIX)
     assert result.returncode == 0, result.stderr
     assert result.stderr.index("fails on the base") < result.stderr.index("Trying the likely commands")
-    assert "-s absent" not in result.stderr.partition("Trying the likely commands")[2]
+    search = result.stderr.partition("Trying the likely commands")[2]
+    assert not [line for line in search.splitlines() if line.startswith("  check") and "-s absent" in line]
     assert not list_checks(verify(folder=tmp_path / "project"))
 
 
@@ -68,7 +69,7 @@ def test_a_guess_that_fails_after_its_tests_gives_way_to_one_with_another_setup(
     assert list_checks(result).count("check on the base") == 1
 
 
-def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, tmp_path):
+def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, verify, tmp_path):
     (tmp_path / "site-packages").mkdir()
     (tmp_path / "site-packages/cart.py").write_text(BASE["cart.py"])
     base = {"src/cart.py": BASE["cart.py"], "test_cart.py": TEST}
@@ -77,6 +78,22 @@ def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, tmp_pat
     assert result.returncode == 3
     assert "every source file is broken" in result.stderr
     assert not result.stdout
+
+    sh(tmp_path / "project", "git rm src/cart.py")
+    assert verify("--setup=", f"--check={check}", folder=tmp_path / "project").returncode == 3
+
+
+def test_a_new_failure_that_the_command_ignores_is_named(check_change):
+    check = f"--check={UNITTEST}; {sys.executable} cart.py"
+    result = check_change(BASE, {"cart.py": "def total():\n    return 0\n"}, "--setup=", check)
+    assert result.returncode == 3
+    assert "test_total" in result.stderr.partition("exits with 0 although tests fail")[2]
+
+
+def test_a_change_is_not_blamed_for_a_missing_server(check_change):
+    cart = "def total():\n    raise OSError('localhost:5432: Connection refused')\n"
+    flags = ["--setup=", f"--check={UNITTEST}"]
+    assert check_change(BASE | {"cart.py": cart}, {"README": ""}, *flags).returncode == 3
 
 
 def test_a_file_that_no_test_imports_does_not_make_the_check_blind(check_change):

@@ -4,6 +4,7 @@ import sys
 
 import pytest
 
+from requirements import require
 from runners.repositories import sh
 from verify.cart import check_change, kinds, lines, statuses
 
@@ -44,7 +45,7 @@ def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, st
         "test_slow": "not_compared",
     }
     assert "Not run: `cart.py:5 (function fee)`" in lines(report)[2]
-    assert "1 of the unchanged tests passes, and was not run on `main`" in report.to_markdown()
+    assert "1 of the unchanged test functions passes, and was not run on `main`" in report.to_markdown()
 
 
 def test_a_merged_change_is_the_stored_base_of_the_next_whatever_its_linters(shop, starts):
@@ -144,3 +145,12 @@ def test_a_build_does_not_show_that_a_red_linter_hides_no_tests(shop):
     commit(shop, tax="")
     checks = [{"command": "mkdir out"}, {"command": "sh -c 'echo tax.py:1: lint error; exit 1'"}]
     assert not check_change(shop, "touch new", checks=checks).has_passed
+
+
+def test_a_runner_that_cannot_list_its_tests_runs_those_that_import_the_change(shop):
+    require("node")
+    (shop / "rates.js").write_text("module.exports = [5, 7]\n")
+    test = "const test = require('node:test')\nfor (const rate of require('./rates'))\n  test(`rate ${rate}`, () => {})"
+    (shop / "rates.test.js").write_text(test)
+    commit(shop)
+    assert statuses(check_change(shop, "sed -i 's/, 7//' rates.js", check="node --test"))["rate 7"] == "gone"

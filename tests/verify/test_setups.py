@@ -90,6 +90,7 @@ def test_only_a_package_manager_may_list_a_changed_file_without_running_again(tm
     [
         ("pip install uv && uv sync --locked", ":", True),
         ("npm ci", """echo '{"scripts": {"test": "jest"}}' > package.json""", True),
+        ("python3 -m venv .venv && . .venv/bin/activate && pip install -e .", ":", True),
         ("yarn --immutable", ":", True),
         ("yarn && yarn measure", ":", False),
         ("npm ci", """echo '{"scripts": {"postinstall": "measure"}}' > package.json""", False),

@@ -1,5 +1,6 @@
 """Decide which of a part's proposals is tried next. Nothing is executed."""
 
+import re
 import time
 from dataclasses import replace
 from typing import NamedTuple
@@ -18,6 +19,7 @@ MAX_FAILED_DOWNLOADS = 2
 """A second installer may do without the host. If it cannot download either, the network is to blame."""
 MAX_GUESSING_S = 120
 """After that long, a check that fails is left to the agent. Further guesses would repeat a slow suite."""
+_NO_SERVER = re.compile(r"Connection refused|ECONNREFUSED")
 
 
 class Attempt(NamedTuple):
@@ -91,6 +93,8 @@ class Choice:
             return has_other_conditions
         if result.has_passed:
             return has_other_conditions and bool(check.prepare or check.services)
+        if _NO_SERVER.search(result.messages):  # no installer starts one
+            return is_same_setup or has_other_conditions or last.environment != check.environment
         return is_same_setup or has_other_conditions or not (has_run_tests and result.verdict == "red")
 
     @property

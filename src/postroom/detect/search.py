@@ -14,7 +14,7 @@ from postroom.detect.guess import Guess
 from postroom.detect.model import Commands, PartResult, TrialOutcome
 from postroom.detect.outcomes import conclude, conclude_untried, with_checks
 from postroom.detect.parts import ProjectPart, folder_of
-from postroom.detect.proof.base import describe_failure
+from postroom.detect.proof.base import describe_failure, essence_of
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
@@ -29,7 +29,7 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
     """Return the best outcome. `failed` is that of the user's present recipe, of which the agent is told."""
     request = steps.request
     project = steps.project
-    trial = _Trial(steps, known=failed.results if failed and request.depth == "tests" else [])
+    trial = _Trial(steps, known=failed if request.depth == "tests" else None)
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
     from_project = [name for name in fixed if name not in request.commands]
     if request.search == "preview":
@@ -59,7 +59,7 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
 class _Trial:
     """Proves, completes or finds the commands."""
 
-    def __init__(self, steps: TrialSteps, *, known: Sequence[PartResult]) -> None:
+    def __init__(self, steps: TrialSteps, *, known: TrialOutcome | None) -> None:
         """The `known` failures of first guesses on the base are not repeated."""
         self._known = known
         self._steps = steps
@@ -170,13 +170,12 @@ class _Trial:
             earlier.prefer_learned(steps, options)
         choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
         for choice in choices:
-            for result in self._known:
-                if choice.check and (result.name, result.command) == (choice.part.name, choice.check.command):
-                    choice.record(choice.check, result, has_run_tests=bool(result.tests and result.messages))
+            self._skip_known_failure(choice)
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_checks()
         if checks and steps.request.depth != "proof":
             steps.notes += missing
+            steps.notes += [note for choice in choices if not choice.is_open for note in choice.notes]
             return conclude_untried(self._prover, with_checks(self._project, checks), choices)
 
         if checks:
@@ -197,6 +196,15 @@ class _Trial:
             notes = [f"The checks pass with another version than the project names. {problem}" for problem in missing]
             return replace(outcome, notes=[*outcome.notes, *notes])
         return replace(outcome, missing=missing)
+
+    def _skip_known_failure(self, choice: Choice) -> None:
+        check = choice.check
+        if not (self._known and check and essence_of(check) in map(essence_of, self._known.recipe.checks)):
+            return
+        for result in self._known.results:
+            if (result.name, result.command) == (choice.part.name, check.command):
+                choice.record(check, result, has_run_tests=bool(result.tests and result.messages))
+                return
 
     def _proposer(self) -> CheckProposer:
         steps = self._steps

@@ -5,10 +5,12 @@ from dataclasses import dataclass, field, replace
 from postroom.detect import mutation
 from postroom.detect.model import PartResult, TrialOutcome
 from postroom.detect.remedies import as_sentence, describe_missing, find_error
+from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.progress import Progress
 from postroom.standalone import blindness
+from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
@@ -50,6 +52,11 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     report = checked.assessment.report()
     if not report.has_passed:
         return Attempt(report, problems)
+    if is_guessed and (ignored := blindness.list_ignored_failures(checked, report)):
+        raise CannotCheck(
+            f"the check exits with 0 although tests fail: {some_of(ignored)}",
+            hint="give --check a command that runs the tests, and exits with their result",
+        )
     sources = blindness.list_changed_sources(checked)
     reason = blindness.find(checked, report) if is_guessed or sources else ""
     if reason and not is_guessed:  # the user may have chosen to run only linters

@@ -31,6 +31,7 @@ from postroom.verify.report import ChangeReport
 
 MAX_WAIT_S = 4 * 3600
 _BASE_TROUBLE = ("base_fails", "base_unobserved")
+_BEYOND_OLD_FAILURES = ("new_failures", "different_failures", "rest_unobserved", "gone_tests", "skipped_tests")
 _FOR_BLIND_CHECK = (
     "add a test that calls the changed code, or give --check a command that runs the tests on this checkout's code, "
     "and exits with their result"
@@ -183,7 +184,10 @@ def require_verdict(report: ChangeReport) -> None:
     """Raise CannotCheck if a failure says nothing about the change, as when the machine lacks the test runner."""
     failures = [finding for finding in report.findings if finding.kind == "check_fails"]
     failing_on_base = {finding.check for finding in report.findings if finding.kind in _BASE_TROUBLE}
-    with_tests = {test.check for test in report.tests}
+    with_tests = {test.check for test in report.tests if test.old != "still_fails"}
+    with_old_failures = {finding.check for finding in report.findings if finding.kind == "old_failures"}
+    with_more = {finding.check for finding in report.findings if finding.kind in _BEYOND_OLD_FAILURES}
+    with_tests -= with_old_failures - with_more  # they are too many to be excused
     if failures and all(failure.check in failing_on_base - with_tests for failure in failures):
         for finding in report.findings:
             if finding.kind == "check_killed":

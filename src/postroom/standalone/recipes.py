@@ -76,8 +76,7 @@ class RecipeChooser:
         is_fixed = self.completes and self.recipe.written.setup is not None
         if is_fixed or not self.searches or (was_searched and not may_want_agent):
             return None
-        is_first_guess = failed.outcome.is_untried and failed.commit == self.base.commit
-        better = self._run_trial("tests", replace(failed.outcome, results=problems) if is_first_guess else None)
+        better = self._run_trial("tests", replace(failed.outcome, results=problems))
         if not better.outcome.has_passed or better.outcome.recipe.entries == failed.outcome.recipe.entries:
             return None
         if better.outcome.reason:

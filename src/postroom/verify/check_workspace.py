@@ -219,9 +219,12 @@ class CheckWorkspace:
         return self._git("-c", "core.fileMode=false", "ls-files", "--modified", "-z").split("\0")[:-1]
 
     def wants_base_check(self, commit: str) -> bool:
-        if not self._cold_marker.exists():
+        is_first_build = self._isolation.has_own_home and not self._last_base_file.exists()
+        # Go fills its cache in the check, not in setup, and would compile everything again for each tree.
+        if not (self._cold_marker.exists() or (is_first_build and "go.mod" in self._listings.files(commit))):
             return False
-        self._cold_marker.unlink()
+        self._folder.mkdir(parents=True, exist_ok=True)
+        self._cold_marker.unlink(missing_ok=True)
         if self._last_base_file.exists() and self._last_base_file.read_text() == commit:
             return False
         self._last_base_file.write_text(commit)

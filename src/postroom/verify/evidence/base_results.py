@@ -11,6 +11,7 @@ from postroom.verify.coverage.languages import grammar_of, language_of
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.diff_findings import list_changed_configuration
 from postroom.verify.evidence.files import find_test_files
+from postroom.verify.evidence.imports import Imports
 from postroom.verify.evidence.tally import Test
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers, is_test
@@ -69,9 +70,12 @@ class BaseResults:
         if not (head.is_watched and cases and all(grammar_of(case.file) for case in cases)):
             return None
         files = self._find_affected_files(check, cases)
+        if head.listed is None:
+            files |= self._find_importers(cases)
         skipped = defaultdict(set)
         for case in cases:
-            if case.outcome != "passed" and case.file in self._old_files:
+            is_empty_file = case.function == case.file  # as Node reports one that exits before its tests
+            if (case.outcome != "passed" or is_empty_file) and case.file in self._old_files:
                 skipped[case.file].add(case.function)
 
         result = replace(head, report=head.report._replace(cases=[]))
@@ -107,6 +111,16 @@ class BaseResults:
         languages = set(map(language_of, own))
         files = own & self._changes.all.keys() & self._old_files
         return files | {path for path in self._unreported if covers(check, path) and language_of(path) in languages}
+
+    def _find_importers(self, cases: Iterable[Case]) -> set[str]:
+        """Return the test files that import changed code, and so may generate their tests from it."""
+        changes = self._changes
+        sources = [path for path in changes.code if language_of(path) == "javascript"]
+        if not sources:
+            return set()
+        imports = Imports(sources, tracked=self._old_files, go_modules={})
+        texts = find_test_files(changes.git, changes.base, {case.file for case in cases})
+        return {path for path, text in texts.items() if imports.of(path, text)}
 
     @cached_property
     def _unreported(self) -> set[str]:

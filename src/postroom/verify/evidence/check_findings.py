@@ -149,7 +149,8 @@ class CheckFindings:
                 new |= {test for test in unloaded if passed_in[test.file]}
             findings += self._about("new_failures", new, on_head)
         findings += self._about("different_failures", _having(account, "fails_differently"), on_head)
-        findings += self._about("old_failures", _having(account, "still_fails"), on_head)
+        refusal = self._head.result.command.refusal if comparison.is_excused else ""  # else the verdict has it
+        findings += self._about("old_failures", _having(account, "still_fails"), on_head, reason=refusal)
         repaired = {test for test in _having(account, "repaired") if test.file not in comparison.changed}
         findings += self._about("mended_tests", repaired & on_head.passing, on_head)
         skipped = _having(account, "skipped")

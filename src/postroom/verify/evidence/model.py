@@ -89,7 +89,10 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "lines_not_run": ("warning", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
     "not_examined": ("note", "While a check fails, no lines are measured, and no tests are tried without the fix"),
     "lines_not_measured": ("note", "Not measured: {paths}"),
-    "old_tests_not_compared": ("note", "{check}: {count} of the unchanged tests {passes}, and {was} not run on {base}"),
+    "old_tests_not_compared": (
+        "note",
+        "{check}: {count} of the unchanged test functions {passes}, and {was} not run on {base}",
+    ),
     "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
     "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
     "old_tests_still_fail": ("warning", "With the previous version of {paths}, {check} fails here and on {base}"),
@@ -309,6 +312,8 @@ class Finding:
             return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
         if self.kind == "check_excused" and self.count:
             return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
+        if self.kind == "old_failures" and self.reason:
+            return "note", f"{_WORDS[self.kind][1]}. {{reason}}"
         if self.kind == "gone_tests" and self.number:
             return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
         if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6

@@ -17,6 +17,8 @@ from postroom.verify.watching.watch import RECORDS
 MAX_RECORDS = 5000
 MAX_MB = 64
 """Of all records together."""
+LATER_RUN = " (run "
+"""In the parameters of a test that an earlier runner of the same command has run too."""
 _MAX_EVENT_BYTES = 1024 * 1024
 _MAX_EVENT_VALUES = 100
 _OUTCOMES = (*get_args(CaseOutcome), "unloaded")
@@ -162,7 +164,7 @@ def _merge(recordings: list[Recording]) -> Recording:
         runs.update({(case.file, case.function) for case in report.cases})
         for case in report.cases:
             run = runs[case.file, case.function]
-            cases.append(case if run == 1 else case._replace(parameters=f"{case.parameters} (run {run})"))
+            cases.append(case if run == 1 else case._replace(parameters=f"{case.parameters}{LATER_RUN}{run})"))
         unloaded += report.unloaded
     is_partial = any(recording.report.is_partial for recording in recordings)
     hides_failure = any(recording.hides_failure for recording in recordings)
