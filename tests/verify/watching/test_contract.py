@@ -101,7 +101,12 @@ def test_lines_are_measured(project, sample):
         )
         return read_watched(reader, UntrustedFolder(watch))
 
-    result = project.run(sample.command, instrument=Instrument([sample.source], lambda script, _: script, read))
+    result = project.run(
+        sample.command,
+        instrument=Instrument(
+            [sample.source], lambda script, _: script, read, only_measures=sample.source.endswith(".go")
+        ),
+    )
     runs, does_not_run = sample.lines
     assert outcomes(result) == all_outcomes(sample)
     assert runs in result.coverage.run[sample.source]
