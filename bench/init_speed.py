@@ -15,6 +15,7 @@ Each project has {FILES} source files, and each file has a test that takes one s
 package caches are warm. *By hand* is the setup and one run of the tests in a fresh clone, and the other columns are
 ratios to that. `init` and the first `verify` each start without stored results. Each change has a fix, an edited test
 and a line that no test runs. Between the two changes, a commit on the base edits the manifest.
+By hand, pip installs the Python project. Postroom uses the quicker uv, which flatters that row.
 """
 CHANGES = {
     "pytest": r"""
