@@ -154,3 +154,20 @@ def test_a_runner_that_cannot_list_its_tests_runs_those_that_import_the_change(s
     (shop / "rates.test.js").write_text(test)
     commit(shop)
     assert statuses(check_change(shop, "sed -i 's/, 7//' rates.js", check="node --test"))["rate 7"] == "gone"
+
+
+def test_a_linter_that_fails_on_what_the_tests_write_does_not_pass_without_them(shop):
+    checks = [{"command": PYTEST}, {"command": "echo lint; test ! -e out"}]
+    change = """echo 'open("out", "w")' >> cart.py"""
+    for _ in range(2):
+        assert not check_change(shop, change, checks=checks).has_passed
+
+
+@pytest.mark.parametrize("is_first_stored", [False, True])
+def test_a_suite_is_not_excused_for_lack_of_an_earlier_one_on_the_base(shop, is_first_stored):
+    later = "import os\ndef test_out(): assert os.path.exists('out')\ndef test_other(): pass\n"
+    commit(shop, cart="total = 1\nopen('out', 'w')\n", test_later=later)
+    checks = [{"command": f"{PYTEST} test_cart.py"}, {"command": f"{PYTEST} test_later.py"}]
+    if is_first_stored:
+        check_change(shop, "touch pytest.ini", checks=checks[:1])
+    assert not check_change(shop, "echo 'total = 1' > cart.py", checks=checks).has_passed

@@ -22,6 +22,7 @@ from postroom.verify.model import CheckResult, Verification, VerifierWorkspace
 from postroom.verify.recipe import Recipe, needs_of, relies_on
 from postroom.verify.results import Results, digest
 from postroom.verify.testing.commands import without_report
+from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.watching.watch import Sample
 
 Selection = Mapping[str, Sequence[str]]
@@ -94,6 +95,9 @@ class Verifier:
         if needs_own_setup and not self.workspace.has_own_setup(commit):
             self.workspace.forget_setup()
         now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, around=around)
+        if missing != names and _list_problems(now) != _list_problems(earlier):  # the other checks may be the cause
+            missing = names
+            now = self.run_to_end(commit, keep_edits=keep_edits, around=around)
         results = dict(now.results)
         for name in results.keys() & entries.keys():
             results[name] = flaky.after(earlier.results[name], results[name])
@@ -292,7 +296,11 @@ class Verifier:
         missing = [name for name in self._select(only) if name not in stored.results]
         if not missing:
             return stored
-        self.store(commit, run(self._with_prerequisites(missing, stored, only)), only)
+        verification = run(self._with_prerequisites(missing, stored, only))
+        needed = self._with_prerequisites(missing, self._join([stored, verification]), only)
+        if verification.failures and not needed.keys() <= verification.results.keys():
+            verification = run(needed)
+        self.store(commit, verification, only)
         return self.stored(commit, only)
 
     def _read_entries(self, commit: str, only: Selection | None) -> dict[str, Verification]:
@@ -361,6 +369,11 @@ class Verifier:
 def _essence_of(check: Check) -> Check:
     """Return a check without what the result of its command does not depend on."""
     return replace(check, name="", only="", coverage="", tests=[])
+
+
+def _list_problems(verification: Verification) -> dict[str, list[Diagnostic]]:
+    """Return the checks that have failed, each with its findings if it is a linter."""
+    return {name: sorted(result.diagnostics or ()) for name, result in verification.failures.items()}
 
 
 def _needs_repetition(result: CheckResult) -> bool:
