@@ -107,14 +107,14 @@ class Verifier:
         return verification
 
     def verify_base(self, commit: str, *, name: str = "the base", only: Selection | None = None) -> Verification:
-        """Run whole checks on the base. A failure must be seen twice, since the evidence and later runs build on it."""
+        """Run whole checks on the base. Failed tests must be seen twice, since later evidence builds on them."""
         for check in self._select(only):
             self._renew_failure(commit, check, name)
         self._complete(commit, only, lambda missing: self.run_to_end(commit, name=name, only=missing))
         return self.verify_twice(commit, name=name, only=only)
 
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
-        """Like `verify`, but a failure counts only if a second run shows it too."""
+        """Like `verify`, but a failure that may be flaky counts only if a second run shows it too."""
         first = self.verify(commit, name=name, only=only)
         unconfirmed = [check for check, result in first.failures.items() if _needs_repetition(result)]
         if not unconfirmed:
