@@ -7,12 +7,11 @@ from dataclasses import replace
 from postroom.detect.agent.tool import RecipeTool
 from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
-from postroom.detect.proof.base import essence_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import Options
 from postroom.detect.steps import TrialSteps
 from postroom.verify.project_file import render
-from postroom.verify.recipe import Origin
+from postroom.verify.recipe import Origin, essence_of
 
 
 def prefer_learned(steps: TrialSteps, options: Options) -> None:

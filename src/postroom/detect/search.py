@@ -14,12 +14,12 @@ from postroom.detect.guess import Guess
 from postroom.detect.model import Commands, PartResult, TrialOutcome
 from postroom.detect.outcomes import conclude, conclude_untried, with_checks
 from postroom.detect.parts import ProjectPart, folder_of
-from postroom.detect.proof.base import describe_failure, essence_of
+from postroom.detect.proof.base import describe_failure
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipe import Recipe, essence_of
 from postroom.verify.recipe_sources import with_findings
 
 MAX_PARTS = 12

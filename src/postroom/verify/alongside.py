@@ -14,10 +14,11 @@ from postroom.sandbox.model import Interrupted, Log
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base
+from postroom.verify.executor import Enclosure, Selection
 from postroom.verify.model import Verification
 from postroom.verify.recipe import covers
 from postroom.verify.testing.scripts import only_lints
-from postroom.verify.verifier import Enclosure, Selection, Verifier
+from postroom.verify.verifier import Verifier
 
 DELAY_S = 15.0
 """For a quicker check, a second workspace and its setup do not pay."""

@@ -19,8 +19,9 @@ from postroom.verify.assessment import Assessment
 from postroom.verify.coverage.lines import list_instruments
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.executor import Enclosure
 from postroom.verify.model import Verification
-from postroom.verify.verifier import Enclosure, Verifier
+from postroom.verify.verifier import Verifier
 from postroom.verify.watching.watch import Sample
 
 

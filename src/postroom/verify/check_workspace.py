@@ -21,7 +21,6 @@ from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
 from postroom.verify import caches, environments, inventory
-from postroom.verify.base_cache import BaseCache
 from postroom.verify.conditions import conditions_of, versions_of
 from postroom.verify.inputs import ReadWatcher
 from postroom.verify.inventory import Inventory
@@ -29,10 +28,9 @@ from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
 from postroom.verify.setups import differs_in_unread_tests, runs_only_package_managers, setup_holds
 from postroom.verify.shelf import Shelf
+from postroom.verify.workspace_caches import WorkspaceCaches
 
 HOME = "home"
-COLD_CACHE_BYTES = 10 * 1024 * 1024
-"""If a change has added so much to the caches, it pays to let the base fill them."""
 
 
 @dataclass(kw_only=True)
@@ -71,8 +69,6 @@ class CheckWorkspace:
     """
 
     is_clean = True
-    backs_up_caches = True
-    """A workspace that sees only the base can do without the backup, which takes longer than many setups."""
 
     def __init__(
         self,
@@ -107,8 +103,7 @@ class CheckWorkspace:
         self._shelved_state_file = self._shelf.folder / "state.json"
         self._needs_new_setup = False
         self._set_up_for = ""
-        self._cold_marker = folder / "caches-are-cold"
-        self._last_base_file = folder / "last-checked-base"
+        self.caches = WorkspaceCaches(folder, home=self._home, checkout=self._files)
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git = self._clone.indexed
         self._index = self._clone.index
@@ -186,7 +181,7 @@ class CheckWorkspace:
         if self._is_on_base():
             self._save_caches()
         else:
-            state.cached = {name: cache.differences() for name, cache in self._caches(self.tracked).items()}
+            state.cached = self.caches.differences(self.tracked)
         if has_passed:
             self._store()
             self._set_up_for = state.commit
@@ -219,16 +214,9 @@ class CheckWorkspace:
         return self._git("-c", "core.fileMode=false", "ls-files", "--modified", "-z").split("\0")[:-1]
 
     def wants_base_check(self, commit: str) -> bool:
-        is_first_build = self._isolation.has_own_home and not self._last_base_file.exists()
         # Go fills its cache in the check, not in setup, and would compile everything again for each tree.
-        if not (self._cold_marker.exists() or (is_first_build and "go.mod" in self._listings.files(commit))):
-            return False
-        self._folder.mkdir(parents=True, exist_ok=True)
-        self._cold_marker.unlink(missing_ok=True)
-        if self._last_base_file.exists() and self._last_base_file.read_text() == commit:
-            return False
-        self._last_base_file.write_text(commit)
-        return True
+        starts_cold = self._isolation.has_own_home and "go.mod" in self._listings.files(commit)
+        return self.caches.wants_base_check(commit, starts_cold=starts_cold)
 
     def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
         return not runs_only_package_managers(recipe, self._listings, commit)
@@ -286,7 +274,7 @@ class CheckWorkspace:
             self._environments, state.environments, ()
         ):
             return False
-        if caches.in_checkout(old) != caches.in_checkout(new) or not self._restore_caches(new, keep=state.cached):
+        if caches.in_checkout(old) != caches.in_checkout(new) or not self.caches.restore(new, keep=state.cached):
             return False
         touched = lost | changes
         as_committed = (old | old_folders).difference(state.written)
@@ -332,7 +320,7 @@ class CheckWorkspace:
         tracked = self._listings.files(commit)
         inventory.sweep(self._files, {}, caches.in_checkout(tracked))
         inventory.sweep(self._home, {}, caches.IN_HOME)
-        self._restore_caches(tracked, keep={})
+        self.caches.restore(tracked, keep={})
         self._clone.check_out(commit)
         caches.forget_own_artifacts(self._files, self._home, tracked)
         self._write_git_directory(commit)
@@ -359,28 +347,9 @@ class CheckWorkspace:
         quarantine = self._isolation.quarantine
         return str(quarantine) if quarantine and not self._source.contains(self._base, commit) else ""
 
-    def _caches(self, tracked: Collection[str]) -> dict[str, BaseCache]:
-        if not self.backs_up_caches:
-            return {}
-        return {
-            "home": BaseCache(self._home, caches.IN_HOME, store=self._folder / "caches/home"),
-            "checkout": BaseCache(self._files, caches.in_checkout(tracked), store=self._folder / "caches/checkout"),
-        }
-
     def _save_caches(self) -> None:
-        for cache in self._caches(self.tracked).values():
-            if cache.save() > COLD_CACHE_BYTES:
-                self._cold_marker.unlink(missing_ok=True)
+        self.caches.save(self.tracked)
         self._state.cached = {}
-
-    def _restore_caches(self, tracked: Collection[str], *, keep: dict[str, Inventory]) -> bool:
-        """Undo what changes have written into the caches. Return whether the entries in `keep` are intact."""
-        is_intact = True
-        for name, cache in self._caches(tracked).items():
-            is_intact &= cache.restore(keep.get(name, {}))
-            if cache.discarded_bytes > COLD_CACHE_BYTES:
-                self._cold_marker.touch()
-        return is_intact
 
     def _write_git_directory(self, commit: str) -> None:
         git_dir = self._clone.git_dir

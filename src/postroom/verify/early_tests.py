@@ -12,9 +12,10 @@ from postroom.verify.change_check import ChangeToCheck
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import Declarations
 from postroom.verify.evidence.tally import Tally, Test
+from postroom.verify.executor import Selection
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import covers
-from postroom.verify.verifier import Selection, Verifier
+from postroom.verify.verifier import Verifier
 
 MIN_CHECK_S = 10.0
 MAX_SHARE = 0.5

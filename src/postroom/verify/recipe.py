@@ -249,3 +249,8 @@ def _matches(name: str, pattern: str) -> bool:
     name = name.removeprefix("./").rstrip("/")
     pattern = pattern.strip().removeprefix("./").rstrip("/")
     return name == pattern or name.startswith(f"{pattern}/") or fnmatchcase(name, pattern)
+
+
+def essence_of(check: Check) -> Check:
+    """Return a check without what the result of its command does not depend on."""
+    return replace(check, name="", only="", coverage="", tests=[])

@@ -12,10 +12,10 @@ from postroom.detect.parts import folder_of, is_within
 from postroom.detect.steps import TrialSteps
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.executor import blame_setups
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
-from postroom.verify.verifier import blame_setups
 
 
 class CheckRun(NamedTuple):
@@ -182,11 +182,6 @@ def _repeat_missing(series: _Series, runs: list[CheckRun]) -> bool:
 
 def recipe_of(*checks: Check) -> Recipe:
     return Recipe.of(Project(checks=[*checks]))
-
-
-def essence_of(check: Check) -> Check:
-    """Return a check without what the result of its command does not depend on."""
-    return replace(check, name="", only="", coverage="", tests=[])
 
 
 def has_failed(result: CheckResult, *, base: CheckResult) -> bool:

@@ -10,14 +10,14 @@ from postroom.core.checks import Check
 from postroom.detect import mutation
 from postroom.detect.model import TrialVerdict
 from postroom.detect.proof.account import list_names
-from postroom.detect.proof.base import essence_of, has_failed, tally_of
+from postroom.detect.proof.base import has_failed, tally_of
 from postroom.detect.steps import TrialSteps
 from postroom.sandbox.model import Interrupted
+from postroom.verify.executor import Enclosure
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe, covers
+from postroom.verify.recipe import Recipe, covers, essence_of
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
-from postroom.verify.verifier import Enclosure
 
 BROKEN_TESTS = 3
 MAX_SURVIVORS = 2

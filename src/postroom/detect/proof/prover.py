@@ -10,7 +10,7 @@ from postroom.detect.model import PartResult, best_of
 from postroom.detect.parts import ProjectPart, folder_of, is_within
 from postroom.detect.proof import ci_steps
 from postroom.detect.proof.account import list_files, list_names
-from postroom.detect.proof.base import BaseRun, BaseRuns, describe_failure, essence_of, tally_of
+from postroom.detect.proof.base import BaseRun, BaseRuns, describe_failure, tally_of
 from postroom.detect.proof.imports import find_importers
 from postroom.detect.proof.probes import Judgement, Probes
 from postroom.detect.proof.suite import SuiteAccountant
@@ -18,7 +18,7 @@ from postroom.detect.remedies import as_sentence
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe, covers
+from postroom.verify.recipe import Recipe, covers, essence_of
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
 

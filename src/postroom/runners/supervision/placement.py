@@ -11,8 +11,9 @@ from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Finding
+from postroom.verify.executor import Enclosure
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.verifier import Enclosure, Verifier
+from postroom.verify.verifier import Verifier
 
 
 class RunPlacement:

@@ -12,10 +12,11 @@ from postroom.verify.evidence.declarations import Declarations, is_source
 from postroom.verify.evidence.files import is_mixin
 from postroom.verify.evidence.model import Base, Finding, Kind
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.executor import FULL_DISK, Selection
 from postroom.verify.flaky import after, with_flaky_tests
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
-from postroom.verify.verifier import FULL_DISK, Selection, Verifier
+from postroom.verify.verifier import Verifier
 
 WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
