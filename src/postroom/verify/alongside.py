@@ -80,7 +80,7 @@ def _in_second_workspace(
         log=log,
         interruption=lambda: "ended" if cancelled.is_set() else first.interruption(),
     )
-    return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell, instruments={})
+    return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell)
 
 
 def _gather(verifier: Verifier, commit: str, base: Base) -> None:

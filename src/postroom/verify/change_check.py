@@ -3,8 +3,7 @@
 Runs, reviews, rechecks and `verify()` differ only in the `Placement` that they pass, and in what they do next.
 """
 
-from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Protocol
@@ -19,7 +18,7 @@ from postroom.verify.assessment import Assessment
 from postroom.verify.coverage.lines import list_instruments
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.executor import Enclosure
+from postroom.verify.executor import Enclosure, Instruments
 from postroom.verify.model import Verification
 from postroom.verify.verifier import Verifier
 from postroom.verify.watching.watch import Sample
@@ -68,7 +67,7 @@ class Placement(Protocol):
 
     def warm_caches(self, base: str) -> None: ...
 
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool) -> Verification:
+    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
         """Return the result that decides about a commit. In a clean checkout, `around` encloses the checks."""
 
     def verifier_of(self, result: Verification) -> Verifier:
@@ -88,8 +87,9 @@ class CleanCheckout:
             samples: dict[str, Sample] = {check.name: {} for check in verifier.recipe.checks}
             replace(verifier, samples=samples).run(base, name="the base, to fill the caches")
 
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool) -> Verification:
-        return self.preferred.verify_change(commit, keep_edits=keep_edits, around=around)
+    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
+        measuring = replace(self.preferred, instruments=instruments)
+        return measuring.verify_change(commit, keep_edits=keep_edits, around=around)
 
     def verifier_of(self, result: Verification) -> Verifier:
         return self.preferred
@@ -108,27 +108,19 @@ def check_change(
     Beside slow checks, those trees get a second workspace, unless this is `is_background` work that nobody waits for.
     """
     placement.warm_caches(change.base.commit)
-    check = partial(placement.check, change.commit, keep_edits=keep_edits)
-    with _measuring(placement.preferred, change) if compare else nullcontext():
-        if compare and not is_background:
-            verification = check_with_evidence(check, placement.preferred, change.commit, change.base)
-        else:
-            verification = check(nullcontext)
+    instruments = _list_instruments(placement.preferred, change) if compare else {}
+    check = partial(placement.check, change.commit, keep_edits=keep_edits, instruments=instruments)
+    if compare and not is_background:
+        verification = check_with_evidence(check, placement.preferred, change.commit, change.base)
+    else:
+        verification = check(nullcontext)
     return CheckedChange(change, placement.verifier_of(verification), verification, compare)
 
 
-@contextmanager
-def _measuring(verifier: Verifier, change: ChangeToCheck) -> Iterator[None]:
-    """Let the block's checks measure the changed lines."""
+def _list_instruments(verifier: Verifier, change: ChangeToCheck) -> Instruments:
     base = change.base.commit
     code = Changes.read(verifier.git, base, change.commit, verifier.recipe).code
-    verifier.instruments = list_instruments(
-        verifier, base=base, commit=change.commit, numbered_as=change.merge_of, misnamed=code
-    )
-    try:
-        yield
-    finally:
-        verifier.instruments = {}
+    return list_instruments(verifier, base=base, commit=change.commit, numbered_as=change.merge_of, misnamed=code)
 
 
 def merge_change(git: Repository, shell: Shell, commit: str, tip: Base, *, revision: str) -> ChangeToCheck:

@@ -25,6 +25,8 @@ Selection = Mapping[str, Sequence[str]]
 """The checks to run by name, each with the test files to run, or none for all its tests."""
 Enclosure = Callable[[], AbstractContextManager[None]]
 """Is entered after setup, and left after the checks."""
+Instruments = Mapping[str, Instrument]
+"""By the name of the check whose lines are measured."""
 FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
 
 
@@ -36,8 +38,7 @@ class RecipeExecutor:
     workspace: VerifierWorkspace
     shell: Shell
     """Its area is replaced by that of the workspace."""
-    instruments: Mapping[str, Instrument] = field(default_factory=dict)
-    """By the name of the check whose lines are measured."""
+    instruments: Instruments = field(default_factory=dict)
     samples: Mapping[str, Sample] = field(default_factory=dict)
     """For the checks that list the tests which they do not run."""
     keeps_going: Collection[str] = ()

@@ -113,7 +113,8 @@ class RunChecks:
         verification = checked.verification
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            return replace(verification, edits=self._placement.check(commit, nullcontext, keep_edits=True).edits)
+            alone = self._placement.check(commit, nullcontext, keep_edits=True, instruments={})
+            return replace(verification, edits=alone.edits)
         return verification
 
     def judge(self, commit: str) -> Verified:

@@ -11,7 +11,7 @@ from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Finding
-from postroom.verify.executor import Enclosure
+from postroom.verify.executor import Enclosure, Instruments
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.verifier import Verifier
 
@@ -57,13 +57,14 @@ class RunPlacement:
     def warm_caches(self, base: str) -> None:
         """Do nothing: a run has done that for the runner's own base, before or during the agent's first turn."""
 
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool) -> Verification:
+    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
         tree = self.clean.git.tree_of(commit)
         result = self._checked_ahead.pop(tree, None)
         if result and not (keep_edits and result.edits):
             self.clean.shell.log.announce("using the results of the agent's `verify`, since its files are the same")
             return result
-        result = self.clean.verify_change(commit, keep_edits=keep_edits, around=around)
+        measuring = replace(self.clean, instruments=instruments)
+        result = measuring.verify_change(commit, keep_edits=keep_edits, around=around)
         if self._ahead_of:
             self._ahead_of._checked_ahead[tree] = result
         return result
@@ -116,9 +117,10 @@ class InPlacePlacement(RunPlacement):
     def preferred(self) -> Verifier:
         return self.in_place
 
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool) -> Verification:
+    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
         self.ignored.begin_check()
-        result = self.in_place.verify_change(commit, keep_edits=keep_edits)
+        measuring = replace(self.in_place, instruments=instruments)
+        result = measuring.verify_change(commit, keep_edits=keep_edits)
         if not result.has_setup_error:
             return result
         clean_result = self._check_clean(commit, keep_edits=keep_edits)
