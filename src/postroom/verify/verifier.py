@@ -60,6 +60,8 @@ class Verifier(RecipeExecutor):
         missing = names
         if is_reusable and earlier.is_clean and not earlier.edits:
             missing = earlier.with_prerequisites(earlier.failures, names)
+            if all(result.is_linter for result in earlier.failures.values()):  # their findings are compared below
+                missing = [name for name in missing if not earlier.results[name].report]
         if not missing:
             return earlier
 
