@@ -171,3 +171,26 @@ def test_a_suite_is_not_excused_for_lack_of_an_earlier_one_on_the_base(shop, is_
     if is_first_stored:
         check_change(shop, "touch pytest.ini", checks=checks[:1])
     assert not check_change(shop, "echo 'total = 1' > cart.py", checks=checks).has_passed
+
+
+def test_what_a_check_installs_serves_other_tests_of_the_same_code_but_not_the_base(shop, starts):
+    install = f"test -e .tox || (mkdir .tox; grep -o 'return .' car* >> {starts}); echo >> .venv/pyvenv.cfg"
+    setup = f"mkdir .venv; touch .venv/pyvenv.cfg; echo setup >> {starts}"
+    report = check_change(shop, FIX + NEW_TEST, setup=setup, check=f"{install}; {PYTEST}")
+    assert statuses(report)["test_fix"] == "fails_without_fix"
+    assert starts.read_text().splitlines() == ["setup", "return 2", "slow", "setup", "return 1"]
+
+
+def test_an_installer_that_asks_git_for_the_version_runs_once(shop, starts, tmp_path):
+    pip = tmp_path / "pip"
+    pip.write_text(f"#!/bin/sh\ngit describe --always --dirty; echo setup >> {starts}\n")
+    pip.chmod(0o755)
+    report = check_change(shop, FIX + NEW_TEST, setup=f"{pip} install", check=PYTEST)
+    assert statuses(report)["test_fix"] == "fails_without_fix"
+    assert starts.read_text().split() == ["setup", "slow"]
+
+
+def test_a_linter_is_not_excused_for_lack_of_what_the_tests_write_on_the_base(shop):
+    commit(shop, cart="total = 1\nopen('out', 'w')\n")
+    checks = [{"command": PYTEST}, {"command": "sh -c 'test -e out || ! echo test_cart.py:1: lint error'"}]
+    assert not check_change(shop, "echo 'total = 1' > cart.py", checks=checks).has_passed

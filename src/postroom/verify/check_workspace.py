@@ -5,6 +5,8 @@ and Postroom's own git works with the user's configuration and an index that com
 """
 
 import json
+import os
+import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -26,7 +28,7 @@ from postroom.verify.inputs import ReadWatcher
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
-from postroom.verify.setups import differs_in_unread_tests, runs_only_package_managers, setup_holds
+from postroom.verify.setups import differs_in_unread_tests, only_installs, runs_only_package_managers, setup_holds
 from postroom.verify.shelf import Shelf
 from postroom.verify.workspace_caches import WorkspaceCaches
 
@@ -50,6 +52,8 @@ class _State:
     """What those links lead to."""
     read: list[str] | None = None
     """The tracked files and folders that setup has read, if that is known."""
+    read_directly: list[str] | None = None
+    """The same, without what it may have got from git."""
     written: list[str] = field(default_factory=list)
     """Those that it has changed."""
     cached: dict[str, Inventory] = field(default_factory=dict)
@@ -147,10 +151,11 @@ class CheckWorkspace:
                 self._shelf.take(self._cache_paths(commit))
                 state = shelved
         if may_reuse and state:
+            keeps_installs = is_narrowed and self._only_swaps_tests(state, commit, recipe)
             self._state = state
             state.holds_for = (state.holds_for or state.commit) if is_narrowed else commit
             with suppress(OSError, ValueError):  # then nothing there can be relied on
-                if self._index.exists() and self._switch(commit):
+                if self._index.exists() and self._switch(commit, recipe, keeps_installs=keeps_installs):
                     self._store()
                     self._set_up_for = set_up_for
                     self.is_set_up = True
@@ -165,11 +170,15 @@ class CheckWorkspace:
     def begin_setup(self) -> None:
         self._state.quarantine = self._quarantine_of(self._state.commit)
         self._state.is_of_base = self._is_on_base()
+        # Git reads every file that is as new as its index, as in `git describe --dirty`. The checks get a new index.
+        later = time.time() + 1
+        os.utime(self._clone.git_dir / "index", (later, later), follow_symlinks=False)
         self._reads = ReadWatcher(self._root, self.tracked, git_dir=self._clone.git_dir)
 
     def end_setup(self, *, has_passed: bool) -> None:
         state = self._state
         state.read = self._reads.finish() if self._reads else []
+        state.read_directly = self._reads.list_direct_reads() if self._reads else []
         self._reads = None
         self._move_environments()
         before = state.files
@@ -237,11 +246,14 @@ class CheckWorkspace:
             return False
         if state.quarantine and state.quarantine != self._quarantine_of(commit):
             return False
+        read = state.read
+        if is_narrowed and only_installs(recipe.setup_script):  # package managers ask git for the version
+            read = state.read_directly
         with suppress(OSError, ValueError):  # git may have pruned its commit
             old = state.holds_for or state.commit
-            if is_narrowed and differs_in_unread_tests(recipe, self._listings, old=old, new=commit, read=state.read):
+            if is_narrowed and differs_in_unread_tests(recipe, self._listings, old=old, new=commit, read=read):
                 return True
-            return setup_holds(recipe, self._listings, old=old, new=commit, read=state.read)
+            return setup_holds(recipe, self._listings, old=old, new=commit, read=read)
         return False
 
     def _make_room(self, state: _State | None, commit: str) -> None:
@@ -261,20 +273,34 @@ class CheckWorkspace:
         paths = [f"{HOME}/{path}" for path in caches.IN_HOME]
         return paths + [f"checkout/{self._root.name}/{path}" for path in in_checkout]
 
-    def _switch(self, commit: str) -> bool:
-        """Bring the files to another commit, and keep setup's work. Return False if that is damaged or in the way."""
+    def _only_swaps_tests(self, state: _State, commit: str, recipe: Recipe) -> bool:
+        """Return whether this process has just checked the same code. The base must meet nothing of a change."""
+        if state.commit != self._state.commit or self._source.contains(self._base, commit):
+            return False
+        return differs_in_unread_tests(recipe, self._listings, old=state.commit, new=commit, read=())
+
+    def _switch(self, commit: str, recipe: Recipe, *, keeps_installs: bool) -> bool:
+        """Bring the files to another commit, and keep setup's work. Return False if that is damaged or in the way.
+
+        With `keeps_installs`, what the checks have downloaded or installed stays until the next switch without it.
+        """
         state = self._state
         changes = self._listings.changed(state.commit, commit)
         old = self._listings.files(state.commit)
         new = self._listings.files(commit)
         old_folders = inventory.parents(old)
         new_folders = inventory.parents(new)
-        lost = self._sweep(self._files, state.files, caches.in_checkout(old))
-        if self._sweep(self._home, state.home, caches.IN_HOME) or self._sweep(
-            self._environments, state.environments, ()
-        ):
+        kept = caches.in_checkout(old)
+        if kept != caches.in_checkout(new):
             return False
-        if caches.in_checkout(old) != caches.in_checkout(new) or not self.caches.restore(new, keep=state.cached):
+        if keeps_installs:
+            kept |= environments.list_made_by_checks(recipe) - state.files.keys()
+        elif self._sweep(self._environments, state.environments, ()):
+            return False
+        lost = self._sweep(self._files, state.files, kept)
+        if self._sweep(self._home, state.home, caches.IN_HOME):
+            return False
+        if not (keeps_installs or self.caches.restore(new, keep=state.cached)):
             return False
         touched = lost | changes
         as_committed = (old | old_folders).difference(state.written)

@@ -34,7 +34,13 @@ class ReadWatcher:
 
     def finish(self) -> list[str] | None:
         """Return the paths that were read, with "" for the root. Return None if any file may have been read."""
-        if not self._has_access_times or _list_accessed(self._git_dir, self._git_times):
+        if _list_accessed(self._git_dir, self._git_times):
+            return None
+        return self.list_direct_reads()
+
+    def list_direct_reads(self) -> list[str] | None:
+        """Like `finish`, but without regard to what git may have read in its own store."""
+        if not self._has_access_times:
             return None
         return _list_accessed(self._checkout, self._checkout_times)
 

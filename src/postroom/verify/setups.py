@@ -82,7 +82,7 @@ def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) 
     if not recipe.setups:
         return True
     script = recipe.setup_script
-    if not _only_installs(script) or "make" in map(program_name, find_programs(script)):
+    if not only_installs(script) or "make" in map(program_name, find_programs(script)):
         return False
     files = listings.files(commit)
     if any(map(_BUILD_SCRIPT.fullmatch, files)):
@@ -105,12 +105,12 @@ def _may_have_asked(
     There are countless ways to ask, but each needs the path. So it counts if setup can have learned that.
     """
     script = recipe.setup_script
-    only_installs = _only_installs(script)
-    if any(posixpath.dirname(path) in read for path in (test_modules if only_installs else changed)):
+    is_installer = only_installs(script)
+    if any(posixpath.dirname(path) in read for path in (test_modules if is_installer else changed)):
         return True
     in_any_file = [_UNTRACED_QUERY, *(_as_word(posixpath.basename(path)) for path in test_modules)]
     in_programs = [_as_word(posixpath.basename(path)) for path in changed]
-    if not only_installs:  # a program can put a path together
+    if not is_installer:  # a program can put a path together
         in_programs += [_as_word(part) for path in changed for part in posixpath.splitext(path)[0].split("/")]
     if any(re.search(pattern, script) for pattern in in_any_file + in_programs):
         return True
@@ -121,7 +121,7 @@ def _may_have_asked(
     return _may_match(listings, commit, files=programs, patterns=set(in_programs))
 
 
-def _only_installs(script: str) -> bool:
+def only_installs(script: str) -> bool:
     script = _ACTIVATION.sub("true", script)
     programs = map(program_name, find_programs(_PYTHON_MODULE.sub("", script)))
     return all(map(_INSTALLER.fullmatch, programs)) and not _RUNS_PROGRAM.search(script)
