@@ -81,3 +81,12 @@ def test_a_tool_behind_a_chain_of_links_is_found(tmp_path, tmp_path_factory):
     shell = open_shell(tmp_path, {"PATH": f"{tools}/bin:/usr/bin:/bin"})
     assert shell.look_up("tool") is None
     assert shell.run("tool").failure is None
+
+
+def test_a_chosen_node_starts_package_managers_through_its_own_corepack(tmp_path):
+    write_script(tmp_path / "old/corepack", 'echo old "$@"')
+    write_script(tmp_path / "new/corepack/pnpm", "echo new")
+    variables = {"PATH": str(tmp_path / "new/corepack")}
+    folder, _ = toolchain.expose("node", "20.1.0", tmp_path / "old/node", variables, tmp_path)
+    assert sh(folder, "./pnpm install").strip() == "old pnpm install"
+    assert not (folder / "yarn").exists()

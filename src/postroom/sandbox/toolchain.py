@@ -136,6 +136,10 @@ def expose(
         for sibling in ("npm", "npx", "corepack"):
             if program.with_name(sibling).exists():
                 commands[sibling] = [str(program.with_name(sibling))]
+        for manager in ("pnpm", "yarn"):  # the Corepack of a newer Node may not work on this one
+            on_path = shutil.which(manager, path=variables.get("PATH"))
+            if "corepack" in commands and on_path and "corepack" in Path(on_path).resolve().parts:
+                commands[manager] = [*commands["corepack"], manager]
     return _write_scripts(data / "tools", f"{name}-{version}", commands), tool_variables
 
 
