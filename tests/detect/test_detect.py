@@ -394,10 +394,22 @@ def test_the_tox_of_ci_comes_before_a_makefile(propose):
     assert proposed.tests[""]["command"] == "tox -e py"
 
 
-def test_all_environments_of_tox_come_before_a_makefile_and_after_a_plain_runner(propose):
+def test_all_environments_of_tox_come_after_a_plain_runner(propose):
     files = PYTHON | workflow("pip install tox", "tox")
     assert propose(files).tests[""]["command"] != "tox"
-    assert propose(SHOP | files).tests[""]["command"] == "tox"
+    assert propose(SHOP | files).tests[""]["command"] == propose(files).tests[""]["command"]
+
+
+def test_a_script_without_a_shebang_runs_in_bash_as_in_ci(propose):
+    files = PYTHON | workflow("./locales.sh", "pytest") | {"locales.sh": "cp de{.po,.mo}"}
+    assert propose(files).tests[""]["prepare"] == "bash -ec ./locales.sh"
+
+
+def test_no_other_installer_is_tried_for_a_preparation_that_has_failed_twice_alike(trial):
+    trial.install("python3", "mkdir -p .venv/bin; touch .venv/bin/activate; ln -s /bin/true .venv/bin/pip")
+    trial.commit(PYTHON | workflow("./locales.sh", "pytest") | {"tox.ini": "[testenv]"})
+    trial.run()
+    assert trial.steps.count("prepare") == 2
 
 
 def test_the_variables_of_an_example_are_the_second_guess(propose):

@@ -2,6 +2,7 @@
 
 import re
 import time
+from collections import Counter
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -83,6 +84,8 @@ class Choice:
             return False
         if sum(bool(find_failed_download(attempt.result)) for attempt in self.attempts) >= MAX_FAILED_DOWNLOADS:
             return False
+        if check.prepare in self._hopeless_preparations:
+            return False
         is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
         if result.step == "service":
             return last.services != check.services
@@ -96,6 +99,13 @@ class Choice:
         if _NO_SERVER.search(result.messages):  # no installer starts one
             return is_same_setup or has_other_conditions or last.environment != check.environment
         return is_same_setup or has_other_conditions or not (has_run_tests and result.verdict == "red")
+
+    @property
+    def _hopeless_preparations(self) -> set[str]:
+        """Those that have failed twice with the same error, so that no installer is to blame."""
+        failed = [attempt for attempt in self.attempts if attempt.result.step == "prepare"]
+        errors = Counter((attempt.check.prepare, find_error(attempt.result.output)) for attempt in failed)
+        return {prepare for (prepare, _), count in errors.items() if count > 1}
 
     @property
     def result(self) -> PartResult:

@@ -80,6 +80,8 @@ class Guess:
             setup, failure = failures[0]  # a later one may have failed for the lack of this one
             if error := find_failed_download(describe_failure("", failure)):
                 self._steps.progress.report("warning", f"A download has failed: {error}")
+            else:
+                self._steps.progress.report("warning", f"Setup has failed: {find_error(failure.command.tail)}")
             owners = [choice for choice in self._choices if choice.check and setup_of(choice.check) == setup]
             for choice in owners:
                 choice.record_failed_setup(describe_failure(choice.part.name, failure))

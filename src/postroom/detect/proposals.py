@@ -116,12 +116,11 @@ class CheckProposer:
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
         mixed = [checks.with_job_context(guess, job, command, self.root) for guess in guesses[:3]]
         text = command.purpose.text
-        has_plain_runner = bool(guesses) and scripts.runs_tests(guesses[0].command)
-        is_wasteful = has_plain_runner and _ALL_ENVIRONMENTS.search(command.text)
-        if not (options.missing or is_wasteful):  # tox and nox insist on CI's version of Python
+        if not options.missing:  # tox and nox insist on CI's version of Python
             text = _WATCHED_WRAPPER.sub("", text)
-        is_unfit = scripts.is_unfit(text)
-        ordered = [*mixed, *as_in_ci] if is_unfit else [*as_in_ci, *mixed]
+        ordered = [*mixed, *as_in_ci] if scripts.is_unfit(text) else [*as_in_ci, *mixed]
+        if _ALL_ENVIRONMENTS.search(command.text):
+            ordered.sort(key=lambda check: check in as_in_ci or not scripts.runs_tests(check.command))
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests
         options.packages = job.packages

@@ -175,7 +175,8 @@ def _adapt(command: Command, root: Folder) -> str:
         text = rest.removeprefix("run ") if rest.startswith("run ") else f"uvx {text}"
     if command.purpose.role in ("test", "lint") and re.search(r"(?<!\|)\| *(tail|tee|head|cat|sed|sort)\b", text):
         return f"bash -o pipefail -ec {shlex.quote(text)}"  # or the filter's exit code would count
-    if _NEEDS_BASH.search(text):
+    script = folder.text(program) if "/" in program else ""
+    if _NEEDS_BASH.search(text) or (not script.startswith("#!") and _NEEDS_BASH.search(script)):
         return f"bash -ec {shlex.quote(text)}"
     if split_chain(f"{text} && :") == [text, ":"]:
         return text
