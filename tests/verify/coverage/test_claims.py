@@ -1,10 +1,12 @@
 """A line counts as covered only if a test has run it: not the import, and not the statement around it."""
 
 import json
+import random
 import sys
 
 import pytest
 
+from postroom.verify.coverage import measuring
 from postroom.verify.evidence.line_findings import about_lines
 from requirements import require
 from verify.coverage.project import COVERAGE_PY, lines_in
@@ -128,6 +130,95 @@ ARMS = """
 def test_the_hook_tells_which_arms_have_run(shop):
     shop.commit({"cart.py": ARMS, "test_cart.py": "import cart\ncart.total([0])"})
     shop.assert_as_marked(shop.account(WITH_SCRIPT)["cart.py"])
+
+
+def test_files_that_a_report_cannot_tell_apart_are_not_measured(shop):
+    shop.base = shop.commit({".coveragerc": "[run]\nsource = api,worker\n", "worker/util.py": TOTAL})
+    test = "import api.cart, api.util, worker.util\nworker.util.total([])\napi.cart.total([])"
+    shop.commit({"api/util.py": TOTAL, "api/cart.py": TOTAL, "test_cart.py": test})
+    command = f"{COVERAGE} run test_cart.py && {COVERAGE} xml -o {{coverage}}"
+    files = shop.account(WITH_SCRIPT | {"coverage": command})
+    assert files["api/cart.py"].run == [(1, 2)]
+    assert files["api/util.py"].not_measured == [(1, 2)]
+    assert "fits another file too" in files["api/util.py"].reason
+
+
+JAVASCRIPT = """
+    exports.total = function (price) {
+      const first = price > 0
+        ? price
+        : UNTAKEN;
+      const second = price < 0 ?
+        UNTAKEN :
+        price;
+      const third = price > 0 ? (
+        price
+      ) : (
+        UNTAKEN
+      );
+      const fourth =
+        price ||
+        UNTAKEN;
+      const fifth = [].map(
+        (item) =>
+          UNTAKEN,
+      );
+      return price > 0
+        ? price : UNTAKEN;
+    };
+    exports.unused = () => UNTAKEN;
+    exports.used = () => 1;
+"""
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("runner", "coverage", "package"),
+    [
+        ("node --test", "npx c8 -r lcovonly -o {coverage} {tests}", {"c8": "10"}),
+        ("node --test", "npx c8 -r cobertura -o {coverage} {tests}", {"c8": "10"}),
+        ("npx jest", "{tests} --coverage --coverageDirectory {coverage}", {"jest": "30.5.2"}),
+    ],
+)
+def test_no_untaken_arm_of_javascript_counts_as_run(shop, runner, coverage, package):
+    require("npm")
+    test = "(global.test || require('node:test'))('a', () => { require('./cart').total(require('./cart').used()) })"
+    shop.commit({"package.json": json.dumps({"devDependencies": package}), "cart.js": JAVASCRIPT, "cart.test.js": test})
+    setup = "npm install --no-package-lock --no-audit --prefer-offline"
+    run = lines_in(shop.account({"setup": setup, "check": runner, "coverage": coverage})["cart.js"].run)
+    lines = JAVASCRIPT.strip().splitlines()
+    assert [lines[number - 1] for number in run if "UNTAKEN" in lines[number - 1]] == []
+    assert {2, 5, 8, 13, 16, 20, 24} <= set(run)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_no_line_counts_as_run_because_a_measurement_is_lost(shop, monkeypatch, seed):
+    """Each file is run by a process of its own, and has lines that do not run."""
+    source = "def total(price):\n    if price:\n        price = 1 / 0\n    return price\nif not total:\n    total = 1\n"
+    names = ["cart", "tax", "fee"]
+    calls = [f"os.system('{sys.executable} -c \"import {name}; {name}.total(0)\"') and 1 / 0" for name in names]
+    test = "\n".join(["import os, unittest", *calls, "class Cart(unittest.TestCase):", "    def test_it(self): pass"])
+    shop.commit({f"{name}.py": source for name in names} | {"test_cart.py": test})
+    generator = random.Random(seed)
+    read_watched = measuring.read_watched
+    kept = []
+
+    def read_with_losses(reader, watch):
+        for record in sorted(watch.root.glob("coverage/*"), key=lambda path: path.read_text()):
+            if generator.random() < 0.5:
+                record.unlink()
+            else:
+                kept.append(record.read_text())
+        return read_watched(reader, watch)
+
+    monkeypatch.setattr(measuring, "read_watched", read_with_losses)
+    files = shop.account({"check": f"{sys.executable} -m unittest"})
+    assert kept
+    for path, file in files.items():
+        for line in lines_in(file.run):
+            assert any(f"/{path}\n" in record and f"DA:{line},1" in record for record in kept)
+        assert set(lines_in(file.not_run)) <= {3, 6}
+    assert "good" not in dict(sentences(files))
 
 
 def test_files_that_a_report_cannot_tell_apart_are_not_measured(shop):
