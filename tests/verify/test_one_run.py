@@ -194,3 +194,8 @@ def test_a_linter_is_not_excused_for_lack_of_what_the_tests_write_on_the_base(sh
     commit(shop, cart="total = 1\nopen('out', 'w')\n")
     checks = [{"command": PYTEST}, {"command": "sh -c 'test -e out || ! echo test_cart.py:1: lint error'"}]
     assert not check_change(shop, "echo 'total = 1' > cart.py", checks=checks).has_passed
+
+
+def test_the_output_of_prepare_is_no_finding_of_the_linter(shop):
+    lint = {"prepare": "echo cart.py:1: $(wc -c < cart.py) bytes", "command": "! echo test_cart.py:1: lint error"}
+    assert check_change(shop, "echo >> cart.py", checks=[{"command": PYTEST}, lint]).has_passed

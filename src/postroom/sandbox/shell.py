@@ -56,7 +56,7 @@ class Shell:
     """Returns why all commands must end now."""
     marker: Marker = field(default_factory=Marker.unique)
     copy_output: Callable[[str], None] = lambda text: None
-    """Gets all that `run` prints. A result has only the end."""
+    """Gets all that the command of `run` prints, but nothing of a `prepare`. A result has only the end."""
     prelude: str = ""
     """Shell code that `run` puts before its command, but not before a `prepare`. It is not logged."""
     defers_end: bool = False
@@ -160,7 +160,7 @@ class Shell:
         """Run the `prepare` of each check by itself, and return the first failure."""
         for check in checks:
             needs = Needs(environment=check.environment, tools=check.tools)
-            shell = replace(self, prelude="", defers_end=False)
+            shell = replace(self, prelude="", defers_end=False, copy_output=lambda text: None)
             result = shell.run(check.prepare, step=_prepare_step(step), directory=check.directory, needs=needs)
             if result.failure:
                 return result._replace(stage="prepare") if result.stage == "command" else result
@@ -262,7 +262,8 @@ class _ScriptObserver(Observer):
     def receive(self, text: str) -> None:
         self.output = (self.output + text)[-4 * MAX_TAIL :]  # escape codes take room too
         self.closed_ports.read(text)
-        self._copy_output(text)
+        if not self.is_preparing:
+            self._copy_output(text)
 
     def end(self, result: CommandResult) -> None:
         self._log.end(self._current_step, result)
