@@ -199,3 +199,11 @@ def test_a_linter_is_not_excused_for_lack_of_what_the_tests_write_on_the_base(sh
 def test_the_output_of_prepare_is_no_finding_of_the_linter(shop):
     lint = {"prepare": "echo cart.py:1: $(wc -c < cart.py) bytes", "command": "! echo test_cart.py:1: lint error"}
     assert check_change(shop, "echo >> cart.py", checks=[{"command": PYTEST}, lint]).has_passed
+
+
+def test_a_failure_for_lack_of_a_build_is_forgotten_once_the_recipe_has_one(shop):
+    checks = [{"command": PYTEST}, {"command": "test -e out || ! echo cart.py:1: lint error"}]
+    check_change(shop, "touch new", checks=checks)
+    checks[0]["prepare"] = "test -e broken || touch out"
+    assert not {"flaky", "base_fails"}.intersection(kinds(check_change(shop, "touch new", checks=checks)))
+    assert not check_change(shop, "touch broken", checks=checks).has_passed

@@ -119,6 +119,8 @@ class Verification:
     """Whether they used the work of an earlier setup."""
     follows: str = ""
     """In the store, which has one for each check: a digest of the checks that passed before it, in its workspace."""
+    earlier_checks: list[str] = field(default_factory=list)
+    """Also in the store: a digest of each check that its recipe had before it, whether that has run or not."""
 
     @property
     def failures(self) -> dict[str, CheckResult]:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import takewhile
 
 from postroom.core.checks import Check
 from postroom.verify import flaky
@@ -114,7 +115,8 @@ class Verifier(RecipeExecutor):
         selection = self._select(only)
         follows = self._list_predecessors(verification)
         for name, result in verification.results.items():
-            entry = replace(verification, results={name: result}, follows=follows[name])
+            earlier = self._list_earlier_checks(name)
+            entry = replace(verification, results={name: result}, follows=follows[name], earlier_checks=earlier)
             self.results.put(self.key(commit, name, selection[name]), entry)
 
     def _renew_failure(self, commit: str, check: str, name: str) -> None:
@@ -149,8 +151,14 @@ class Verifier(RecipeExecutor):
         for name, files in self._select(only).items():
             if entry := self.results.get(self.key(commit, name, files)):
                 [result] = entry.results.values()  # the check may have had another name
-                entries[name] = replace(entry, results={name: result})
+                has_new_predecessor = not set(self._list_earlier_checks(name)).issubset(entry.earlier_checks)
+                if result.has_passed or not has_new_predecessor:  # which may build what was missing
+                    entries[name] = replace(entry, results={name: result})
         return entries
+
+    def _list_earlier_checks(self, name: str) -> list[str]:
+        earlier = takewhile(lambda check: check.name != name, self.recipe.checks)
+        return [digest(essence_of(check)) for check in earlier]
 
     def _list_predecessors(self, verification: Verification) -> dict[str, str]:
         """Return the value of `Verification.follows` for each check."""
