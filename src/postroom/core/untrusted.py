@@ -213,11 +213,20 @@ class UntrustedFolder:
                 os.symlink(target, name, dir_fd=parent)
             return
         with self.open(path) as original, other._new_file(path, 0o600) as copy:
-            status = os.fstat(original.fileno())
-            shutil.copyfileobj(original, copy)
-            copy.flush()
-            os.fchmod(copy.fileno(), status.st_mode & 0o777)
-            os.utime(copy.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
+            _copy_content(original, copy)
+
+    def copy_new_files(self, other: "UntrustedFolder", paths: Iterable[str]) -> None:
+        """Copy regular files that `other` lacks. Unlike `copy_to`, this opens each folder once, and is not atomic."""
+        by_folder = defaultdict(list)
+        for path in paths:
+            by_folder[os.path.dirname(path)].append(path)
+        for files in by_folder.values():
+            with self._parent(files[0]) as (source, _), other._parent(files[0], create=True) as (target, _):
+                for name in map(os.path.basename, files):
+                    with os.fdopen(_open_regular(source, name, os.O_RDONLY), "rb", buffering=0) as original:
+                        descriptor = os.open(name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=target)
+                        with os.fdopen(descriptor, "wb") as copy:
+                            _copy_content(original, copy)
 
     def move_to(self, other: "UntrustedFolder", path: str) -> None:
         """Rename an entry of any kind within one file system, replacing what `other` has there."""
@@ -323,6 +332,15 @@ def _open_regular(parent: int | None, name: str, flags: int) -> int:
         os.close(descriptor)
         raise OSError(errno.EINVAL, "Not a regular file", name)
     return descriptor
+
+
+def _copy_content(original: IO[bytes], copy: IO[bytes]) -> None:
+    """Copy an open file's bytes, mode and times."""
+    status = os.fstat(original.fileno())
+    shutil.copyfileobj(original, copy)
+    copy.flush()
+    os.fchmod(copy.fileno(), status.st_mode & 0o777)
+    os.utime(copy.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
 
 
 def _rename(source_parent: int | None, source_name: str, parent: int | None, name: str) -> None:

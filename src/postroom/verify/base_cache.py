@@ -24,7 +24,7 @@ class BaseCache:
         with suppress(OSError, ValueError), self._store.open("stamps.json") as file:
             self._saved = json.load(file)
         self.discarded_bytes = 0
-        """The size of the files that `restore` has deleted."""
+        """The size of the files that `restore` has deleted. One that it puts back, such as an index, does not count."""
 
     def save(self) -> int:
         """Update the backup, and return the new files' size. Only the base's code may have run since `restore`."""
@@ -38,11 +38,14 @@ class BaseCache:
             if current.get(path) != stamp:
                 self._backup.delete(path)
         present = self._backup.stat_all(current)
-        added = [path for path in current if path not in present]
-        uncopied = {path for path in added if not _copy(self._root, self._backup, path)}
+        added = self._root.stat_all(path for path in current if path not in present)
+        files = {path for path, status in added.items() if stat.S_ISREG(status.st_mode)}
+        self._root.copy_new_files(self._backup, files)
+        others = added.keys() - files - inventory.parents(files)
+        uncopied = {path for path in others if not _copy(self._root, self._backup, path)}
         self._saved = {path: stamp for path, stamp in current.items() if path not in uncopied}
         self._write_stamps()
-        return sum(status.st_size for status in self._root.stat_all(added).values())
+        return sum(status.st_size for status in added.values())
 
     def differences(self) -> Inventory:
         """Return the entries that differ from the backup. The stamp of a deleted one is ""."""
@@ -54,7 +57,8 @@ class BaseCache:
         wanted = self._usable() | keep
         current = self._take_inventory()
         unwanted = [path for path, stamp in current.items() if wanted.get(path) != stamp]
-        self.discarded_bytes += sum(status.st_size for status in map(self._root.stat, unwanted) if status)
+        new = self._root.stat_all(path for path in unwanted if path not in self._saved)
+        self.discarded_bytes += sum(status.st_size for status in new.values())
         for path in unwanted:
             self._unlock_parent(path)
             self._root.delete(path)
