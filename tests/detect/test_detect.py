@@ -400,6 +400,20 @@ def test_all_environments_of_tox_come_after_a_plain_runner(propose):
     assert propose(SHOP | files).tests[""]["command"] == propose(files).tests[""]["command"]
 
 
+def test_a_verbose_pytest_is_no_question_for_its_version(propose):
+    assert propose(PYTHON | workflow("pytest -v")).tests[""]["command"] == "pytest -v"
+
+
+def test_only_a_workspace_is_built_before_the_first_try_of_its_tests(propose):
+    files = NODE | workflow("npm run build", "npm test")
+    assert not propose(files).tests[""].get("prepare")
+    assert propose(files | {"pnpm-workspace.yaml": "packages: [tax]"}).tests[""]["prepare"] == "npm run build"
+
+
+def test_the_environment_of_tox_that_builds_the_package_is_no_test(propose):
+    assert propose(PYTHON | workflow("tox -e build", "tox -e tests")).tests[""]["command"] == "tox -e tests"
+
+
 def test_a_script_without_a_shebang_runs_in_bash_as_in_ci(propose):
     files = PYTHON | workflow("./locales.sh", "pytest") | {"locales.sh": "cp de{.po,.mo}"}
     assert propose(files).tests[""]["prepare"] == "bash -ec ./locales.sh"
@@ -408,6 +422,7 @@ def test_a_script_without_a_shebang_runs_in_bash_as_in_ci(propose):
 def test_no_other_installer_is_tried_for_a_preparation_that_has_failed_twice_alike(trial):
     trial.install("python3", "mkdir -p .venv/bin; touch .venv/bin/activate; ln -s /bin/true .venv/bin/pip")
     trial.commit(PYTHON | workflow("./locales.sh", "pytest") | {"tox.ini": "[testenv]"})
+    trial.allows_ci = True
     trial.run()
     assert trial.steps.count("prepare") == 2
 

@@ -75,3 +75,9 @@ def test_what_cannot_be_read_is_named_and_a_deployment_is_not(omitted):
 
 def test_without_ci_nothing_is_named(omitted):
     assert omitted({}, "pytest") == []
+
+
+@pytest.mark.parametrize(("step", "names"), [("./changelog.sh", []), ("pyright", ["pyright"])])
+def test_of_a_job_that_runs_only_after_the_merge_only_known_checks_count(omitted, step, names):
+    later = {"on": {"push": {"branches": ["main"]}}, "jobs": {"later": {"steps": [{"run": step}]}}}
+    assert omitted(workflow("pytest") | {".github/workflows/later.yml": json.dumps(later)}, "pytest") == names

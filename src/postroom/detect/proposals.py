@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from postroom.core.checks import TOOLS, Check
 from postroom.detect import candidates, versions
+from postroom.detect.candidates import node
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci import checks, services
 from postroom.detect.ci.commands import Command, ResolvedJob
@@ -114,6 +115,8 @@ class CheckProposer:
         for is_whole in (False, True):
             check = checks.check_of(job, command, self.root, is_whole=is_whole)
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
+        if options.part.language == "node" and node.list_members(self._folder(options.part)):
+            as_in_ci.reverse()  # the packages of a workspace import each other's builds
         mixed = [checks.with_job_context(guess, job, command, self.root) for guess in guesses[:3]]
         text = command.purpose.text
         if not options.missing:  # tox and nox insist on CI's version of Python

@@ -90,12 +90,12 @@ def find_workspace(folder: Folder) -> Folder:
     """Return where the packages are installed. A member's own lock file is a leftover, which the manager ignores."""
     for parent in folder.parents:
         name = str(folder.path.relative_to(parent.path))
-        if any(fnmatchcase(name, os.path.normpath(pattern)) for pattern in _members(parent)):
+        if any(fnmatchcase(name, os.path.normpath(pattern)) for pattern in list_members(parent)):
             return parent
     return folder
 
 
-def _members(folder: Folder) -> list[str]:
+def list_members(folder: Folder) -> list[str]:
     """Return the patterns for the packages of a workspace."""
     declared = folder.json("package.json").get("workspaces")
     patterns = strings(table(declared).get("packages", declared))
@@ -169,7 +169,7 @@ def _find_checks(folder: Folder, workspace: Folder, manager: Manager) -> list[st
         if check := _run_once(name, package_scripts[name], expanded, folder, workspace, manager):
             checks.append(check)
     build = manager.run("build") if "build" in package_scripts else ""
-    if _members(folder) and "test" not in test_scripts:
+    if list_members(folder) and "test" not in test_scripts:
         in_all_packages = f"{manager.program} {_IN_ALL_PACKAGES[manager.kind]}"
         checks.append(in_all_packages.format("test"))
         build = build or in_all_packages.format("build")

@@ -55,7 +55,9 @@ def read(root: Folder, file: str, notes: Notes) -> list[CiJob]:
         return []
     github = {"event_name": event, "ref": ref, "workspace": ROOT, "sha": "HEAD", "run_id": "1", "actor": "postroom"}
     contexts = {"github": github, "gitea": github, "runner": {"os": "Linux", "temp": "/tmp"}}
-    return list(_Reader(root, file, contexts, notes).jobs(workflow))
+    branches = [text(branch) for branch in listed(push.get("branches"))]
+    is_after_merge = event == "push" and bool(branches) and not any("*" in branch for branch in branches)
+    return [replace(job, is_after_merge=is_after_merge) for job in _Reader(root, file, contexts, notes).jobs(workflow)]
 
 
 @dataclass(frozen=True)

@@ -52,6 +52,8 @@ class CiJob:
     tools: dict[str, str] = field(default_factory=dict)
     """The versions of Python and Node, as they are written."""
     deploys: bool = False
+    is_after_merge: bool = False
+    """Whether it runs only for pushes to certain branches."""
     omitted: list[str] = field(default_factory=list)
     """The actions and services that have no counterpart here."""
     actions: list[str] = field(default_factory=list)

@@ -34,7 +34,8 @@ _SKIPPED = re.compile(
     r"|(echo|cat|printf)\b[^>]*$|(source|\.) \S*activate$|uv (venv|python|cache)\b|poetry (config|env|self)\b"
     r"|(npm|pnpm|yarn) (config|cache|store|ls|list|set)\b|npm .*( -\w?g|--global)\b|yarn global"
     r"|git (fetch|config|submodule)"
-    r"|(python\S* -m )?pip3? (list|freeze|show)|.* (--version|-V)$|\w+ -v$|(curl|wget) .*\| *(sudo +)?((ba)?sh|python)"
+    r"|(python\S* -m )?pip3? (list|freeze|show)|.* (--version|-V)$|(?!pytest|[tn]ox)\w+ -v$"
+    r"|(curl|wget) .*\| *(sudo +)?((ba)?sh|python)"
     r"|.*\b(sudo|apt|apt-get|apk|brew|docker|docker-compose|systemctl|coveralls|codecov|pg_isready|wait-for\S*)(\s|$)"
     r"|.*\b(GITHUB_(OUTPUT|PATH|ENV|STEP_SUMMARY)|playwright install|cypress install|(npm|pnpm|yarn|pip)[ -]audit)\b"
     r"|(.* )?coverage (report|xml|html|json|lcov|combine|erase)\b|.*[^&]&$",
@@ -86,7 +87,7 @@ def _role(command: str, text: str) -> Role:
     executed = _NOT_EXECUTED.sub("", text)
     if has_browser_tests(text) and not scripts.only_lints(executed):
         return "browser"
-    if re.search(r"\btwine check|--exit-zero|\b(tox|nox)\b.* -[es] ?docs", executed):
+    if re.search(r"\btwine check|--exit-zero|\b(tox|nox)\b.* -[es] ?(docs|(build|pkg|package)\s*$)", executed):
         return "skip"
     if re.search(r"\b(tox|nox)\b.* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)", command):
         return "lint"

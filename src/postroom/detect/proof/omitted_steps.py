@@ -26,8 +26,12 @@ def list_omitted_checks(git: Git, recipe: Recipe) -> list[str]:
     with open_commit(git, entries) as root:
         unread = Notes()
         names: list[str] = []
-        for job in ci.read_all(root, entries, unread):
-            names += _list_in_job(job, recipe, root)
+        jobs = ci.read_all(root, entries, unread)
+        checks_before_merge = any(not job.definition.is_after_merge for job in jobs)
+        for job in jobs:
+            has_known_check = any(command.purpose.role in ("test", "lint", "browser") for command in job.commands)
+            if has_known_check or not (checks_before_merge and job.definition.is_after_merge):
+                names += _list_in_job(job, recipe, root)
     return list(dict.fromkeys([*names, *unread.names]))
 
 
