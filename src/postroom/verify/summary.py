@@ -12,7 +12,7 @@ MARKS = {"failure": "❌", "good": "✅", "warning": "⚠️", "note": "▫️"}
 """By level, in the order in which findings are listed."""
 _IN_HEADING = ("merged", "clean_checkout")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
-_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
+_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
 _BESIDE_PROOF = {
     "unloaded_without_fix": ("cannot run without the fix", "cannot run without the fix"),
@@ -104,4 +104,6 @@ class Summary:
 
 
 def _rank(finding: Finding) -> int:
+    if finding.kind == "old_tests_not_compared":
+        return len(MARKS)
     return -1 if finding.kind in VERDICTS else list(MARKS).index(finding.level)
