@@ -32,10 +32,10 @@ def checks_with(command=PYTEST):
     return [{"name": "tests", "command": command, "only": f"{PYTEST} {{files}}"}]
 
 
-def check_change(shop, script, **project):
+def check_change(shop, script, *, sandbox=False, **project):
     """Verify what a script changes on a branch from `main`."""
     sh(shop, f"git switch -C fix main\n{script}\ngit add -A; git commit -m fix")
-    config = SandboxConfig(data=str(shop.parent / "data"), repository=str(shop))
+    config = SandboxConfig(data=str(shop.parent / "data"), repository=str(shop), sandbox=sandbox)
     return verify(config, base="main", head="fix", recipe=Recipe.of(Project.of(project or {"checks": checks_with()})))
 
 

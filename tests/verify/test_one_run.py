@@ -207,3 +207,12 @@ def test_a_failure_for_lack_of_a_build_is_forgotten_once_the_recipe_has_one(shop
     checks[0]["prepare"] = "test -e broken || touch out"
     assert not {"flaky", "base_fails"}.intersection(kinds(check_change(shop, "touch new", checks=checks)))
     assert not check_change(shop, "touch broken", checks=checks).has_passed
+
+
+def test_an_old_failure_for_lack_of_a_server_is_excused_with_that_cause(shop):
+    require("bwrap")
+    tests = "def test_total(self): pass\n    def test_store(self): socket.create_connection(('127.0.0.1', 5432))"
+    commit(shop, test_cart=f"import socket, unittest\nclass Cart(unittest.TestCase):\n    {tests}\n")
+    report = check_change(shop, "touch new", check="python3 -m unittest", sandbox=True)
+    assert report.has_passed
+    assert "services" in next(line for line in lines(report) if "test_store" in line)

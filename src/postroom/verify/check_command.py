@@ -108,6 +108,8 @@ class CheckCommand:
         ).run(step)
         expected = {(file, function) for file, function in failed if file in files}
         is_same = not plain.has_passed and expected <= _list_failed(plain)
+        if is_same and not result.command.refusal:  # the shell explains only a failure whose exit code it has seen
+            result = replace(result, command=result.command._replace(refusal=plain.command.refusal))
         return replace(result, is_repeated=is_same, is_doubtful=not is_same)
 
     def _log_end(self, step: str, result: CheckResult) -> None:
