@@ -100,8 +100,8 @@ class CheckCommand:
             return replace(result, is_doubtful=True)
         if not (failed and (result.is_watched or result.is_runner_alone)):
             return result
-        files = sorted({file for file, _ in failed})[:MAX_REPEATED_FILES]
-        if "" in files:
+        files = sorted({file for file, _ in failed if file})[:MAX_REPEATED_FILES]
+        if not files:
             return replace(result, is_doubtful=True)
         plain = CheckCommand(
             self._check, self._shell, tracked=self._paths.tracked, test_files=files, keeps_exit_code=True

@@ -143,12 +143,15 @@ class Verification:
     def with_prerequisites(self, names: Collection[str], order: Sequence[str]) -> list[str]:
         """Return these checks, and those before them in `order` whose files they may need, such as a build.
 
-        A linter or a test suite that passes is not taken to need an earlier test suite.
+        Neither a linter without findings nor a test suite that passes is taken to need an earlier test suite.
         """
         needed = set(names)
         for name in names:
             result = self.results.get(name)
-            may_need_suite = result is not None and not (result.has_passed and (result.is_linter or result.report))
+            if result and result.is_linter:
+                may_need_suite = bool(result.diagnostics)
+            else:
+                may_need_suite = result is not None and not (result.report and result.has_passed)
             for earlier in order[: order.index(name)]:
                 other = self.results.get(earlier)
                 if other and (may_need_suite if other.report else other.has_passed or other.diagnostics):
