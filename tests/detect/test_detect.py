@@ -414,6 +414,11 @@ def test_the_environment_of_tox_that_builds_the_package_is_no_test(propose):
     assert propose(PYTHON | workflow("tox -e build", "tox -e tests")).tests[""]["command"] == "tox -e tests"
 
 
+def test_an_action_of_the_same_repository_may_be_named_with_a_dollar(propose):
+    action = {"install/action.yml": "runs: {steps: [{run: npm ci}]}"}
+    assert propose(NODE | action | workflow({"uses": "$/install"}, "npm test")).tests[""]["setup"] == "npm ci"
+
+
 def test_a_script_without_a_shebang_runs_in_bash_as_in_ci(propose):
     files = PYTHON | workflow("./locales.sh", "pytest") | {"locales.sh": "cp de{.po,.mo}"}
     assert propose(files).tests[""]["prepare"] == "bash -ec ./locales.sh"

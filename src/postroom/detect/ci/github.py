@@ -81,7 +81,7 @@ class _Reader:
     def _job(self, name: str, job: dict[str, Any], workflow: dict[str, Any]) -> Iterator[CiJob]:
         if not may_hold(job.get("if"), self.contexts) or re.search("(?i)windows|macos", self._fill(job.get("runs-on"))):
             return
-        if uses := text(job.get("uses")):
+        if uses := _read_uses(job):
             called = self._load(uses)
             yield from self._call(table(called, "on", "workflow_call"), job).jobs(called)
             return
@@ -116,7 +116,7 @@ class _Reader:
             reader = self._with_variables(step)
             if not may_hold(step.get("if"), reader.contexts):
                 continue
-            if uses := text(step.get("uses")).partition("@")[0]:
+            if uses := _read_uses(step).partition("@")[0]:
                 reader._add_action(job, uses, step)
             elif re.match(r"$|(ba)?sh\b", text(step.get("shell"))):
                 folder = reader._fill(step.get("working-directory")) or directory
@@ -175,6 +175,11 @@ class _Reader:
 
     def _fill(self, value: Any) -> str:
         return fill(_RANDOM_PORT.sub(r"\1", " ".join(map(text, listed(value)))), self.contexts)
+
+
+def _read_uses(owner: dict[str, Any]) -> str:
+    """Return the action or workflow that is called. `$/` names one in the same repository, as `./` does."""
+    return re.sub(r"^\$/", "./", text(owner.get("uses")))
 
 
 def _script_of_action(uses: str) -> str:
