@@ -15,7 +15,6 @@ Each project has {FILES} source files, and each file has a test that takes one s
 package caches are warm. *By hand* is the setup and one run of the tests in a fresh clone, and the other columns are
 ratios to that. `init` and the first `verify` each start without stored results. Each change has a fix, an edited test
 and a line that no test runs. Between the two changes, a commit on the base edits the manifest.
-By hand, pip installs the Python project. Postroom uses the quicker uv, which flatters that row.
 """
 CHANGES = {
     "pytest": r"""
@@ -32,7 +31,7 @@ def python_project() -> tuple[dict[str, str], str, str]:
     for number in range(FILES):
         files[f"part{number}.py"] = "price = 1\n"
         files[f"test_{number}.py"] = f"import time, part{number}\ndef test_price(): time.sleep(part{number}.price)\n"
-    return files, "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt", ".venv/bin/python -m pytest"
+    return files, "uv venv && uv pip install -p .venv -r requirements.txt", ".venv/bin/python -m pytest"
 
 
 def node_project() -> tuple[dict[str, str], str, str]:
