@@ -216,3 +216,9 @@ def test_an_old_failure_for_lack_of_a_server_is_excused_with_that_cause(shop):
     report = check_change(shop, "touch new", check="python3 -m unittest", sandbox=True)
     assert report.has_passed
     assert "services" in next(line for line in lines(report) if "test_store" in line)
+
+
+def test_neither_a_pass_nor_a_setup_outlasts_a_new_tag(shop):
+    commands = {"setup": "git tag > version", "check": "! grep v3 version"}
+    assert check_change(shop, "touch new", **commands).has_passed
+    assert not check_change(shop, "git tag v3; touch new", **commands).has_passed

@@ -132,10 +132,14 @@ class CheckWorkspace:
     def tracked(self) -> Collection[str]:
         return self._listings.files(self._state.commit)
 
+    @property
+    def tags(self) -> dict[str, str]:
+        return {name: target for name, target in self._refs.items() if name.startswith("refs/tags/")}
+
     def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         versions = versions_of(Recipe(recipe.setups), self._isolation)
         self._movable = environments.list_movable(recipe, self._isolation.config)
-        setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), *versions)
+        setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), self.tags, *versions)
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
         may_reuse = not self._needs_new_setup
         self._needs_new_setup = False

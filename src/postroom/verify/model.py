@@ -182,6 +182,10 @@ class VerifierWorkspace(Protocol):
     def tracked(self) -> Collection[str]:
         """The files of the commit that is checked out."""
 
+    @property
+    def tags(self) -> dict[str, str]:
+        """The git tags on which its stored results depend, since a build may take its version from them."""
+
     def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         """Put a commit's files there. The work of the recipe's setup is kept if it still holds.
 

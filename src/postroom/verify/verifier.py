@@ -181,7 +181,9 @@ class Verifier(RecipeExecutor):
         versions = versions_of(Recipe(entries), self.shell.isolation)
         selection = (files, check.only if files else "", self.samples.get(name))
         mode = (self.workspace.is_clean, name in self.keeps_going, twins.index(name))
-        return digest(self.git.tree_of(commit), entries, selection, mode, self._conditions, *versions)
+        return digest(
+            self.git.tree_of(commit), entries, selection, mode, self._conditions, self.workspace.tags, *versions
+        )
 
     @cached_property
     def _conditions(self) -> str:

@@ -70,6 +70,10 @@ class InPlaceWorkspace:
         """Record each further setup that passes on the last save, so that the next run can skip it."""
         self._setup_key = key
 
+    @property
+    def tags(self) -> dict[str, str]:
+        return {}  # no stored result from here is ever a verdict
+
     def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         is_temporary = commit != self.saved_commit
         if is_temporary and self._listings.changes_submodule(self.saved_commit, commit):
