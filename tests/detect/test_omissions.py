@@ -12,7 +12,7 @@ from postroom.verify.recipe import Recipe
 
 FILES = {
     "tests/test_cart.py": "",
-    "Makefile": "all:\n\tmypy shop\n\tpytest\nreview:\n\tpostroom verify HEAD\n",
+    "Makefile": "all:\n\tmypy shop\n\tpytest\nci:\n\tuv run ruff check\n\tpytest\nreview:\n\tpostroom verify HEAD\n",
     "bin/unit": "#!/bin/sh\npytest\n",
     "web/package.json": json.dumps({"scripts": {"test": "vitest run"}}),
 }
@@ -39,6 +39,7 @@ def omitted(trial):
         (["pytest tests/"], "pytest", []),
         (["pytest", "pytest --run-slow", "npx jest"], "pytest", ["pytest --run-slow", "npx jest"]),
         (["make all"], "pytest", ["mypy"]),
+        (["make ci"], "pytest", ["ruff"]),
         (["make all"], "make all", []),
         (["bin/unit"], "pytest", []),
         (["cd web && npm test"], Check(directory="web", command="npx vitest run"), []),

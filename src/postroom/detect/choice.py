@@ -58,6 +58,14 @@ class Choice:
     def best(self) -> Attempt:
         return min(self.attempts, key=lambda attempt: attempt.result.rank)
 
+    @property
+    def red_linter(self) -> Check | None:
+        """The first proposal, if a linter has kept its tests from running. Beside `check`, new findings still count."""
+        if not (self.attempts and self.check):
+            return None
+        first, result, _ = self.attempts[0]
+        return replace(first, setup="") if result.has_findings and first.command != self.check.command else None
+
     def record(self, check: Check, result: PartResult, *, has_run_tests: bool = False) -> None:
         """Take the result of the present proposal. One clean pass ends the search, as do two with failing tests."""
         proposed, origin = self._waiting[0]
@@ -141,4 +149,6 @@ def _explain_change(first: Attempt, chosen: Attempt, options: Options) -> list[s
         instead = f"Instead, `{chosen.check.setup}` is used, which may install other versions."
         return [f"{cause} {instead} {describe_missing(result, options.packages)}".strip()]
     is_replaced = result.origin and not result.has_passed and chosen.check.command != first.check.command
+    if is_replaced and result.has_findings:
+        return [f"{cause} So the tests get a check of their own."]
     return [f"{cause} So the command of {result.origin} is not used."] if is_replaced else []

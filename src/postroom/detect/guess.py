@@ -128,6 +128,8 @@ class Guess:
         """
         entries = [NamedCheck(choice.part.name, choice.check, is_test=True) for choice in self._choices if choice.check]
         for choice in self._choices:
+            if linter := choice.red_linter:
+                entries.append(NamedCheck(choice.part.name, linter, step=linter.command))
             for step, check in self._proposer.linters(choice.options, choice.check):
                 entries.append(NamedCheck(choice.part.name, check, step=step))
         if self._hook and self._hook.command and not hook.is_among(entry.check for entry in entries):

@@ -95,6 +95,8 @@ class PartResult:
     """The names of its further checks, which pass."""
     awaits_tests: bool = False
     """Whether it is `blind` while no test imports a source file. A change may add the first that does."""
+    has_findings: bool = False
+    """Whether it has stopped at a linter whose findings can be compared."""
 
     @property
     def has_passed(self) -> bool:

@@ -214,5 +214,6 @@ def describe_failure(name: str, result: CheckResult) -> PartResult:
         step=result.step,
         remedy=result.command.refusal,
         output=result.command.tail,
+        has_findings=bool(result.diagnostics),
         messages=tally.messages(tally.failing, with_unloaded=True) if tally else "",
     )

@@ -18,6 +18,7 @@ _LINTS = re.compile(
     r"|type-?check|check[:-]types",
     re.IGNORECASE,
 )
+_LAUNCHER = re.compile(r"\b((uv( tool)?|poetry|pdm|pipenv) run|uvx|npx|bunx|pnpm exec|python[\d.]* -m)( +-\S+)* +")
 _UNFIT = re.compile(r"\b(docker|podman|sudo|tox|nox|audit|playwright|cypress|ptw|nodemon|(xdg-)?open)\b(?![.-])")
 
 
@@ -49,7 +50,7 @@ def only_lints(script: str) -> bool:
 
 def find_linters(script: str) -> set[str]:
     """Return the programs of a script that are known linters."""
-    programs = map(program_name, find_programs(script))
+    programs = map(program_name, find_programs(_LAUNCHER.sub("", script)))
     return {program for program in programs if _LINTS.search(program)}
 
 
