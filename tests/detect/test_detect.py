@@ -435,3 +435,9 @@ def test_no_other_installer_is_tried_for_a_preparation_that_has_failed_twice_ali
 def test_the_variables_of_an_example_are_the_second_guess(propose):
     proposed = propose(PYTHON | {".env.example": "CURRENCY=EUR\nURL=$HOST/shop\n"})
     assert proposed.options[""].tests[1].check.environment == {"CURRENCY": "EUR"}
+
+
+def test_the_command_of_ci_gets_the_variables_of_an_example_before_another_installer_is_tried(propose):
+    first, second, *_ = propose(PYTHON | workflow("pytest") | {".env.example": "CURRENCY=EUR"}).options[""].tests
+    assert second.check.setup == first.check.setup
+    assert second.check.environment == {"CURRENCY": "EUR"}

@@ -124,6 +124,8 @@ class CheckProposer:
         ordered = [*mixed, *as_in_ci] if scripts.is_unfit(text) else [*as_in_ci, *mixed]
         if _ALL_ENVIRONMENTS.search(command.text):
             ordered.sort(key=lambda check: check in as_in_ci or not scripts.runs_tests(check.command))
+        if not (ordered[0].prepare or ordered[0].services):
+            ordered[:1] = self._with_local_settings(ordered[:1])
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests
         options.packages = job.packages
@@ -264,7 +266,10 @@ class CheckProposer:
         # A value with a comment or a reference is left to the project's own reader of `.env`.
         variables = {name: value for name, value in examples.items() if value and not re.search("[#$]", value)}
         variables |= services.read_variables(folder, ".env")
-        variants = [replace(guess, services=needed, prepare=prepare, environment=variables) for guess in guesses[:2]]
+        variants = [
+            replace(guess, services=needed, prepare=prepare, environment=variables | guess.environment)
+            for guess in guesses[:2]
+        ]
         return [first, *variants, *others]
 
 
