@@ -37,7 +37,7 @@ _FOR_BLIND_CHECK = (
     "and exits with their result"
 )
 _FOR_BROKEN_BASE = "repair the base or this machine, or name other commands with --setup and --check"
-_FOR_KILLED_CHECK = "look for a test that hangs, raise the runner's limit, or give this machine more memory"
+_FOR_KILLED_CHECK = "look for a test that hangs, raise `command_limit_s`, or give this machine more memory"
 _JOB_FILES = ("GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STATE", "GITHUB_STEP_SUMMARY")
 """Some test runners write to these, which would fail in the sandbox."""
 

@@ -76,7 +76,7 @@ def _list_facts(prover: Prover, guessed: TrialOutcome, known: TrialOutcome | Non
         facts.append(f"Only the project in {survey.directory}/ counts.")
     if prover.steps.project.setup is not None and prover.steps.request.search != "preview":
         facts.append(f"The maintainer has fixed the top-level `setup` to `{prover.steps.project.setup}`.")
-    if known:
+    if known and prover.steps.request.depth == "proof":  # otherwise it is the first guess of `postroom verify`
         facts.append("The maintainer's present recipe falls short. Keep what is right in it:")
         facts += [f"```toml\n{render(known.recipe.written.recipe_settings)}```", describe(known)]
     if prover.steps.request.search == "preview":
