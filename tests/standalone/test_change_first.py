@@ -53,9 +53,9 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
 
 def test_a_red_linter_in_front_of_the_tests_still_counts_when_they_get_their_own_check(check_change, put_on_path):
     put_on_path("flake8", "! grep -n unused *.py")
-    files = BASE | {"Makefile": f"ci:\n\tflake8\n\t{UNITTEST}\n", "tax.py": "unused = 1\n", "requirements.txt": ""}
+    files = BASE | {"Makefile": "ci:\n\tflake8\n\tpython -m unittest\n", "tax.py": "unused = 1\n"}
     result = check_change(files | workflow("make ci"), {"cart.py": FIX["cart.py"] + "unused = 2\n"})
-    assert result.returncode == 1
+    assert result.returncode == 1, result.stderr
     assert "1 test passes" in result.stdout
     assert "cart.py: unused = 2" in result.stdout
 

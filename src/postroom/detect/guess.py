@@ -9,7 +9,7 @@ from postroom.detect.choice import Choice
 from postroom.detect.combination import NamedCheck, name_checks
 from postroom.detect.model import TrialOutcome
 from postroom.detect.proof import ci_steps
-from postroom.detect.proof.base import describe_failure, recipe_of, tally_of
+from postroom.detect.proof.base import describe_failure, has_stopped_at_linter, recipe_of, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
 from postroom.detect.remedies import find_error, find_failed_download
@@ -99,7 +99,10 @@ class Guess:
         recipe = self._recipe()
         base = self._prover.base.run(recipe, only=name)
         tally = tally_of(base.results[name])
-        result = self._prover.judge_part(recipe, base, choice.part)
+        if has_stopped_at_linter(base.results[name]):
+            result = describe_failure(choice.part.name, base.results[name])
+        else:
+            result = self._prover.judge_part(recipe, base, choice.part)
         choice.record(base.checks[0], result, has_run_tests=bool(tally and tally.passed and tally.failing))
 
     def _keep_progress(self) -> None:

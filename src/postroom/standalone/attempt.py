@@ -72,7 +72,7 @@ def _sort_out_failures(
 
     tests = {result.command for result in outcome.results}
     problems: list[PartResult] = []
-    for name, problem in failures.find_unusable(checked).items():
+    for name, problem in failures.find_unusable(checked, tests).items():
         result = checked.verification.results[name]
         cause = as_sentence(f"{problem.reason}: {find_error(problem.messages or problem.output)}")
         is_extra = bool(tests) and result.step == "check" and result.script not in tests and not result.report

@@ -1,9 +1,10 @@
 """Ask the base why checks fail on a change. Nothing that is learned here comes from the change's code."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from postroom.detect.model import PartResult
-from postroom.detect.proof.base import describe_failure, has_failed, tally_of
+from postroom.detect.proof.base import describe_failure, has_failed, has_stopped_at_linter, tally_of
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.change_check import CheckedChange
 
@@ -28,14 +29,15 @@ def learn_hosts(checked: CheckedChange) -> set[str]:
     return isolation.contacts.reached - set(isolation.config.allow_hosts)
 
 
-def find_unusable(checked: CheckedChange) -> dict[str, PartResult]:
+def find_unusable(checked: CheckedChange, test_commands: Collection[str]) -> dict[str, PartResult]:
     """Return the checks that fail on the base too, and so badly that a change cannot be compared with it."""
     head = checked.verification
     only = dict.fromkeys(head.with_prerequisites(head.failures, list(head.results)), ())
     on_base = checked.verifier.verify_base(checked.change.base.commit, only=only)
     unusable = {}
     for name, result in on_base.failures.items():
-        if name in head.failures and has_failed(result, base=result):
+        lacks_tests = result.script in test_commands and has_stopped_at_linter(result)
+        if name in head.failures and (lacks_tests or has_failed(result, base=result)):
             tally = tally_of(result)
             unusable[name] = replace(describe_failure(name, result), tests=tally.passed if tally else 0)
     return unusable

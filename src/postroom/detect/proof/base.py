@@ -193,6 +193,11 @@ def has_failed(result: CheckResult, *, base: CheckResult) -> bool:
     return not Comparison(check="", head=now, base=before, excuses_many=False).is_excused
 
 
+def has_stopped_at_linter(result: CheckResult) -> bool:
+    """Return whether a linter's findings may have kept the rest of a command from running."""
+    return bool(result.diagnostics) and not result.is_runner_alone
+
+
 def tally_of(result: CheckResult) -> Tally | None:
     return Tally(result.report, {}) if result.report else None
 

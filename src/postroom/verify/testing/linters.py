@@ -22,6 +22,9 @@ _ABOUT_LAYOUT = re.compile(r"(?i)reformat|unformatted|not (\w+ )?formatted|^diff
 _TOTAL = re.compile(r"(?i)\b(\d{1,9}) (?:error|problem|issue)")
 _ECHOED_SCRIPT = re.compile(r"(?m)^[>$] (?!\S+@|\s*\d)(.+)")
 """A package manager prints each script that it runs, after the package's name and version."""
+_MAKE_HAS_STOPPED = re.compile(r"(?m)^g?make(\[\d+\])?: \*\*\* ")
+_PLAIN_COMMAND = re.compile(r"(?m)^[a-z./][\w./ =,*-]{0,200}$")
+"""Make prints each command that it runs, without any mark."""
 _ONE_SCRIPT = re.compile(r"(npm|pnpm|yarn|bun)( run)? \w[\w:.-]*")
 _EARLIER_SCRIPT = re.compile(r"(?m)^> (\S+@\S* )?pre(?!ttier)")
 _LAUNCHER = re.compile(r"-.*|uvx?|poetry|pdm|pipenv|python[\d.]*|npx|bunx|cargo|go")
@@ -45,7 +48,11 @@ class Diagnostic(NamedTuple):
 
 def is_linter(command: str, output: str) -> bool:
     """Return whether a command, or a script that it was seen to start, names a linter, and none names a test runner."""
-    return scripts.only_lints("\n".join([command, *_ECHOED_SCRIPT.findall(plain(output))]))
+    output = plain(output)
+    started = _ECHOED_SCRIPT.findall(output)
+    if _MAKE_HAS_STOPPED.search(output):
+        started += [line for line in _PLAIN_COMMAND.findall(output) if is_one_linter(line) or scripts.runs_tests(line)]
+    return scripts.only_lints("\n".join([command, *started]))
 
 
 def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
