@@ -441,3 +441,13 @@ def test_the_command_of_ci_gets_the_variables_of_an_example_before_another_insta
     first, second, *_ = propose(PYTHON | workflow("pytest") | {".env.example": "CURRENCY=EUR"}).options[""].tests
     assert second.check.setup == first.check.setup
     assert second.check.environment == {"CURRENCY": "EUR"}
+
+
+def test_a_command_that_stops_at_a_red_linter_is_proved_as_that_linter(trial):
+    trial.install(
+        "flake8",
+        "echo cart.py:1: old; for f in *.py; do python3 -m ast $f >/dev/null 2>&1 || echo $f:1: bad; done; false",
+    )
+    trial.commit(PYTHON | workflow("make ci") | {"Makefile": "ci:\n\tflake8\n\tpython -m unittest\n"})
+    trial.allows_ci = True
+    assert trial.run().recipe.checks[1].command == "make ci"

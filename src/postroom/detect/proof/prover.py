@@ -100,7 +100,7 @@ class Prover:
 
     def _judge_anew(self, recipe: Recipe, base: BaseRun, check: Check) -> Judgement:
         result = base.results[check.name]
-        if self._runs_tests(check, base):
+        if self._runs_tests(check, base) and not result.diagnostics:  # else it stops at a linter
             sources = [path for part in self.survey.parts if is_about(check, part) for path in part.sources]
             judgement = self._judge_tests(recipe, base, check, sources)
             if result.report or judgement.verdict != "unproved":  # else it is another task of a script that has tests
