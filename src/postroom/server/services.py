@@ -182,8 +182,9 @@ class Services(CoreServices):
 
     async def tick(self) -> None:
         """Do what time does in every part."""
-        for part in self.ticks:
-            await part()
+        async with self.ticker.lock:
+            for part in self.ticks:
+                await part()
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:

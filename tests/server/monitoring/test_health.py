@@ -48,3 +48,16 @@ async def test_a_background_task_that_dies_is_reported(post, anna, caplog, error
     assert "background work has stopped (sweeping)" in await until_ready_is(anna, 503)
     assert "sweeping" in (await anna.request("GET", "/v1/status"))["fault"]
     assert error.__name__ in caplog.text
+
+
+async def test_no_part_of_the_tick_runs_beside_itself(post):
+    events = []
+
+    async def part():
+        events.append("start")
+        await asyncio.sleep(0)
+        events.append("end")
+
+    post.app.state.ticks.insert(0, part)
+    await asyncio.gather(post.app.state.services.tick(), post.app.state.services.tick())
+    assert events[:4] == ["start", "end", "start", "end"]

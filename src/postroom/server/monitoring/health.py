@@ -22,6 +22,8 @@ class Ticker:
     def __init__(self, db: Database, parts: Sequence[Callable[[], Awaitable[None]]]) -> None:
         self.db = db
         self.parts = parts
+        self.lock = asyncio.Lock()
+        """Held during a round, since no part expects to run beside itself."""
         self.error: str | None = None
         self.finished_at = time.monotonic()
 
@@ -36,8 +38,9 @@ class Ticker:
         """Tick until cancelled."""
         while True:
             await asyncio.sleep(TICK_S)
-            with metrics.TICK_SECONDS.time():
-                await self._tick()
+            async with self.lock:
+                with metrics.TICK_SECONDS.time():
+                    await self._tick()
 
     async def _tick(self) -> None:
         problem = None
