@@ -11,7 +11,9 @@ from postroom.core.files import parse_toml
 
 Key = tuple[str, ...]
 
-_DEPENDENCY_KEY = re.compile(r"[\w-]*[dD]ependencies|dependency-groups|require(s|-dev)?")
+_DEPENDENCY_KEY = re.compile(r"[\w-]*[dD]ependencies|dependency-groups|requires")
+_COMPOSER_KEYS = ("require", "require-dev")
+"""These count only at the top. Further down, `require` is a setting of Mocha, or a condition of `exports`."""
 _OTHER_INSTALL_KEY = re.compile(r"tool\.(uv|pdm)\b|tool\.poetry\.source|(overrides|resolutions|pnpm|patch|features)\b")
 _METADATA_KEY = re.compile(
     r"(project|package|build-system|tool\.(poetry|setuptools|flit|bump\w*)|name|version|description|keywords|authors?"
@@ -52,7 +54,7 @@ def parse(path: str, text: str) -> Manifest | None:
 def _from_table(table: Any) -> Manifest:
     manifest = Manifest()
     for key, value in _flatten(table, ()):
-        position = next((index for index, part in enumerate(key) if _DEPENDENCY_KEY.fullmatch(part)), None)
+        position = _find_dependency_list(key)
         if position is not None:
             manifest.names.add(_dependency_name(key[position:], value))
         if position is not None or _OTHER_INSTALL_KEY.match(".".join(key)):
@@ -61,6 +63,15 @@ def _from_table(table: Any) -> Manifest:
             manifest.settings.add((key, value))
     manifest.names.discard("")
     return manifest
+
+
+def _find_dependency_list(key: Key) -> int | None:
+    """Return the position of the part of a key that names a list of dependencies."""
+    if not key or key[0] in ("scripts", "exports"):
+        return None
+    if key[0] in _COMPOSER_KEYS:
+        return 0
+    return next((index for index, part in enumerate(key) if _DEPENDENCY_KEY.fullmatch(part)), None)
 
 
 def _dependency_name(key: Key, value: str) -> str:
