@@ -4,16 +4,13 @@ Checks run the agent's code, so nothing here is trusted afterwards: the git dire
 and Postroom's own git works with the user's configuration and an index that commands cannot reach.
 """
 
-import json
 import os
 import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
-from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
-from postroom.core.files import write_atomically
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import submodules
 from postroom.git.clone import SHARED_REFS, Clone, ignore
@@ -28,42 +25,12 @@ from postroom.verify.inputs import ReadWatcher
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
-from postroom.verify.setups import differs_in_unread_tests, only_installs, runs_only_package_managers, setup_holds
+from postroom.verify.setup_record import SetupRecord
+from postroom.verify.setups import differs_in_unread_tests, runs_only_package_managers
 from postroom.verify.shelf import Shelf
 from postroom.verify.workspace_caches import WorkspaceCaches
 
 HOME = "home"
-
-
-@dataclass(kw_only=True)
-class _State:
-    """What a setup has made and read. It is on the disk only while it describes a finished setup."""
-
-    commit: str
-    setup: str
-    """A digest of the setup's commands and conditions."""
-    objects: list[str]
-    """The object directories that submodules borrow from."""
-    files: Inventory = field(default_factory=dict)
-    home: Inventory = field(default_factory=dict)
-    moved: list[str] = field(default_factory=list)
-    """The virtual environments that are links in the checkout."""
-    environments: Inventory = field(default_factory=dict)
-    """What those links lead to."""
-    read: list[str] | None = None
-    """The tracked files and folders that setup has read, if that is known."""
-    read_directly: list[str] | None = None
-    """The same, without what it may have got from git."""
-    written: list[str] = field(default_factory=list)
-    """Those that it has changed."""
-    cached: dict[str, Inventory] = field(default_factory=dict)
-    """What the setup of a change has added to each of the base's caches."""
-    quarantine: str = ""
-    """If setup has run a stranger's code, the quarantine of that change. No other may use what it has left."""
-    is_of_base: bool = False
-    """Whether setup has run on the base. It is then kept while a change has a setup of its own."""
-    holds_for: str = ""
-    """The last commit for which setup would have had the same result. `commit` may have other test files."""
 
 
 class CheckWorkspace:
@@ -111,7 +78,7 @@ class CheckWorkspace:
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git = self._clone.indexed
         self._index = self._clone.index
-        self._state = _State(commit="", setup="", objects=[])
+        self._state = SetupRecord(commit="", setup="", objects=[])
         self.is_set_up = False
         self._reads: ReadWatcher | None = None
         self._listings = Listings(self._source)
@@ -143,12 +110,12 @@ class CheckWorkspace:
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
         may_reuse = not self._needs_new_setup
         self._needs_new_setup = False
-        state = _read_state(self._state_file)
+        state = SetupRecord.load(self._state_file)
         set_up_for = commit if self.has_own_setup(commit) else ""
         self._set_up_for = ""
         self._state_file.unlink(missing_ok=True)
         if may_reuse and not self._holds(state, setup, commit, recipe, is_narrowed):
-            shelved = _read_state(self._shelved_state_file)
+            shelved = SetupRecord.load(self._shelved_state_file)
             may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe, is_narrowed)
             if may_reuse:
                 self._shelved_state_file.unlink()
@@ -244,30 +211,22 @@ class CheckWorkspace:
         delete(self._folder)
         return True
 
-    def _holds(self, state: _State | None, setup: str, commit: str, recipe: Recipe, is_narrowed: bool) -> bool:
-        """Return whether an earlier setup would have had the same result on a commit."""
+    def _holds(self, state: SetupRecord | None, setup: str, commit: str, recipe: Recipe, is_narrowed: bool) -> bool:
+        """Return whether a commit may use an earlier setup."""
         if not state or state.setup != setup:
             return False
         if state.quarantine and state.quarantine != self._quarantine_of(commit):
             return False
-        read = state.read
-        if is_narrowed and only_installs(recipe.setup_script):  # package managers ask git for the version
-            read = state.read_directly
-        with suppress(OSError, ValueError):  # git may have pruned its commit
-            old = state.holds_for or state.commit
-            if is_narrowed and differs_in_unread_tests(recipe, self._listings, old=old, new=commit, read=read):
-                return True
-            return setup_holds(recipe, self._listings, old=old, new=commit, read=read)
-        return False
+        return state.holds(commit, recipe, self._listings, is_narrowed=is_narrowed)
 
-    def _make_room(self, state: _State | None, commit: str) -> None:
+    def _make_room(self, state: SetupRecord | None, commit: str) -> None:
         """Remove all but the caches. The base's setup goes on the shelf, unless a new one takes its place."""
         if self._source.contains(self._base, commit):
             self._shelf.clear()
             self._shelf.discard(self._cache_paths(commit))
         elif state and state.is_of_base:
             self._shelf.put(self._cache_paths(commit))
-            write_atomically(self._shelved_state_file, json.dumps(vars(state)))
+            state.save(self._shelved_state_file)
         else:
             self._shelf.discard(self._cache_paths(commit))
         self._home.root.mkdir(0o700, exist_ok=True)
@@ -277,7 +236,7 @@ class CheckWorkspace:
         paths = [f"{HOME}/{path}" for path in caches.IN_HOME]
         return paths + [f"checkout/{self._root.name}/{path}" for path in in_checkout]
 
-    def _only_swaps_tests(self, state: _State, commit: str, recipe: Recipe) -> bool:
+    def _only_swaps_tests(self, state: SetupRecord, commit: str, recipe: Recipe) -> bool:
         """Return whether this process has just checked the same code. The base must meet nothing of a change."""
         if state.commit != self._state.commit or self._source.contains(self._base, commit):
             return False
@@ -357,7 +316,7 @@ class CheckWorkspace:
         inner = submodules.populate(self._clone, base=self._base, warnings=[], credentials=self._credentials)
         copy_files(self._source.folder, self._root, self._copied, [])
         objects = [str(submodule.source.git_dir / "objects") for submodule in inner]
-        self._state = _State(commit=commit, setup=setup, objects=objects)
+        self._state = SetupRecord(commit=commit, setup=setup, objects=objects)
         self._state.files = self._take_inventory()
 
     def _move_environments(self) -> None:
@@ -397,7 +356,7 @@ class CheckWorkspace:
         return inventory.stamp_of(self._files, path)
 
     def _store(self) -> None:
-        write_atomically(self._state_file, json.dumps(vars(self._state)))
+        self._state.save(self._state_file)
 
     @cached_property
     def _refs(self) -> dict[str, str]:
@@ -406,12 +365,6 @@ class CheckWorkspace:
     @cached_property
     def _copied(self) -> list[str]:
         return check_copy_paths(self._source.folder, self._isolation.config.copy)
-
-
-def _read_state(file: Path) -> _State | None:
-    with suppress(OSError, ValueError):
-        return _State(**json.loads(file.read_text()))
-    return None
 
 
 def _only_bytecode(stamps: Inventory) -> Inventory:
