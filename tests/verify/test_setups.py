@@ -74,6 +74,8 @@ def test_a_setup_that_asks_about_files_without_reading_them_runs_again(tmp_path,
     [
         ("python3 -m venv .venv && .venv/bin/pip install -e '.[tests]'", True),
         ("npm ci", True),
+        ("npx -y pnpm@10 install", True),
+        ("npx -y pnpm@10 build", False),
         ("npm ci && npm run index", False),
         ("uv sync; index-files", False),
     ],

@@ -30,6 +30,7 @@ _INSTALLER = re.compile(
 )
 """Package managers and the commands around them. They list folders to find packages, and read what they build."""
 _ACTIVATION = re.compile(r"(?<!\S)(\.|source) +\.?venv/bin/activate\b")
+_FETCHED_MANAGER = re.compile(r"\bnpx -y @?(pnpm|yarn|bun)(pkg/cli-dist)?(@\S+)? ")
 _PYTHON_MODULE = re.compile(r"\S*python[\d.]* +-m +")
 _RUNS_PROGRAM = re.compile(
     r" (run|run-script|exec|dlx|generate) |\b(?<!install )(npm|pnpm|yarn|bun|pdm|composer) +(?!(ci|i|install|sync)\b)\w"
@@ -123,6 +124,7 @@ def _may_have_asked(
 
 def only_installs(script: str) -> bool:
     script = _ACTIVATION.sub("true", script)
+    script = _FETCHED_MANAGER.sub(r"\1 ", script)
     programs = map(program_name, find_programs(_PYTHON_MODULE.sub("", script)))
     return all(map(_INSTALLER.fullmatch, programs)) and not _RUNS_PROGRAM.search(script)
 
