@@ -97,7 +97,11 @@ def test_a_detected_recipe_is_remembered_until_ci_changes(shop, verify):
     assert "Looking for the checks" in first.stderr
     sh(shop, "commit requirements.txt; git switch main; echo >> Makefile; git commit -am more")
     assert "Looking for the checks" not in verify("fix").stderr
-    sh(shop, "commit .gitlab-ci.yml 'stages: []'")
+    sh(shop, "commit .gitlab-ci.yml 'test: {script: make test}'")
+    assert "Looking for the checks" in verify("fix").stderr
+    sh(shop, "commit .gitlab-ci.yml '{test: {script: make test}, ship: {script: npm publish}}'")
+    assert "Looking for the checks" not in verify("fix").stderr
+    sh(shop, "commit .gitlab-ci.yml 'test: {script: make -s test}'")
     assert "Looking for the checks" in verify("fix").stderr
 
 

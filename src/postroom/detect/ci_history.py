@@ -17,8 +17,12 @@ from postroom.detect.ci.commands import Command, ResolvedJob
 from postroom.detect.ci.model import Notes, Unusable
 from postroom.detect.ci.roles import Purpose
 from postroom.detect.ci.steps import provisions
+from postroom.detect.commit_folder import open_commit
+from postroom.detect.proof.ci_steps import checks_changes
+from postroom.git.listings import Listings
 from postroom.git.repository import Git, GitError
 from postroom.verify.ci_record import CI_PATHS
+from postroom.verify.results import digest
 
 _INCLUDED = re.compile(r"(?<!lock)\.(ya?ml|sh)$|(^|/)\.(nvmrc|\w+-versions?)$")
 """Reading CI also opens manifests, which change often and for other reasons."""
@@ -75,6 +79,17 @@ def read_recorded(root: Folder, git: Git, from_ci: Mapping[str, str]) -> CiState
             for file, blob in blobs.items():
                 texts[file] = normalize_newlines(decode(git.read("cat-file", "blob", blob, limit=MAX_BYTES)))
     return _read(root, texts, texts)
+
+
+def digest_checks(git: Git, commit: str) -> str:
+    """Return a digest of how a commit's CI checks a change. A new version of an action does not alter it."""
+    entries = Listings(git).entries(commit)
+    jobs = []
+    with open_commit(git, entries) as root:
+        for job in filter(checks_changes, ci.read_all(root, entries, Notes())):
+            commands = [(step.directory, step.text, step.environment, step.exports) for step in job.commands]
+            jobs.append((job.definition.tools, job.services, commands))
+    return digest(jobs)
 
 
 def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) -> CiState:

@@ -15,7 +15,7 @@ from postroom.standalone.configuration import Configuration
 from postroom.standalone.memory import RecipeMemory, Remembered
 from postroom.standalone.model import CannotCheck
 from postroom.verify.api import lock_workspace
-from postroom.verify.ci_record import CI_PATHS, CiProofs
+from postroom.verify.ci_record import CiProofs, read_ids
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE
 from postroom.verify.recipe import Recipe
@@ -167,8 +167,12 @@ class RecipeChooser:
 
     @cached_property
     def _memory(self) -> RecipeMemory:
-        """Its file changes with the settings and the base's CI, but not with a manifest."""
-        sources = self.git.records("ls-tree", "-r", "--full-tree", self.base.commit, "--", FILE, *CI_PATHS)
+        """Its file changes with the settings and with the checks of the base's CI, but not with a manifest."""
+        sources = self.git.records("ls-tree", "-r", "--full-tree", self.base.commit, "--", FILE)
+        if read_ids(self.git, self.base.commit, ()):
+            from postroom.detect.ci_history import digest_checks  # slow to load
+
+            sources.append(digest_checks(self.git, self.base.commit))
         if self.config.install_tools:
             sources.append("conda-forge")
         key = digest(
