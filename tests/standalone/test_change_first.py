@@ -51,6 +51,12 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
     assert "check tests on the base" not in list_checks(result)
 
 
+def test_a_linter_whose_preparation_fails_on_the_base_is_named(check_change):
+    result = check_change(BASE | workflow("python -m unittest", "python absent.py", "flake8"), FIX)
+    assert result.returncode == 0, result.stderr
+    assert "flake8" in result.stdout.partition("Not run here:")[2]
+
+
 def test_a_red_linter_in_front_of_the_tests_still_counts_when_they_get_their_own_check(check_change, put_on_path):
     put_on_path("flake8", "! grep -n unused *.py")
     files = BASE | {"Makefile": "ci:\n\tflake8\n\tpython -m unittest\n", "tax.py": "unused = 1\n"}

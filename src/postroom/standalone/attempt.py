@@ -16,6 +16,7 @@ from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
 from postroom.verify.report import ChangeReport
+from postroom.verify.testing.commands import without_report
 
 
 @dataclass(frozen=True)
@@ -70,20 +71,21 @@ def _sort_out_failures(
     """Leave out the linters that do not work on the base. Also return why the tests do not work there."""
     from postroom.standalone import failures  # slow to load
 
-    tests = {result.command for result in outcome.results}
+    tests = {without_report(result.command) for result in outcome.results}
+    commands = {check.name: without_report(check.command) for check in checked.verifier.recipe.checks}
     problems: list[PartResult] = []
     for name, problem in failures.find_unusable(checked, tests).items():
         result = checked.verification.results[name]
         cause = as_sentence(f"{problem.reason}: {find_error(problem.messages or problem.output)}")
-        is_extra = bool(tests) and result.step == "check" and result.script not in tests and not result.report
-        if is_extra and len(checked.verification.results) > 1:
+        is_extra = bool(tests) and commands[name] not in tests and not result.report
+        if is_extra and result.step in ("prepare", "check") and len(checked.verification.results) > 1:
             dialog.say(f"{cause} It is left out.")
             checked = failures.without_check(checked, name)
         else:
             dialog.say(" ".join(filter(None, [cause, problem.remedy, describe_missing(problem, packages=[])])))
             if not result.command.was_cut_off:  # another guess would hang too
                 part = name.removesuffix(" tests") if len(outcome.results) > 1 else ""
-                problems.append(replace(problem, name=part))
+                problems.append(replace(problem, name=part, command=commands[name]))
     return checked, problems
 
 
