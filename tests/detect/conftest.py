@@ -33,6 +33,7 @@ def propose(tmp_path):
         for reason, names in unused.excused.items():
             notes.leave_out(", ".join(dict.fromkeys(names)), reason)
         return SimpleNamespace(
+            proposer=proposer,
             runs=runs,
             options=options,
             tests={name: check and as_table(check) for name, check in first.items()},

@@ -8,6 +8,7 @@ import pytest
 from postroom.core.checks import parse_checks
 from postroom.detect.ci import expressions
 from postroom.detect.versions import satisfies
+from postroom.verify.testing.scripts import only_lints
 
 WORKFLOW = ".github/workflows/ci.yml"
 VENV = "python3 -m venv .venv && . .venv/bin/activate"
@@ -339,6 +340,62 @@ def test_a_part_is_a_folder_and_a_language(propose, files, patterns):
 )
 def test_a_script_called_test_that_runs_no_unit_test_is_none(propose, files):
     assert propose(SHOP | files).tests["web"] is None
+
+
+@pytest.mark.parametrize(
+    ("step", "adapted"),
+    [
+        ("pip install --group dev .", "(pip install -U pip && pip install --group dev .)"),
+        ("uv tool install --python 3.14 tox --with tox-uv", "uv pip install tox tox-uv"),
+        ("echo -e a > .coveragerc", "bash -ec 'echo -e a > .coveragerc'"),
+    ],
+)
+def test_a_step_gets_the_shell_and_the_installer_that_it_has_in_ci(propose, step, adapted):
+    assert propose(SHOP | workflow(PIP, step, "pytest")).tests[""]["setup"] == f"{VENV} && {PIP} && {adapted}"
+
+
+def test_tox_without_tests_only_prepares_them(propose):
+    check = propose(SHOP | workflow(PIP, "tox -e py --notest", "tox -e py --skip-pkg-install")).tests[""]
+    assert check["prepare"] == "tox -e py --notest"
+    assert check["command"] == "tox -e py --skip-pkg-install"
+
+
+@pytest.mark.parametrize(
+    ("command", "is_linter"),
+    [
+        ("python -m tox -e types", True),
+        ("tox run -vv --skip-missing-interpreters false -e style -- --all", True),
+        ("nox -s lint", True),
+        ("tox -e lint,py", False),
+        ("tox -e py -e lint", False),
+        ("nox -s lint tests", False),
+        ("tox -e lint && tox", False),
+    ],
+)
+def test_an_environment_of_tox_may_be_a_linter(command, is_linter):
+    assert only_lints(command) == is_linter
+
+
+def test_a_job_that_restores_its_packages_from_a_cache_gets_a_setup(propose):
+    files = web(test="jest") | workflow({"uses": "actions/cache/restore@v4"}, "npm run test")
+    check = propose(files).tests[""]
+    assert check["setup"] == "npm ci"
+    assert check["command"] == "npm run test"
+
+
+def test_the_name_of_a_folder_makes_no_linter(propose):
+    assert not propose(SHOP | workflow(PIP, "pytest", "sed -i s/a/b/ shoplint/__init__.py")).linters[""]
+
+
+def test_all_steps_use_the_package_manager_that_setup_has_fetched(propose):
+    manifest = {"packageManager": "pnpm@9.1.0", "scripts": {"test": "jest", "lint": "eslint .", "gen": "node gen.js"}}
+    files = {"package.json": json.dumps(manifest), "pnpm-lock.yaml": "", "a.ts": "", "a.test.ts": ""}
+    proposed = propose(files | workflow("pnpm install", "pnpm gen", "pnpm lint", "pnpm test"))
+    options = proposed.options[""]
+    check = next(check for check, _ in options.tests if check.setup.startswith("npx"))
+    [(_, linter)] = proposed.proposer.linters(options, check)
+    assert check.prepare == "npx -y pnpm@9.1.0 gen"
+    assert linter.command == "npx -y pnpm@9.1.0 lint"
 
 
 @pytest.mark.parametrize(

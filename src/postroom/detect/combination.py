@@ -36,7 +36,7 @@ def name_checks(entries: Sequence[NamedCheck]) -> list[NamedCheck]:
 
 def _label(command: str) -> str:
     """Return a linter's name, such as `mypy` or `ruff format`."""
-    words = re.sub(r"\b(cd|pushd) \S+|[();&'\"]", " ", command).split()
+    words = re.sub(r"\b(cd|pushd) \S+|\[\[? .*? \]\]?|[();&'\"]", " ", command).split()
     words = [word for word in words if not _LAUNCHER.fullmatch(word)]
     if not words:
         return "lint"

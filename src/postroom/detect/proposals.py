@@ -95,8 +95,9 @@ class CheckProposer:
         """Return CI's further commands with their checks. Those in the folder of the part's `test` share its setup."""
         linters: list[Check] = []
         steps = []
+        root = node.after_setup(self.root, test.setup) if test else self.root
         for job, command in options.further:
-            check = checks.check_of(job, command, self.root, is_whole=False)
+            check = checks.check_of(job, command, root, is_whole=False)
             if check.services and command.purpose.role == "lint" and "makemigrations" not in command.purpose.text:
                 check = replace(check, prepare="", services=[])
             if test and test.directory == check.directory:
@@ -114,6 +115,9 @@ class CheckProposer:
         as_in_ci = []
         for is_whole in (False, True):
             check = checks.check_of(job, command, self.root, is_whole=is_whole)
+            if options.part.language == "node" and not check.setup:  # an action or a cache provides the packages
+                setups = [guess.setup for guess in guesses if guess.directory == check.directory]
+                check = replace(check, setup=setups[0] if setups else "")
             as_in_ci.append(replace(check, tools=self._tools(options, job, is_whole)))
         if options.part.language == "node" and node.list_members(self._folder(options.part)):
             as_in_ci.reverse()  # the packages of a workspace import each other's builds

@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
@@ -84,6 +85,12 @@ def find_program(folder: Folder, name: str) -> str:
         return name
     managers = _find_managers(find_workspace(folder))
     return next((manager.program for manager in managers if name in manager.program), f"npx -y {name}")
+
+
+def after_setup(folder: Folder, setup: str) -> Folder:
+    """Return a folder for which a package manager counts as missing if the setup has fetched its own through npx."""
+    fetched = re.findall(r"\bnpx -y @?(pnpm|yarn|bun)", setup)
+    return replace(folder, is_installed=lambda name: name not in fetched and folder.is_installed(name))
 
 
 def find_workspace(folder: Folder) -> Folder:

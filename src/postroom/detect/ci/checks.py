@@ -20,17 +20,19 @@ _SECRET = re.compile(r"\$\{\{[^}]*\bsecrets\.(\w+)")
 _FOR_REPORTS = re.compile(r"GITHUB_TOKEN|.*(CODECOV|COVERALLS|CODACY|SONAR|TURBO|NX_CLOUD|CC_TEST|WEBHOOK).*")
 """Tests work without these secrets."""
 _OF_THE_MACHINE = re.compile(
-    r"PATH|HOME|SHELL|TMPDIR|VIRTUAL_ENV|UV_(SYSTEM_)?PYTHON|POETRY_VIRTUALENVS_\w+|.*_CACHE_DIR"
+    r"PATH|HOME|SHELL|TMPDIR|VIRTUAL_ENV|UV_(SYSTEM_)?PYTHON(_PREFERENCE)?|POETRY_VIRTUALENVS_\w+|.*_CACHE_DIR"
     r"|FORCE_COLOR|PY_COLORS|CLICOLOR_FORCE|.*_OUTPUT_FORMAT"
 )
 _COMPUTED = re.compile(r"\$\((?!pwd|git rev-parse)|`")
 """Such a value is mostly meant for an action, such as the path of a cache."""
-_NEEDS_BASH = re.compile(r"\[\[|<\(|<<<|&>|\{[\w.-]*,[\w.,-]*\}|\bshopt\b|\bpipefail\b")
+_NEEDS_BASH = re.compile(r"\[\[|<\(|<<<|&>|\{[\w.-]*,[\w.,-]*\}|\bshopt\b|\bpipefail\b|\becho -n?e")
+_TOOL_OPTIONS = re.compile(r" (-p|--python|--python-preference)[ =]\S+| --with(?= )")
 _REWRITES = {
     r"^source ": ". ",
     r"^mv (?=\S*(example|sample|dist|template|test|ci)\S* \S+$)": "cp ",  # or a tracked file would be deleted
     r"^mkdir (?!-p)": "mkdir -p ",
     r"(pip3? install.*) --(system|user|break-system-packages)\b": r"\1",
+    r"^((python\S* -m )?pip3? install)(?=.* --group\b)": r"\1 -U pip && \1",  # CI's is newer than that of `venv`
     r"^((\w+ run |python\S* -m )?flake8)(?!.*extend-exclude)": r"\1 --extend-exclude=.venv",  # CI has none in the tree
     r"^npm (i|install)\b(?!.*-save)": "npm install --no-save",  # or it may rewrite the lock file
     r"^biome ": "npx -y @biomejs/biome ",
@@ -65,6 +67,7 @@ def check_of(job: ResolvedJob, command: Command, root: Folder, *, is_whole: bool
 
 def with_job_context(guess: Check, job: ResolvedJob, command: Command, root: Folder) -> Check:
     """Return a guess with the files, variables, services and preparation that the job gives its own `command`."""
+    root = node.after_setup(root, guess.setup)
     installs, preparation = _divide(job, command, is_whole=False)
     files = _join([step for step in installs if step.purpose.role == "file"], guess.directory, root)
     return replace(
@@ -80,7 +83,7 @@ def with_job_context(guess: Check, job: ResolvedJob, command: Command, root: Fol
 def linter_setup(job: ResolvedJob, linter: Command, root: Folder, *, existing: str) -> str:
     """Return the commands that add a linter to the environment that the `existing` setup has made."""
     installs, _ = _divide(job, linter, is_whole=False)
-    adding = [step for step in installs if re.search(r"\bpip3? install|install-hooks|^touch ", step.text)]
+    adding = [step for step in installs if re.search(r"\b(pip3?|uv tool) install|install-hooks|^touch ", step.text)]
     script = _join([step for step in adding if _adapt(step, root) not in existing], linter.directory, root)
     pip = "uv pip" if re.search(r"\buv (sync|venv)", existing) else ".venv/bin/pip"
     script = re.sub(r"(uv |python\S* -m )?\bpip3? install", f"{pip} install", script)
@@ -162,6 +165,8 @@ def _adapt(command: Command, root: Folder) -> str:
     text = command.text
     for pattern, replacement in _REWRITES.items():
         text = re.sub(pattern, replacement, text)
+    if text.startswith("uv tool install "):  # it would write into the home, whose programs are not on the PATH
+        text = _TOOL_OPTIONS.sub("", text).replace("uv tool", "uv pip", 1)
     folder = replace(root, path=root.path / command.directory)
     if text.startswith("poetry install") and "--no-root" not in text and has_no_root(folder):
         text += " --no-root"

@@ -43,7 +43,7 @@ _SKIPPED = re.compile(
 )
 _TOOLING = re.compile(rf"-.*|['\"]?({'|'.join(MANAGERS)}|pip|wheel|setuptools|virtualenv)([=<>~].*)?")
 _INSTALLS = re.compile(
-    r"\b(pip3?|uv pip|uv|poetry|pdm|pipenv|bundle) (-\S+ )*(install|sync)\b|\bpre-commit install-hooks|-m venv"
+    r"\b(pip3?|uv pip|uv tool|uv|poetry|pdm|pipenv|bundle) (-\S+ )*(install|sync)\b|\bpre-commit install-hooks|-m venv"
     r"|\b(npm|pnpm|yarn|bun) (--?\S+ (\S+ )?)?(ci|i|install|add|rm|remove|uninstall)(\s|$)"
     r"|\byarn( --[\w-]+( \d+)?)*\s*($|\n)"
     r"|\bgo mod download|\bcargo fetch|setup\.py (install|develop)"
@@ -89,7 +89,9 @@ def _role(command: str, text: str) -> Role:
         return "browser"
     if re.search(r"\btwine check|--exit-zero|\b(tox|nox)\b.* -[es] ?(docs|(build|pkg|package)\s*$)", executed):
         return "skip"
-    if re.search(r"\b(tox|nox)\b.* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)", command):
+    if re.search(r"\btox\b.* --notest\b", command):  # it makes the environment for `tox --skip-pkg-install`
+        return "other"
+    if re.search(r"\b(tox|nox)\b", command) and scripts.only_lints(command):
         return "lint"
     if scripts.runs_tests(without_calls(executed)) or _TASK_RUNNERS.search(executed):
         return "test"

@@ -12,12 +12,18 @@ _TESTS = re.compile(
     re.IGNORECASE,
 )
 _LINTS = re.compile(
-    r"lint|\b(ruff|flake8|pyflakes|pycodestyle|black|isort|mypy|pyright|pre-commit|twine|prettier|biome|xo|standard"
+    r"lint(?![\w.-]*/)"  # not in the name of a folder
+    r"|\b(ruff|flake8|pyflakes|pycodestyle|black|isort|mypy|pyright|pre-commit|twine|prettier|biome|xo|standard"
     r"|tsc|clippy|vet|(go|rust)?fmt|rubocop|shellcheck|pyrefly|basedpyright|prek|oxfmt|svelte-check|vulture"
     r"|codespell|bandit|format[:-]check|makemigrations .*--check)\b|\b(cargo|poetry|ty|\w+\.py) check\b"
     r"|type-?check|check[:-]types",
     re.IGNORECASE,
 )
+_LINT_ENVIRONMENT = re.compile(
+    r"(?m)\b[tn]ox( run| r| -[^es\s]\S*( true| false)?)* -[es] ?(lint|style|typ|mypy|flake|ruff|pre-commit)[\w-]*"
+    r"(?=( -[^es\s]\S*)* *($|[;&|)]|-- ))"
+)
+"""A call of tox or nox with one environment, whose name is that of a linter."""
 _LAUNCHER = re.compile(r"\b((uv( tool)?|poetry|pdm|pipenv) run|uvx|npx|bunx|pnpm exec|python[\d.]* -m)( +-\S+)* +")
 _UNFIT = re.compile(r"\b(docker|podman|sudo|tox|nox|audit|playwright|cypress|ptw|nodemon|(xdg-)?open)\b(?![.-])")
 
@@ -45,6 +51,7 @@ def find_test_call(script: str) -> str:
 
 
 def only_lints(script: str) -> bool:
+    script = _LINT_ENVIRONMENT.sub("lint", script)
     return bool(_LINTS.search(script)) and not runs_tests(script)
 
 
