@@ -54,6 +54,15 @@ def test_the_steps_that_no_check_runs_are_named(omitted, steps, check, names):
     assert omitted(workflow(*steps), check) == names
 
 
+def test_a_job_that_never_runs_on_linux_is_named(omitted):
+    matrix = {"matrix": {"os": ["macos-15", "ubuntu-24.04"]}}
+    jobs = {
+        "test": {"runs-on": "${{ matrix.os }}", "strategy": matrix, "steps": [{"run": "pytest"}]},
+        "lint": {"runs-on": "macos-15", "steps": [{"run": "ruff check"}]},
+    }
+    assert omitted({WORKFLOW: json.dumps({"on": "push", "jobs": jobs})}, "pytest") == ["job lint in ci.yml"]
+
+
 def test_a_reason_does_not_hide_a_step(omitted):
     assert omitted(workflow("pytest", "mypy ."), "pytest", left_out={"mypy *": "slow"}) == ["mypy ."]
 

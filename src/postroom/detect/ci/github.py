@@ -35,6 +35,7 @@ _COMMANDS = {
     r"npm-install": "npm ci",
 }
 """What well-known actions do."""
+_OTHER_SYSTEM = re.compile("(?i)windows|macos")
 _RANDOM_PORT = re.compile(r"\$\{\{ *job\.services\.[\w-]+\.ports\[\W?(\d+)\W?\] *\}\}")
 
 
@@ -73,14 +74,22 @@ class _Reader:
     def jobs(self, workflow: dict[str, Any]) -> Iterator[CiJob]:
         for name, job in table(workflow, "jobs").items():
             try:
-                for matrix in _combinations(table(job, "strategy").get("matrix"), self.contexts):
-                    yield from self._with(matrix=matrix)._job(name, table(job), workflow)
+                for reader in self._for_linux(table(job)):
+                    yield from reader._job(name, table(job), workflow)
             except Unusable as error:
                 self.notes.leave_out(CiJob(file=self.file, name=name).title, str(error))
 
+    def _for_linux(self, job: dict[str, Any]) -> list["_Reader"]:
+        """Return a reader for each combination of a job's matrix that runs on Linux."""
+        combinations = _combinations(table(job, "strategy").get("matrix"), self.contexts)
+        readers = [self._with(matrix=matrix) for matrix in combinations]
+        readers = [reader for reader in readers if may_hold(job.get("if"), reader.contexts)]
+        on_linux = [reader for reader in readers if not _OTHER_SYSTEM.search(reader._fill(job.get("runs-on")))]
+        if readers and not on_linux:
+            raise Unusable("it runs only on macOS or Windows")
+        return on_linux
+
     def _job(self, name: str, job: dict[str, Any], workflow: dict[str, Any]) -> Iterator[CiJob]:
-        if not may_hold(job.get("if"), self.contexts) or re.search("(?i)windows|macos", self._fill(job.get("runs-on"))):
-            return
         if uses := _read_uses(job):
             called = self._load(uses)
             yield from self._call(table(called, "on", "workflow_call"), job).jobs(called)
