@@ -1,5 +1,6 @@
 """`postroom verify` starts with the change, and turns to the base only for what goes wrong."""
 
+import json
 import shlex
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -55,6 +56,15 @@ def test_a_linter_whose_preparation_fails_on_the_base_is_named(check_change):
     result = check_change(BASE | workflow("python -m unittest", "python absent.py", "flake8"), FIX)
     assert result.returncode == 0, result.stderr
     assert "flake8" in result.stdout.partition("Not run here:")[2]
+
+
+def test_a_linter_behind_tox_leaves_no_doubt_about_a_line_that_did_not_run(check_change, put_on_path):
+    put_on_path("tox", "true")
+    change = {"cart.py": "def total(n=0):\n    if n:\n        return 3\n    return 2\n"}
+    result = check_change(BASE | workflow("python -m unittest", "tox -e lint"), change, "--json")
+    [lines] = json.loads(result.stdout)["lines"]
+    assert lines["not_run"] == [[3, 3]]
+    assert not [step for step in list_checks(result) if "crashes" in step]
 
 
 def test_a_red_linter_in_front_of_the_tests_still_counts_when_they_get_their_own_check(check_change, put_on_path):

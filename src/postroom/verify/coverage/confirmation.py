@@ -125,8 +125,12 @@ def _may_have_stopped_early(result: CheckResult) -> bool:
 
 
 def _list_checks_with_tests(verifier: Verifier, head: Verification) -> list[Check]:
-    checks = verifier.recipe.checks
-    return [check for check in checks if check.coverage or head.results[check.name].report or runs_tests(check.command)]
+    checks = []
+    for check in verifier.recipe.checks:
+        result = head.results[check.name]
+        if check.coverage or result.report or (runs_tests(check.command) and not result.is_linter):
+            checks.append(check)
+    return checks
 
 
 def _drop_likeliest_cause(suspects: Sequence[Source]) -> None:
