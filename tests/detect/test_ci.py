@@ -383,6 +383,14 @@ def test_a_job_that_restores_its_packages_from_a_cache_gets_a_setup(propose):
     assert check["command"] == "npm run test"
 
 
+@pytest.mark.parametrize("command", ["pnpm run -r test", "pnpm run -r coverage"])
+def test_a_recursive_run_of_pnpm_tests_a_workspace(propose, command):
+    files = {"package.json": "{}", "pnpm-workspace.yaml": "packages: [a]"} | under("a", web(test="mocha"))
+    [check] = propose(files | workflow("pnpm install", "pnpm run -r build", command)).tests.values()
+    assert check["prepare"] == "pnpm run -r build"
+    assert check["command"] == command
+
+
 def test_the_name_of_a_folder_makes_no_linter(propose):
     assert not propose(SHOP | workflow(PIP, "pytest", "sed -i s/a/b/ shoplint/__init__.py")).linters[""]
 

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from postroom.core.checks import Check
 
 _LAUNCHER = re.compile(
-    r"\S+=\S*|-.*|!|(uvx?|poetry|pdm|pipenv|npm|npx|pnpm|yarn|bun|python\S*|make|just|bash|sh|run|exec|if|then)(@.*)?"
+    r"\S+=\S*|-.*|!|[\d.]+"
+    r"|(uvx?|poetry|pdm|pipenv|npm|npx|pnpm|yarn|bun|python\S*|make|just|bash|sh|run|exec|if|then)(@.*)?"
 )
 
 

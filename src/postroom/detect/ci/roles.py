@@ -51,7 +51,7 @@ _INSTALLS = re.compile(
 _BROWSER = re.compile(r"\b(playwright test|cypress run|wdio|nightwatch|testcafe)\b|(\b|_)e2e(\b|_)")
 _NOT_EXECUTED = re.compile(r"\b(install|echo)\b[^\n;&|]*|--(ignore|exclude|deselect)\S*( [^\s-]\S*)?|not \w+")
 _DATABASE = re.compile(rf"{_START}(psql|createdb|createuser|mysql|mariadb|redis-cli)\s|\b(migrate|alembic|db:\w+)\b")
-_TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna|workspaces|pnpm (-r|--recursive))\b.* test\b")
+_TASK_RUNNERS = re.compile(r"\b(turbo|nx|lerna|workspaces|pnpm( run)? (-r|--recursive))\b.* (test\b|coverage$)")
 """What these run is not looked up, so the task's name decides."""
 _FILES = re.compile(r"(cp|mv|mkdir|touch|ln|chmod|echo|cat|printf)\s")
 
