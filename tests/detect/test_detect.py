@@ -451,3 +451,10 @@ def test_a_command_that_stops_at_a_red_linter_is_proved_as_that_linter(trial):
     trial.commit(PYTHON | workflow("make ci") | {"Makefile": "ci:\n\tflake8\n\tpython -m unittest\n"})
     trial.allows_ci = True
     assert trial.run().recipe.checks[1].command == "make ci"
+
+
+def test_a_linter_that_is_left_out_for_a_missing_program_says_what_to_install(trial):
+    trial.install("pytest", f"exec {sys.executable} -B -m unittest")
+    trial.commit(PYTHON | workflow("pytest", "shoplint"))
+    trial.allows_ci = True
+    assert "Install shoplint" in " ".join(trial.run().notes)

@@ -12,7 +12,7 @@ from postroom.detect.proof import ci_steps
 from postroom.detect.proof.base import describe_failure, has_stopped_at_linter, recipe_of, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
-from postroom.detect.remedies import find_error, find_failed_download
+from postroom.detect.remedies import describe_missing, find_error, find_failed_download
 from postroom.verify.recipe import Recipe, setup_of
 from postroom.verify.recipe_sources import with_findings
 
@@ -61,6 +61,8 @@ class Guess:
             if run.has_failed:
                 error = find_error(run.result.command.tail)
                 self._drop(entry, f"it fails on the base, with output that cannot be compared: {error}")
+                if advice := describe_missing(describe_failure("", run.result), packages=[]):
+                    self.notes.append(advice)
             elif run.edits:
                 self._drop(entry, "it changes the files of the base")
             elif run.check.name != hook.NAME and self._prover.judge_check(recipe, base, run.check).verdict == "blind":
