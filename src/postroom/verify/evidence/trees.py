@@ -21,7 +21,7 @@ from postroom.verify.verifier import Verifier
 WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
 PAST_OLD_FAILURES = "the change, going on after the old failures"
-ALONE = "the change, with only the new tests"
+ALONE = "the change, with only the changed test files"
 
 TreeResults = dict[str, TreeResult]
 
