@@ -30,6 +30,21 @@ def test_a_script_of_the_project_gets_names_and_lines(shop):
     assert "Not run: `cart.py:" in lines(report)[2]
 
 
+def test_an_edited_table_of_cases_is_compared_beside_a_changed_test_file(shop):
+    test = (
+        "import cart, cases, pytest\n"
+        "@pytest.mark.parametrize('total', cases.TOTALS)\n"
+        "def test_table(total): assert cart.total == total\n"
+    )
+    (shop / "pytest.py").unlink()
+    commit(shop, {"tests/cases.py": "TOTALS = [1]\n", "tests/test_table.py": test})
+    edit = "echo 'TOTALS = [2, 2.0]' > tests/cases.py;"
+    report = check_change(shop, edit + FIX + NEW_TEST, check=PYTEST)
+    [entry] = [entry for entry in report.tests if entry.name == "test_table"]
+    assert entry.old == "expectation_changed"
+    assert entry.new == "fails_without_fix"
+
+
 def test_a_wrapper_that_stops_at_an_old_failure_hides_no_later_one(shop):
     script = f"set -e\n{PYTEST} test_old.py\n{PYTEST} test_cart.py"
     commit(shop, {"test_old.py": "def test_old(): assert 0", "check.sh": script})

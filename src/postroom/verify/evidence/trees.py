@@ -1,6 +1,6 @@
 """Gather the evidence for a commit: its checks' results beside those on the base and on two mixtures of both."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
@@ -115,6 +115,8 @@ class Trees:
             self._alone({name: files for name, files in only.items() if files})
         with_old_tests = self._with_old_tests()
         with_base = self.comparisons
+        if self._edited_support:
+            only = {name: _with_generated_tests(files, with_base[name]) for name, files in only.items()}
         without_fix = self._without_fix(only)
         failing = [name for name, result in without_fix.items() if result.tally and result.tally.failing]
         alone = self._alone({name: only[name] for name in failing if only[name]})
@@ -148,6 +150,19 @@ class Trees:
         not_run = {path for path in unreported if any(covers(check, path) for check in reporting)}
         return [path for path in self._changes.tests_not("D") if path not in not_run]
 
+    @cached_property
+    def _edited_support(self) -> list[str]:
+        """The changed files of the base that other test files may use: data, helpers and shared tests."""
+        reported = {file for tally in self.head_tallies.values() for file in tally.files}
+        texts = self._changes.old_texts
+        support = []
+        for path in self._changes.tests_not("A"):
+            if is_source(path) and path in reported:
+                continue
+            if path not in texts or is_mixin(path, texts[path], self._recipe, self.head_tallies):
+                support.append(path)
+        return support
+
     def _without_fix(self, only: Selection) -> TreeResults:
         """Check the base with the new tests, to see whether they need the fix."""
         if not (self._changes.code and only):
@@ -167,10 +182,9 @@ class Trees:
         only = dict(self._select(paths, self.head_tallies if is_known else self._base_tallies))
         if not only:
             return {}
-        data_files = [path for path in paths if not is_source(path)]
         for check in self._recipe.checks:
-            if check.name in only and any(covers(check, path) for path in data_files):
-                only[check.name] = []  # any test may read them
+            if check.name in only and any(covers(check, path) for path in self._edited_support):
+                only[check.name] = []  # any test may take its expectations from them
         mixed = self._mixed("old_tests_unobserved", paths, self._changes.with_old_tests, WITH_OLD_TESTS, only)
         return self._tally_all(mixed, is_old=True)
 
@@ -238,3 +252,13 @@ class Trees:
         if not all(case.file for case in report.cases):
             texts = self._changes.old_texts if is_old else self._changes.new_texts
         return TreeResult(result, Tally(report, texts))
+
+
+def _with_generated_tests(files: Sequence[str], comparison: Comparison) -> Sequence[str]:
+    """Add to some test files those that have more tests than on the base, as from a shared table of cases."""
+    on_base = comparison.base_tally
+    on_head = comparison.head.tally
+    if not (files and on_base and on_head):
+        return files
+    grown = {test.file for test, counts in on_head.tests.items() if counts.total > on_base[test].total}
+    return sorted({*files, *(grown & on_base.files)} - {""})
