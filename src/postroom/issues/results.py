@@ -3,8 +3,8 @@
 from pydantic_core import from_json, to_json
 
 from postroom.core.markup import plain
+from postroom.programs.markdown import fenced
 from postroom.queue.todos.model import Todo
-from postroom.runners.markdown import fenced
 from postroom.runners.model import Run
 
 MAX_QUOTE = 10_000

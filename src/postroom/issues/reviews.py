@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from pydantic import BaseModel, ValidationError
 from pydantic_core import from_json
 
+from postroom.programs.markdown import fenced, to_json
 from postroom.queue.todos.model import Todo
-from postroom.runners.markdown import fenced, to_json
 
 
 class ReviewRemark(BaseModel):

@@ -10,7 +10,7 @@ from postroom.issues.model import FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record,
 from postroom.issues.reviews import read_review
 from postroom.issues.state import UNTRUSTED
 from postroom.issues.thread import ShownRemark, VisibleThread
-from postroom.runners.markdown import describe_payload, fenced, quoted
+from postroom.programs.markdown import describe_payload, fenced, quoted
 from postroom.runners.model import Section
 from postroom.sources.providers.provider import prose
 

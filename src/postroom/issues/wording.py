@@ -8,8 +8,8 @@ from postroom.issues.effects import Message
 from postroom.issues.model import MAX_ROUNDS, Record, Remark
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.state import item_of
+from postroom.programs.markdown import fenced, quoted
 from postroom.queue.todos.model import Todo
-from postroom.runners.markdown import fenced, quoted
 
 MAX_TEXT = 60_000
 HUNK_LINES = 4

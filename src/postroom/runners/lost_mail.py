@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from postroom.agents.delivery.text import OPERATOR, PEER
 from postroom.core.auth.service import Auth
 from postroom.core.db import Database
-from postroom.runners.markdown import quoted, to_json
+from postroom.programs.markdown import quoted, to_json
 from postroom.runners.model import Run
 
 INTRODUCTION = """

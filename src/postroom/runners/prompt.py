@@ -6,9 +6,9 @@ from pathlib import Path
 
 from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
+from postroom.programs.markdown import describe_payload, to_json
 from postroom.queue.todos.model import Question, Todo
 from postroom.runners.job import TASK_FOLLOWS
-from postroom.runners.markdown import describe_payload, to_json
 from postroom.runners.model import Run, Section, StartDecision
 from postroom.runners.permissions import describe_permissions
 from postroom.runners.variants import program_of

@@ -9,11 +9,11 @@ from tempfile import TemporaryDirectory
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.detect.agent import task
-from postroom.detect.agent.channel import Channel, Request
 from postroom.detect.agent.tool import RecipeTool
 from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.detect.proof.prover import Prover
+from postroom.sandbox.channel import Channel, Request
 from postroom.sandbox.model import Interrupted
 from postroom.verify.project import FILE, MAX_BYTES
 
@@ -50,7 +50,7 @@ class AgentLoop:
     def run(self) -> TrialOutcome | None:
         """Return the agent's best recipe, if it works and is no worse than the guess."""
         with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
-            channel = Channel(Path(folder).resolve()) if self._steps.request.config.sandbox else None
+            channel = Channel(Path(folder).resolve(), "recipe") if self._steps.request.config.sandbox else None
             try:
                 ending = self._converse(channel)
             finally:

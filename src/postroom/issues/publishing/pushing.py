@@ -15,11 +15,11 @@ from postroom.issues.model import CATCH_UP, Destination, PushMode, Record
 from postroom.issues.origin import facts_of
 from postroom.issues.publishing.work import DoneWork, default_title
 from postroom.issues.store import IssueStore
+from postroom.programs.markdown import quoted
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.requests import NewTodo
 from postroom.runners.checkout import BranchPusher, Checkout, Leaked, Pushed, PushRequest, remote_branch
-from postroom.runners.markdown import quoted
 from postroom.runners.service import Runners
 from postroom.runners.visibility import Visibility
 from postroom.sources.connections import Connections

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from postroom.runners.markdown import fenced
+from postroom.programs.markdown import fenced
 from postroom.runners.workspaces.diffs import diff
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.text import render

@@ -5,9 +5,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from postroom.git.repository import Repository
+from postroom.programs.markdown import fenced, quoted
 from postroom.programs.turn import Turn
 from postroom.runners.job import TASK_FOLLOWS, Job
-from postroom.runners.markdown import fenced, quoted
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.workspaces.diffs import diff
 from postroom.runners.workspaces.leaks import Search

@@ -4,36 +4,21 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.clone import Clone
 from postroom.git.generated import untouched
+from postroom.git.patches import Diff, compare
 from postroom.git.repository import Git, GitError
 from postroom.git.snapshot import Snapshot
 from postroom.runners.workspaces.state import WorkspaceState
 
 MAX_DIFF_BYTES = 1024 * 1024
-DIFF_TIMEOUT_S = 20.0
-
-
-class Diff(NamedTuple):
-    """A patch, and whether it was cut at the limit."""
-
-    patch: str
-    """Untrusted text: escape it before showing it."""
-    truncated: bool
 
 
 def diff(repository: str | Path, base: str, commit: str, *, limit: int = MAX_DIFF_BYTES) -> Diff:
     """Compare two commits, usually `base_commit` and `commit` of a save. At most `limit` bytes are read."""
     return compare(Git(repository), base, commit, limit)
-
-
-def compare(git: Git, old: str, new: str, limit: int) -> Diff:
-    options = ("--patch", "--find-renames", "--no-ext-diff", "--no-textconv", "--end-of-options")
-    patch = git.read("diff-tree", *options, old, new, "--", limit=limit + 1, timeout_s=DIFF_TIMEOUT_S)
-    return Diff(patch=patch[:limit].decode(errors="replace"), truncated=len(patch) > limit)
 
 
 @contextmanager

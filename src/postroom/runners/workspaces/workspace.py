@@ -13,20 +13,13 @@ from postroom.git import generated, remotes
 from postroom.git.clone import Clone, Settings
 from postroom.git.copies import check_copy_paths
 from postroom.git.files import delete, locked
+from postroom.git.patches import DIFF_TIMEOUT_S, Diff, compare
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.runners.job import Inherited
 from postroom.runners.workspaces import linked, recovery
 from postroom.runners.workspaces.building import AUTHOR, Prepared, WorkspaceBuilder
 from postroom.runners.workspaces.command_files import CommandFiles
-from postroom.runners.workspaces.diffs import (
-    DIFF_TIMEOUT_S,
-    MAX_DIFF_BYTES,
-    Diff,
-    commit_current_files,
-    compare,
-    current_tree,
-    diff,
-)
+from postroom.runners.workspaces.diffs import MAX_DIFF_BYTES, commit_current_files, current_tree, diff
 from postroom.runners.workspaces.removal import TRASH, Removal
 from postroom.runners.workspaces.replacement import KeptFiles
 from postroom.runners.workspaces.saving import Saved, Saver

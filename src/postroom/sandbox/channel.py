@@ -1,4 +1,4 @@
-"""The command through which the agent, in its sandbox, asks the trial to prove or to run something.
+"""A command through which an agent, in its sandbox, asks Postroom to run something outside. It needs no daemon.
 
 Requests and answers are files in a shared folder, which works with every agent program.
 """
@@ -43,11 +43,11 @@ class Request(NamedTuple):
 
 
 class Channel:
-    """The trial's end. The agent can write in the folder, so nothing there is trusted."""
+    """Postroom's end. The agent can write in the folder, so nothing there is trusted."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, name: str) -> None:
         self.folder = folder
-        self.command = folder / "recipe"
+        self.command = folder / name
         self._files = UntrustedFolder(folder)
         script = _CLIENT.format(folder=shlex.quote(str(folder)), wait_s=WAIT_S)
         self._files.write(self.command.name, script.encode(), 0o755)
