@@ -7,10 +7,10 @@ from pathlib import Path
 
 from postroom.detect.agent_protocol import AgentTurn
 from postroom.detect.model import Budget
-from postroom.programs import EntryKind, Parser, Program, Usage, program_for
+from postroom.programs import Program, Usage, program_for
+from postroom.programs.action_log import ActionLog
 from postroom.programs.model import NO_USAGE
 from postroom.programs.turn import TurnRequest, take_turn
-from postroom.sandbox.model import Log
 from postroom.sandbox.shell import Shell
 
 
@@ -33,23 +33,16 @@ class TrialAgent:
         self, shell: Shell, prompt: str, *, session: str | None, budget: Budget, show: Callable[[str], None]
     ) -> AgentTurn:
         program = self._program()
-        if program.budget_option:
-            program.arguments += [program.budget_option, f"{max(budget.usd, 0.01):.2f}"]
-        cost_usd = 0.0
-
-        def note_cost(parser: Parser) -> None:
-            nonlocal cost_usd
-            cost_usd = parser.usage.cost_usd or 0
-
         request = TurnRequest(
             prompt=prompt,
             time_limit_s=math.ceil(budget.minutes * 60),
+            budget_usd=budget.usd,
             session=session,
             spent=sum(self.usages, NO_USAGE) if session else NO_USAGE,
             variables=program.long_command_variables,
         )
-        shell = replace(shell, log=_ActionLog(program, lambda action: show(shell.sanitize(action))))
-        turn = take_turn(shell, program, request, on_output=note_cost, must_end=lambda: cost_usd >= budget.usd)
+        shell = replace(shell, log=ActionLog(program, lambda action: show(shell.sanitize(action))))
+        turn = take_turn(shell, program, request)
         result = turn.result
         self.usages.append(result.usage)
         return AgentTurn(
@@ -68,17 +61,3 @@ class TrialAgent:
             is_sandboxed=self.is_sandboxed,
             allow_tools=["edit"],
         )
-
-
-class _ActionLog(Log):
-    """Shows the tool calls in a program's output."""
-
-    def __init__(self, program: Program, show: Callable[[str], None]) -> None:
-        self._program = program
-        self._show = show
-
-    def write(self, text: str) -> None:
-        for line in text.split("\n"):
-            for entry in self._program.transcript(line):
-                if entry.kind is EntryKind.TOOL_CALL:
-                    self._show(f"{entry.tool} {entry.text[:200]}")

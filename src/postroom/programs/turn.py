@@ -1,5 +1,7 @@
 """Give an agent program one turn: the author of a change, its reviewer, or the one that a trial asks."""
 
+import copy
+import math
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -30,6 +32,8 @@ class TurnRequest:
     elapsed_s: float = 0
     """How long the earlier turns took."""
     silence_limit_s: int | None = None
+    budget_usd: float = math.inf
+    """For this turn. It holds only for a program that reports its cost."""
     session: str | None = None
     """The conversation to resume."""
     spent: Usage = NO_USAGE
@@ -64,12 +68,16 @@ def take_turn(
     must_end: Callable[[], bool] = lambda: False,
 ) -> Turn:
     """Run a program until it exits, reaches a limit, or `must_end` returns True."""
+    program = _with_budget(program, request.budget_usd)
+
+    def is_spent() -> bool:
+        return (parser.usage.cost_usd or 0) >= request.budget_usd
 
     def build(variables: dict[str, str]) -> Invocation:
         return program.invocation(environment={**variables, **request.variables}, session=request.session)
 
     parser = program.parser(spent=request.spent)
-    observer = _TurnObserver(program, parser, on_output=on_output, must_end=must_end)
+    observer = _TurnObserver(program, parser, on_output=on_output, must_end=lambda: is_spent() or must_end())
     limits = Limits(
         time_s=request.time_limit_s - request.elapsed_s,
         output_bytes=MAX_PROGRAM_OUTPUT,
@@ -88,13 +96,27 @@ def take_turn(
     result = parser.finish(exit.code)
     if obstacle or exit.excess:  # neither the program's account nor its model is to blame
         result = replace(result, trouble=None, session_lost=False, session=result.session or request.session)
+    cutoff = None
+    if is_spent() and not result.succeeded:
+        cutoff = f"it reached its budget of ${request.budget_usd:.2f}"
+    elif exit.cutoff and not (result.trouble or is_spent()):
+        cutoff = describe_cutoff(exit, limits, request.time_limit_s)
     return Turn(
         result=replace(result, note=shell.sanitize(result.note), last_message=shell.sanitize(result.last_message)),
-        cutoff=describe_cutoff(exit, limits, request.time_limit_s) if exit.cutoff and not result.trouble else None,
+        cutoff=cutoff,
         unanswered=_is_model_to_blame(exit.cutoff, observer.unanswered_s),
         obstacle=obstacle,
         is_over_limit=bool(exit.excess),
     )
+
+
+def _with_budget(program: Program, budget_usd: float) -> Program:
+    """Return a program that stops at a cost, if it can. The user's own use of that option comes later, and wins."""
+    if not program.budget_option or budget_usd == math.inf:
+        return program
+    limited = copy.copy(program)
+    limited.arguments = [program.budget_option, f"{max(budget_usd, 0.01):.2f}", *program.arguments]
+    return limited
 
 
 def _is_model_to_blame(cutoff: str | None, unanswered_s: float | None) -> bool:
