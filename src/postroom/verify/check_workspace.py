@@ -119,7 +119,9 @@ class CheckWorkspace:
             may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe, is_narrowed)
             if may_reuse:
                 self._shelved_state_file.unlink()
-                self._shelf.take(self._cache_paths(commit))
+                self._shelf.swap(self._cache_paths(commit))
+                if state:
+                    state.save(self._shelved_state_file)
                 state = shelved
         if may_reuse and state:
             keeps_installs = is_narrowed and self._only_swaps_tests(state, commit, recipe)
@@ -220,11 +222,16 @@ class CheckWorkspace:
         return state.holds(commit, recipe, self._listings, is_narrowed=is_narrowed)
 
     def _make_room(self, state: SetupRecord | None, commit: str) -> None:
-        """Remove all but the caches. The base's setup goes on the shelf, unless a new one takes its place."""
-        if self._source.contains(self._base, commit):
+        """Remove all but the caches. The present setup goes on the shelf, where that of the base comes first."""
+        is_for_base = self._source.contains(self._base, commit)
+        if is_for_base:
             self._shelf.clear()
-            self._shelf.discard(self._cache_paths(commit))
-        elif state and state.is_of_base:
+        if state and state.is_of_base:
+            is_kept = not is_for_base
+        else:
+            shelved = SetupRecord.load(self._shelved_state_file)
+            is_kept = not (shelved and shelved.is_of_base)
+        if state and is_kept:
             self._shelf.put(self._cache_paths(commit))
             state.save(self._shelved_state_file)
         else:

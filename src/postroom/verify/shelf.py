@@ -24,24 +24,26 @@ class Shelf:
         _move(self._workspace, self.folder, self._parts)
         _move(self.folder, self._workspace, caches)
 
-    def take(self, caches: Collection[str]) -> None:
-        """Move the files back, in place of the workspace's."""
-        self._replace(caches, from_shelf=self._parts)
+    def swap(self, caches: Collection[str]) -> None:
+        """Exchange the files that are here with the workspace's."""
+        old = self._replace(caches, from_shelf=self._parts)
         self.clear()
+        _move(old, self.folder, self._parts)
 
     def discard(self, caches: Collection[str]) -> None:
         """Delete the workspace's files, and keep those that are here."""
-        self._replace(caches, from_shelf=())
+        move_to_trash(self._replace(caches, from_shelf=()))
 
     def clear(self) -> None:
         move_to_trash(self.folder)
 
-    def _replace(self, caches: Collection[str], *, from_shelf: Sequence[str]) -> None:
+    def _replace(self, caches: Collection[str], *, from_shelf: Sequence[str]) -> Path:
+        """Return the folder that now has the workspace's earlier files."""
         old = self._workspace / "old"
         _move(self._workspace, old, self._parts)
         _move(self.folder, self._workspace, from_shelf)
         _move(old, self._workspace, caches)
-        move_to_trash(old)
+        return old
 
 
 def _move(source: Path, target: Path, paths: Collection[str]) -> None:
