@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from threading import Event
 
 from postroom.core.checks import Check, port_of
 from postroom.core.exits import describe_exit
@@ -61,6 +62,12 @@ class Shell:
     """Shell code that `run` puts before its command, but not before a `prepare`. It is not logged."""
     defers_end: bool = False
     """Whether the caller of `run` logs the end of a step that has reached its command, to correct the result first."""
+    time_limit_s: int | None = None
+    """For `run`, if that is to be shorter than the settings' limit."""
+
+    def in_background(self, log: Log, cancelled: Event) -> "Shell":
+        """Return a shell for another thread, whose commands also end once `cancelled` is set."""
+        return replace(self, log=log, interruption=lambda: "ended" if cancelled.is_set() else self.interruption())
 
     def folder(self, directory: str) -> Path:
         return self.area.folder(directory)
@@ -168,11 +175,12 @@ class Shell:
 
     def _run_script(self, script: str, step: str, directory: str, needs: Needs) -> CommandResult:
         config = self.isolation.config
+        time_limit_s = min(self.time_limit_s or config.command_limit_s, config.command_limit_s)
         command = ["/bin/sh", "-c", _exports(needs.environment) + self.prelude + script]
         request = ExecuteRequest(
             build=lambda variables: Invocation(command=command, environment=variables),
             directory=directory,
-            limits=Limits(time_s=config.command_limit_s, output_bytes=MAX_COMMAND_OUTPUT),
+            limits=Limits(time_s=time_limit_s, output_bytes=MAX_COMMAND_OUTPUT),
             needs=needs,
         )
         observer = _ScriptObserver(
@@ -185,7 +193,7 @@ class Shell:
         code, cutoff, excess = execution.exit
         failure = None
         if cutoff:
-            failure = describe_cutoff(execution.exit, request.limits, config.command_limit_s)
+            failure = describe_cutoff(execution.exit, request.limits, time_limit_s)
             code = code or -1  # a command may answer SIGTERM with exit code 0
         elif code:
             failure = describe_exit(code)

@@ -9,9 +9,8 @@ from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
 
 from postroom.core.checks import Check
-from postroom.sandbox.isolation import Contacts
-from postroom.sandbox.model import Interrupted, Log
-from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.sandbox.model import Interrupted
+from postroom.verify.check_workspace import CheckWorkspace
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.model import Base
 from postroom.verify.executor import Enclosure, Selection
@@ -42,7 +41,8 @@ def check_with_evidence(
             return
         # The assessment gets the same error, and reports it.
         with suppress(Interrupted, OSError), verifier.shell.log.in_background() as log:
-            _gather(_in_second_workspace(verifier, workspace, cancelled, log), commit, base)
+            second = verifier.in_other_workspace(FOLDER)
+            _gather(replace(second, shell=second.shell.in_background(log, cancelled)), commit, base)
 
     timer = threading.Timer(DELAY_S, gather)
 
@@ -65,22 +65,6 @@ def _count_idle_cores() -> float:
     import psutil  # not needed before the first command has ended
 
     return sum(1 - percent / 100 for percent in psutil.cpu_percent(interval=0.5, percpu=True))
-
-
-def _in_second_workspace(
-    verifier: Verifier, workspace: CheckWorkspace, cancelled: threading.Event, log: Log
-) -> Verifier:
-    first = verifier.shell
-    assert first.isolation.home
-    folder = first.isolation.home.parent / FOLDER
-    isolation = replace(first.isolation, home=folder / HOME, contacts=Contacts())
-    shell = replace(
-        first,
-        isolation=isolation,
-        log=log,
-        interruption=lambda: "ended" if cancelled.is_set() else first.interruption(),
-    )
-    return replace(verifier, workspace=workspace.another(folder, isolation), shell=shell)
 
 
 def _gather(verifier: Verifier, commit: str, base: Base) -> None:

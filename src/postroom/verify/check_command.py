@@ -36,6 +36,7 @@ class Instrument(NamedTuple):
     read: Callable[[Path], Measurement]
     only_measures: bool = False
     """Whether the run gives no verdict."""
+    notes_reads: bool = False
 
 
 class CheckCommand:
@@ -67,6 +68,7 @@ class CheckCommand:
             keeps_going=keeps_going,
             measure=instrument.sources if instrument else (),
             only_measures=bool(instrument and instrument.only_measures),
+            notes_reads=bool(instrument and instrument.notes_reads),
             tracked=tracked if instrument else (),
             sample=sample,
             keeps_exit_code=keeps_exit_code,

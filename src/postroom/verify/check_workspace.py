@@ -6,8 +6,8 @@ and Postroom's own git works with the user's configuration and an index that com
 
 import os
 import time
-from collections.abc import Callable, Collection
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
 
@@ -73,6 +73,7 @@ class CheckWorkspace:
         self._shelf = Shelf(folder, ["checkout", "environments", "indexes", HOME])
         self._shelved_state_file = self._shelf.folder / "state.json"
         self._needs_new_setup = False
+        self._keeps_setup = False
         self._set_up_for = ""
         self.caches = WorkspaceCaches(folder, home=self._home, checkout=self._files)
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
@@ -114,7 +115,7 @@ class CheckWorkspace:
         set_up_for = commit if self.has_own_setup(commit) else ""
         self._set_up_for = ""
         self._state_file.unlink(missing_ok=True)
-        if may_reuse and not self._holds(state, setup, commit, recipe, is_narrowed):
+        if may_reuse and not (self._keeps_setup or self._holds(state, setup, commit, recipe, is_narrowed)):
             shelved = SetupRecord.load(self._shelved_state_file)
             may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe, is_narrowed)
             if may_reuse:
@@ -208,6 +209,15 @@ class CheckWorkspace:
 
     def forget_setup(self) -> None:
         self._needs_new_setup = True
+
+    @contextmanager
+    def keeping_setup(self) -> Iterator[None]:
+        """Use the present setup for the block's commits, which only add a test file to the present one."""
+        self._keeps_setup = True
+        try:
+            yield
+        finally:
+            self._keeps_setup = False
 
     def renew(self) -> bool:
         delete(self._folder)

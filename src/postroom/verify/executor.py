@@ -45,6 +45,8 @@ class RecipeExecutor:
     """The checks whose commands go on after failed tests. See `Verifier.past_failed_tests`."""
     keeps_exit_code: bool = False
     """Whether the command's own exit code decides, even if only some test files run."""
+    check_limit_s: int | None = None
+    """A shorter time limit for the checks. Setup keeps the usual one."""
 
     def run_to_end(
         self,
@@ -154,7 +156,7 @@ class RecipeExecutor:
         check = self.recipe.as_run(check)
         command = CheckCommand(
             check,
-            self._shell,
+            replace(self._shell, time_limit_s=self.check_limit_s),
             tracked=self.workspace.tracked,
             test_files=files,
             keeps_going=check.name in self.keeps_going,

@@ -33,6 +33,8 @@ class Measurement:
     """Those of all files in the report."""
     problem: str = ""
     """Why there is no report to use, as a short clause."""
+    reads_checkout: bool = False
+    """Whether a test has read a measured file or asked git, if the hooks were to note that."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,7 +7,9 @@ from functools import cached_property
 from itertools import takewhile
 
 from postroom.core.checks import Check
+from postroom.sandbox.isolation import Contacts
 from postroom.verify import flaky
+from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.conditions import conditions_of, versions_of
 from postroom.verify.executor import Enclosure, RecipeExecutor, Selection
 from postroom.verify.model import CheckResult, Verification
@@ -30,6 +32,16 @@ class Verifier(RecipeExecutor):
         """
         names = [name for name, result in results.items() if result.is_watched and result.has_failed_tests]
         return replace(self, keeps_going=names)
+
+    def in_other_workspace(self, name: str) -> "Verifier":
+        """Return a verifier with a clean checkout and a home of its own, which stay warm beside this one's."""
+        isolation = self.shell.isolation
+        assert isinstance(self.workspace, CheckWorkspace)
+        assert isolation.home
+        folder = isolation.home.parent / name
+        isolation = replace(isolation, home=folder / HOME, contacts=Contacts())
+        shell = replace(self.shell, isolation=isolation)
+        return replace(self, workspace=self.workspace.another(folder, isolation), shell=shell)
 
     def verify(self, commit: str, *, name: str = "", only: Selection | None = None) -> Verification:
         """Return the results for a commit's tree, and run the checks that have none. The log calls it `name`."""

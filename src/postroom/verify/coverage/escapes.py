@@ -10,11 +10,16 @@ from postroom.verify.watching.watch import COVERAGE
 
 IN_PROCESS = "tests may run it in a subprocess that was not measured"
 UNMEASURED = "tests may load it in a way that is not fully measured"
-_BY_FILE = {"copy": "tests may run a built or installed copy of it", "unmeasured": UNMEASURED}
+COPY = "tests may run a built or installed copy of it"
+_BY_FILE = {"copy": COPY, "unmeasured": UNMEASURED}
 _NOTES = f"{COVERAGE}/notes"
 _MAX_BYTES = 16 * 1024 * 1024
 _TOOLS = ("esbuild", "gcc", "ld", "objdump", "ldconfig", "uname", "file", "find", "git", "hg", "sl", "watchman")
 """Test runners and standard libraries start these by themselves, and they run none of a project's code."""
+
+
+def has_read_checkout(watch: UntrustedFolder) -> bool:
+    return watch.is_file(_NOTES) and b"read" in watch.read(_NOTES, _MAX_BYTES).split(b"\n")
 
 
 def read_escapes(watch: UntrustedFolder, paths: Paths, wanted: Collection[str]) -> dict[str, str]:

@@ -12,7 +12,7 @@ from postroom.core.checks import COVERAGE, FILES, TESTS, Check
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.check_command import Instrument
 from postroom.verify.coverage import launchers
-from postroom.verify.coverage.escapes import UNMEASURED, read_escapes
+from postroom.verify.coverage.escapes import UNMEASURED, has_read_checkout, read_escapes
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.model import CheckResult, Measurement, Verification
@@ -92,7 +92,8 @@ def instrument_for(verifier: Verifier, check: Check, commit: str, wanted: Mappin
         reader = CoverageReader(paths, wanted, _find_go_modules(verifier, commit))
         if check.coverage:
             return reader.read(UntrustedFolder(watch), _OUTPUT)
-        return read_watched(reader, UntrustedFolder(watch))
+        files = UntrustedFolder(watch)
+        return replace(read_watched(reader, files), reads_checkout=has_read_checkout(files))
 
     sources = []
     if not check.coverage:

@@ -38,6 +38,8 @@ class WatchRequest:
     """The source files whose lines are recorded."""
     only_measures: bool = False
     """Whether the run gives no verdict, so that the hooks may measure in ways that could change its result."""
+    notes_reads: bool = False
+    """Whether to note that a selected file reads a measured one, or runs git in the checkout."""
     tracked: Collection[str] = ()
     """The commit's files, by which the hooks that measure tell a build from a source."""
     sample: Sample | None = None
@@ -104,6 +106,7 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "keeps_going": keeps_going,
         "measure": [str(root / path) for path in request.measure],
         "only_measures": request.only_measures,
+        "notes_reads": request.notes_reads,
     }
     (folder / "request.json").write_text(json.dumps(values))
 

@@ -17,6 +17,7 @@ let ownRunner = "";
 
 function begin() {
   escapes.note("measured", process.pid);
+  if (watch.request().notes_reads) require("./reads.cjs").start();
   const isInTests = !watch.isOutermost();
   if (isInTests) escapes.watchChildren();
   if (!watch.measuredScripts().length || isRunnersWorker()) return;

@@ -11,7 +11,8 @@ from .request import Request
 
 def start() -> None:
     with suppress(OSError):  # the process then counts as not measured
-        sources = [source for source in Request().measure if source.endswith(".py")]
+        request = Request()
+        sources = [source for source in request.measure if source.endswith(".py")]
         if sources and hasattr(sys, "monitoring"):
             from . import bytecode, monitoring
 
@@ -20,4 +21,8 @@ def start() -> None:
             from . import loading, probes
 
             loading.start(Report(sources, probes.find_lines))
+        if request.notes_reads:
+            from . import reads
+
+            reads.start(request)
         escapes.note("measured", os.getpid())

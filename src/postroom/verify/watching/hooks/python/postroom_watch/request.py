@@ -21,6 +21,7 @@ class Request:
         self.keeps_going: bool = values["keeps_going"]
         self.measure: list[str] = values["measure"]
         self.only_measures: bool = values["only_measures"]
+        self.notes_reads: bool = values["notes_reads"]
         self.sample: dict[str, list[str]] | None = values["sample"]
         self.keeps_exit_code: bool = values["keeps_exit_code"]
 

@@ -1,0 +1,44 @@
+// Notes when a selected test file itself reads a measured file, or runs git in the checkout.
+"use strict";
+
+const childProcess = require("child_process");
+const fs = require("fs");
+const path = require("path");
+const { fileURLToPath, pathToFileURL } = require("url");
+const watch = require("../watch.cjs");
+const escapes = require("./escapes.cjs");
+
+function start() {
+  noteCalls(fs, ["readFile", "readFileSync"], isMeasuredFile);
+  noteCalls(fs.promises, ["readFile"], isMeasuredFile);
+  noteCalls(childProcess, ["exec", "execSync", "execFile", "execFileSync", "spawn", "spawnSync"], isGitInCheckout);
+  require("module").syncBuiltinESMExports();
+}
+
+function noteCalls(owner, names, matches) {
+  function apply(original, self, args) {
+    watch.attempt(() => matches(...args) && isCalledByTest(apply) && escapes.note("read"));
+    return Reflect.apply(original, self, args);
+  }
+  for (const name of names) owner[name] = new Proxy(owner[name], { apply });
+}
+
+function isCalledByTest(callee) {
+  const trace = new Error();
+  Error.captureStackTrace(trace, callee);
+  const caller = trace.stack.split("\n")[1];
+  return watch.request().select.some((file) => caller.includes(file) || caller.includes(pathToFileURL(file).href));
+}
+
+function isMeasuredFile(file) {
+  return watch.request().measure.includes(file.href ? fileURLToPath(file.href) : path.resolve(String(file)));
+}
+
+function isGitInCheckout(command, ...rest) {
+  const folder = path.resolve(rest.find((options) => options?.cwd)?.cwd || ".");
+  return /(^|[ /])git( |$)/.test(command) && `${folder}/`.startsWith(`${watch.request().root}/`);
+}
+
+module.exports = { start };
+
+//# sourceURL=postroom:coverage/reads.cjs
