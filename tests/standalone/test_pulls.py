@@ -6,7 +6,7 @@ from threading import Thread
 
 import pytest
 
-from postroom.forges.public import target_branch
+from postroom.forges.public import read_pull
 from runners.repositories import sh
 
 
@@ -55,6 +55,6 @@ async def test_github_and_gitlab_tell_the_target(header, path, pull):
     with HTTPServer(("127.0.0.1", 0), PublicApi) as server:
         Thread(target=server.serve_forever, args=[0.01]).start()
         try:
-            assert await target_branch(f"http://127.0.0.1:{server.server_port}/team/shop.git", 7) == "release"
+            assert (await read_pull(f"http://127.0.0.1:{server.server_port}/team/shop.git", 7)).target == "release"
         finally:
             server.shutdown()

@@ -1,9 +1,10 @@
 """`postroom verify`: check a branch, and report what its tests show."""
 
+import shlex
 import signal
 import sys
 import traceback
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import nullcontext, redirect_stdout
 from io import TextIOWrapper
 from pathlib import Path
@@ -24,7 +25,12 @@ from postroom.standalone.configuration import configure
 from postroom.standalone.model import CannotCheck, VerifyOptions
 from postroom.standalone.revisions import find_repository
 from postroom.standalone.timing import StepTimer
+from postroom.verify.evidence.model import REVIEWS
 from postroom.verify.report import ChangeReport
+from postroom.verify.text import render_section
+
+_POSITIVE = click.FloatRange(0, 1440, min_open=True)
+_FOR_REVIEW = ("program", "review_usd", "review_minutes", "share_login")
 
 
 def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Sequence[str]) -> list[str]:
@@ -53,6 +59,27 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
 )
 @click.option("--install-tools", is_flag=True, help="Download missing tools and servers from conda-forge.")
 @click.option("--no-sandbox", is_flag=True, help="Run the change's code with all your rights, without asking.")
+@click.option("--review", is_flag=True, help="Also let an agent look for bugs, and run its tests. This costs money.")
+@click.option(
+    "--program", metavar="PROGRAM", help="The reviewing agent. Default: your runner's, or the first installed."
+)
+@click.option(
+    "--review-usd",
+    metavar="N",
+    type=_POSITIVE,
+    default=VerifyOptions.review_usd,
+    show_default=True,
+    help="The review's budget in dollars.",
+)
+@click.option(
+    "--review-minutes",
+    metavar="N",
+    type=_POSITIVE,
+    default=VerifyOptions.review_minutes,
+    show_default=True,
+    help="The review's budget in minutes.",
+)
+@click.option("--share-login", is_flag=True, help="Give the reviewer your login, which the change's code can read.")
 @click.option("-v", "--verbose", is_flag=True, help="Print the details of all findings, and each step's duration.")
 @click.option("--github", is_flag=True, help="In GitHub Actions, also write the job summary and annotations.")
 @click.option("--markdown", is_flag=True, help="Print Markdown.")
@@ -60,37 +87,69 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     """Check a branch or pull request, and report what its tests show.
 
     REF is a branch, a commit, or a pull request's number or URL. By default, it is the present branch with its
-    uncommitted work. This needs no daemon, token, model or `init`, and changes none of your files or branches.
+    uncommitted work. This needs no daemon, token or `init`, and changes none of your files or branches. Only --review
+    needs a model.
 
     The exit code is 0 if the change passes, 1 if it fails, and 3 if it could not be checked.
     """
     if [github, markdown, output.as_json()].count(True) > 1:
         raise WrongUsage("choose one of --github, --markdown and --json")
+    for name in _FOR_REVIEW:
+        if not options["review"] and options[name] != getattr(VerifyOptions, name):
+            raise WrongUsage(f"--{name.replace('_', '-')} needs --review")
     if isinstance(sys.stdout, TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # the locale may lack the marks, or a file's name
+    text_stream = sys.stderr if markdown or output.as_json() else sys.stdout
+
+    def before_review(report: ChangeReport) -> None:
+        click.echo()
+        click.echo(f"{report.to_text(verbose=verbose)}\n", file=text_stream)
+
     with github_actions.plain_log() if github else nullcontext():
         with redirect_stdout(sys.stdout if github else sys.stderr):  # GitHub keeps the order within one stream only
-            report = _check(VerifyOptions(**options), shows_time=verbose)
+            report, commands = _check(VerifyOptions(**options), before_review, shows_time=verbose)
             click.echo()
         if output.as_json():
             click.echo(output.to_json(report.to_json()))
+        elif markdown:
+            click.echo(report.to_markdown())
+        elif options["review"]:
+            reviewed = [finding for finding in report.findings if finding.kind in REVIEWS]
+            click.echo(render_section("The review", reviewed, verbose=True))
         else:
-            click.echo(report.to_markdown() if markdown else report.to_text(verbose=verbose))
+            click.echo(report.to_text(verbose=verbose))
+        if commands:
+            click.echo("\n    ".join(["\nTo add a test to your files:", *commands]), file=text_stream)
     if github:
         github_actions.publish(report)
     require_verdict(report)
     return 1 if not report.has_passed or (strict and report.has_warnings) else 0
 
 
-def _check(options: VerifyOptions, *, shows_time: bool) -> ChangeReport:
-    """Return the report. No error may end the command with 1, which would blame the change."""
+def _check(
+    options: VerifyOptions, before_review: Callable[[ChangeReport], None], *, shows_time: bool
+) -> tuple[ChangeReport, list[str]]:
+    """Return the report, and the commands that add a reviewer's tests.
+
+    No error may end the command with 1, which would blame the change.
+    """
     _interrupt_once()
     terminal = Terminal()
     timer = StepTimer(terminal.progress)
     try:
         git = find_repository(Path.cwd())
         configuration = configure(git, load_settings({}) if has_settings() else None)
-        return BranchCheck(git=git, options=options, configuration=configuration, dialog=terminal, timer=timer).run()
+        check = BranchCheck(
+            git=git,
+            options=options,
+            configuration=configuration,
+            dialog=terminal,
+            timer=timer,
+            before_review=before_review,
+        )
+        report = check.run()
+        in_root = [] if Path.cwd() == git.folder else ["-C", str(git.folder)]  # elsewhere, git would skip the file
+        return report, [shlex.join(["git", *in_root, "apply", str(patch)]) for patch in check.patches]
     except (PostroomError, click.ClickException, click.Abort):
         raise
     except (OSError, ValueError) as error:

@@ -1,5 +1,6 @@
 """What a forge tells about a public repository without a token."""
 
+from typing import NamedTuple
 from urllib.parse import quote
 
 from postroom.forges.connect import locate
@@ -8,8 +9,14 @@ from postroom.forges.github import api_url
 from postroom.forges.http import create_client, exchange
 
 
-async def target_branch(remote_url: str, number: int) -> str:
-    """Return the branch that a pull request is to be merged into. Raise ForgeError."""
+class PublicPull(NamedTuple):
+    target: str
+    """The branch that it is to be merged into."""
+    description: str
+
+
+async def read_pull(remote_url: str, number: int) -> PublicPull:
+    """Raise ForgeError if the forge does not show it."""
     location = await locate(remote_url)
     url = {
         "github": f"{api_url(location.url)}/repos/{location.repository}/pulls/{number}",
@@ -18,7 +25,9 @@ async def target_branch(remote_url: str, number: int) -> str:
     }[location.kind]
     async with create_client() as client:
         response = await exchange(client, client.build_request("GET", url), name=f"GET {url}")
-    match response.json():
+    pull = response.json()
+    match pull:
         case {"base": {"ref": str(branch)}} | {"target_branch": str(branch)}:
-            return branch
+            texts = [str(pull[name]) for name in ("title", "body", "description") if pull.get(name)]
+            return PublicPull(branch, "\n\n".join(texts))
     raise Missing("the forge does not show the pull request without a token")

@@ -27,7 +27,7 @@ from postroom.runners.recheck_model import RecheckRequest, RecheckResult
 from postroom.runners.service import Runners
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
-from postroom.verify.evidence.model import PAGES, Finding
+from postroom.verify.evidence.model import PAGES, REVIEWS, Finding
 
 QUIET_S = 90
 """How long the branches must rest before a check, so that a burst of merges gets only one."""
@@ -36,7 +36,7 @@ METERED_GAP_S = 30
 """Spreads the checks of a repository, since each takes about five requests."""
 RETRY_S = 900
 POLL_S = 1.0
-_NOT_FROM_CHECKS = (*PAGES, "page_cut", "preview_refused", "review_clean", "review_remarks", "review_unobserved")
+_NOT_FROM_CHECKS = (*PAGES, "page_cut", "preview_refused", *REVIEWS)
 
 logger = logging.getLogger(__name__)
 

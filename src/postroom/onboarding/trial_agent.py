@@ -46,7 +46,7 @@ class TrialAgent:
         result = turn.result
         self.usages.append(result.usage)
         return AgentTurn(
-            message=result.note if result.succeeded else result.last_message,
+            message=result.last_message if program.is_known else result.note,
             failure="" if result.succeeded else turn.cutoff or result.note,
             session=result.session,
             cost_usd=result.usage.cost_usd,

@@ -3,13 +3,19 @@
 from collections.abc import Mapping
 
 from postroom.programs.base import Program
-from postroom.programs.parser import Parser
+from postroom.programs.parser import COLOR, Parser
 from postroom.programs.profile_builder import ProfileBuilder
 from postroom.sandbox.model import Invocation
 
+MAX_MESSAGE = 100_000
+
 
 class CustomParser(Parser):
-    """Goes by the exit code, and takes the end of the output as the note."""
+    """Goes by the exit code, and takes the end of the output as the note. Its message is a longer end."""
+
+    def feed(self, line: str) -> None:
+        super().feed(line)
+        self._message = (self._message + COLOR.sub("", line))[-MAX_MESSAGE:]
 
     def _has_succeeded(self, exit_code: int) -> bool:
         return exit_code == 0

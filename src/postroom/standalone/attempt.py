@@ -23,6 +23,7 @@ from postroom.verify.testing.commands import without_report
 class Attempt:
     """The report that a recipe gives."""
 
+    checked: CheckedChange
     report: ChangeReport
     problems: list[PartResult] = field(default_factory=list)
     """Why the recipe's tests do not work on the base."""
@@ -52,7 +53,7 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
         checked, problems = _sort_out_failures(checked, outcome, dialog)
     report = checked.assessment.report()
     if not report.has_passed:
-        return Attempt(report, problems)
+        return Attempt(checked, report, problems)
     if is_guessed and (ignored := blindness.list_ignored_failures(checked, report)):
         raise CannotCheck(
             f"the check exits with 0 although tests fail: {some_of(ignored)}",
@@ -61,8 +62,8 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     sources = blindness.list_changed_sources(checked)
     reason = blindness.find(checked, report) if is_guessed or sources else ""
     if reason and not is_guessed:  # the user may have chosen to run only linters
-        return Attempt(replace(report, findings=[*report.findings, Finding.about("uncovered", sources)]))
-    return Attempt(report, blindness=reason)
+        return Attempt(checked, replace(report, findings=[*report.findings, Finding.about("uncovered", sources)]))
+    return Attempt(checked, report, blindness=reason)
 
 
 def _sort_out_failures(

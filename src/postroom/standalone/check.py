@@ -1,8 +1,8 @@
 """Check a branch of any clone. It may be a stranger's, so it gets what a fork's code gets in a run."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
@@ -51,6 +51,10 @@ class BranchCheck:
     configuration: Configuration
     dialog: Dialog
     timer: StepTimer
+    before_review: Callable[[ChangeReport], None] = lambda report: None
+    """Gets the report while a review is still to come."""
+    patches: list[Path] = field(default_factory=list)
+    """After `run`, a file for each of the reviewer's failing tests."""
 
     def run(self) -> ChangeReport:
         """Return the report, or raise CannotCheck or OSError."""
@@ -65,6 +69,12 @@ class BranchCheck:
             self.dialog.say(f"There is no sandbox: {self._obstacle}")
         if withheld:
             self.dialog.warn(f"the checks do not get the runner's `copy` files: {some_of(withheld)}")
+        review = None
+        if self.options.review:
+            from postroom.standalone.review import BranchReview  # slow to load
+
+            review = BranchReview(self.options, self.configuration, self._config, self.dialog)
+            review.announce()
 
         with self._take_turn() as folder:
             chooser = self._chooser(revisions, folder)
@@ -72,9 +82,15 @@ class BranchCheck:
             attempt = self._attempt(revisions, chooser, chosen)
             if (attempt.problems or attempt.blindness) and (better := chooser.find_better(chosen, attempt.problems)):
                 attempt = self._attempt(revisions, chooser, better)
-        if attempt.blindness:
-            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
-        return attempt.report
+            if attempt.blindness:
+                raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+            report = attempt.report
+            if not review:
+                return report
+            self.before_review(report)
+            reviewed = review.run(attempt.checked, revisions)
+            self.patches = review.save_tests(reviewed, attempt.checked.change.commit)
+        return replace(report, findings=[*report.findings, *reviewed])
 
     def _chooser(self, revisions: Revisions, folder: Path) -> RecipeChooser:
         flags = {"setup": self.options.setup, "check": self.options.check}

@@ -4,6 +4,7 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from postroom.verify.evidence.model import Finding
 from postroom.verify.report import ChangeReport
 
 MAX_ANNOTATIONS = 10
@@ -32,7 +33,8 @@ def publish(report: ChangeReport) -> None:
 def annotations(report: ChangeReport) -> list[str]:
     """Return the workflow commands for each failure and warning, and for the longer stretches that no test ran."""
     errors = [_command("error", finding.describe()) for finding in report.findings if finding.level == "failure"]
-    warnings = [_command("warning", finding.describe()) for finding in report.findings if finding.level == "warning"]
+    reproduced_first = sorted(report.findings, key=lambda finding: finding.kind != "review_reproduced")
+    warnings = [_warn_of(finding) for finding in reproduced_first if finding.level == "warning"]
     for file in report.lines:
         for first, last in file.gaps:
             warnings.append(_command("warning", "No test ran these lines", file=file.path, line=first, endLine=last))
@@ -40,6 +42,12 @@ def annotations(report: ChangeReport) -> list[str]:
     if left_out := len(errors) + len(warnings) - len(commands):
         commands.append(_command("notice", f"GitHub has no room for {left_out} more. See the job's summary."))
     return commands
+
+
+def _warn_of(finding: Finding) -> str:
+    if finding.line and finding.paths:
+        return _command("warning", finding.describe(), file=finding.paths[0], line=finding.line)
+    return _command("warning", finding.describe())
 
 
 def _command(level: str, message: str, **properties: object) -> str:

@@ -24,6 +24,11 @@ class VerifyOptions:
     no_sandbox: bool
     redetect: bool
     install_tools: bool = False
+    review: bool = False
+    program: str | None = None
+    review_usd: float = 5
+    review_minutes: float = 20
+    share_login: bool = False
 
 
 class Revisions(NamedTuple):
@@ -35,3 +40,5 @@ class Revisions(NamedTuple):
     base: Base
     subject: str
     """Its branch or pull request, or else a commit. Later versions of the same change have the same subject."""
+    description: str = ""
+    """A pull request's title and text, if the forge shows them."""

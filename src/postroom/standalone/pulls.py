@@ -30,12 +30,13 @@ def fetch_pull(git: Repository, ref: str, *, base: Base | None, warn: Callable[[
     head = _fetch(git, remote, f"refs/pull/{number}/head", f"refs/merge-requests/{number}/head")
     if not head:
         raise CannotCheck(f"{remote} has no pull request {number}", hint="postroom verify URL-OF-THE-PULL-REQUEST")
+    description = ""
     if not base:
-        branch = _find_target(git, remote, number, warn)
+        branch, description = _ask_forge(git, remote, number, warn)
         base = Base(_fetch(git, remote, f"refs/heads/{branch}"), f"{remote}/{branch}")
         if not base.commit:
             raise CannotCheck(f"its target {base.name} is gone", hint=f"postroom verify {number} --base BRANCH")
-    return Revisions(head, f"pull request {number}", base, subject=f"{remote}#{number}")
+    return Revisions(head, f"pull request {number}", base, subject=f"{remote}#{number}", description=description)
 
 
 def _locate(git: Repository, ref: str) -> tuple[str, int]:
@@ -70,16 +71,17 @@ def _fetch(git: Repository, remote: str, *refs: str) -> str:
     return ""
 
 
-def _find_target(git: Repository, remote: str, number: int, warn: Callable[[str], None]) -> str:
+def _ask_forge(git: Repository, remote: str, number: int, warn: Callable[[str], None]) -> tuple[str, str]:
+    """Return a pull request's target branch and its description."""
     import asyncio  # these take longer to load than an unchanged branch takes to answer
 
     from postroom.forges.errors import ForgeError
-    from postroom.forges.public import target_branch
+    from postroom.forges.public import read_pull
 
     try:
-        return asyncio.run(target_branch(git("remote", "get-url", "--", remote), number))
+        return asyncio.run(read_pull(git("remote", "get-url", "--", remote), number))
     except ForgeError as error:
         listing = git("ls-remote", "--symref", remote, "HEAD", timeout_s=FETCH_TIMEOUT_S)
         branch = listing.partition("\t")[0].removeprefix("ref: refs/heads/")
         warn(f"the target is assumed to be {branch}, since {error}. --base names another.")
-        return branch
+        return branch, ""

@@ -87,7 +87,7 @@ def _working_tree(git: Repository, base: Base, private: Sequence[str], dialog: D
 
 def _require_change(git: Repository, revisions: Revisions) -> None:
     """Refuse what cannot be checked, before any time is spent on the recipe."""
-    head, name, base, _ = revisions
+    head, name, base, *_ = revisions
     if not git.query("merge-base", base.commit, head):
         _refuse_shallow(git, f"the commit where {name} forks from {base.name}")
         raise CannotCheck(f"{name} and {base.name} have no common ancestor", hint=_NAME_A_BASE)

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from postroom.core.markup import code_block, code_span, quote
+from postroom.core.markup import code_block, code_span, inert, quote
 from postroom.verify.evidence.model import VERDICTS, Finding
-from postroom.verify.summary import MARKS, Summary
+from postroom.verify.summary import MARKS, Detail, Summary
 
 MAX_DETAILS = 30_000
 
@@ -18,7 +18,7 @@ def render(
     more_details: Sequence[str] = (),
 ) -> str:
     """Return a heading, a list of the findings, the caller's `section`, and the outputs under a fold."""
-    summary = Summary(findings, code_span)
+    summary = Summary(findings, code_span, inert)
     lines = [f"{MARKS[line.level]} {line.text}" for line in summary.lines]
     if not any(finding.kind in VERDICTS for finding in findings):
         lines.insert(0, f"{MARKS['warning']} No check was run")
@@ -36,13 +36,14 @@ def fold(summary: str, *parts: str) -> str:
     return "\n\n".join([f"<details><summary>{summary}</summary>", *parts, "</details>"])
 
 
-def _details(findings: Sequence[Finding]) -> list[str]:
-    with_output = [finding for finding in findings if finding.output]
-    details = [f"{finding.describe(code_span)}." for finding in findings if not finding.output]
-    for finding in with_output:
-        text = finding.output[: MAX_DETAILS // len(with_output)]
-        if text != finding.output:
+def _details(details: Sequence[Detail]) -> list[str]:
+    with_text = [detail for detail in details if detail.text]
+    parts = [f"{detail.caption}." for detail in details if not detail.text]
+    fits = sum(len(detail.text) for detail in with_text) <= MAX_DETAILS
+    for detail in with_text:
+        text = detail.text if fits else detail.text[: MAX_DETAILS // len(with_text)]
+        if text != detail.text:
             text += "\n[cut]"
-        block = quote(text) if finding.kind == "review_remarks" else code_block(text)
-        details.append(f"{finding.describe(code_span)}:\n\n{block}")
-    return details
+        block = quote(text) if detail.is_prose else code_block(text)
+        parts.append(f"{detail.caption}:\n\n{block}")
+    return parts

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from postroom.verify.evidence.model import VERDICTS, Finding, Level
+from postroom.verify.evidence.model import SHOWN_REMARK, VERDICTS, Finding, Level
 
 Quote = Callable[[str], str]
 """Sets untrusted text apart."""
@@ -26,10 +26,19 @@ class Line(NamedTuple):
     text: str
 
 
+class Detail(NamedTuple):
+    """A caption, and the untrusted text that it introduces, if any."""
+
+    caption: str
+    text: str
+    is_prose: bool = False
+
+
 class Summary:
     """A few lines that everybody should read, and the findings that have more to tell."""
 
-    def __init__(self, findings: Sequence[Finding], quote: Quote = str) -> None:
+    def __init__(self, findings: Sequence[Finding], quote: Quote = str, prose: Quote = str) -> None:
+        self._prose = prose
         self._findings = findings
         self._quote = quote
 
@@ -50,7 +59,7 @@ class Summary:
             if finding.kind in _IN_OTHER_LINES or finding.pictures or self._is_folded(finding):
                 continue
             addition = self._on_base(finding) + self._other_new_tests(finding)
-            text = finding.describe(self._quote) + addition
+            text = finding.describe(self._quote, self._prose) + addition
             is_plain_pass = finding.kind == "check_passes" and not addition
             if is_plain_pass and follows_pass:
                 text = f"{lines.pop().text}; {text}"
@@ -68,8 +77,11 @@ class Summary:
         ]
 
     @property
-    def details(self) -> list[Finding]:
-        return [finding for finding in self._findings if finding.output or self._is_folded(finding)]
+    def details(self) -> list[Detail]:
+        findings = [
+            finding for finding in self._findings if finding.output or finding.remark or self._is_folded(finding)
+        ]
+        return [detail for finding in findings for detail in details_of(finding, self._quote)]
 
     def _is_folded(self, finding: Finding) -> bool:
         if finding.kind in _BESIDE_PROOF and finding.tests:
@@ -101,6 +113,19 @@ class Summary:
 
     def _of_same_check(self, finding: Finding) -> list[Finding]:
         return [other for other in self._findings if other.check == finding.check]
+
+
+def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
+    if not finding.remark:
+        is_prose = finding.kind in ("review_remarks", "review_clean")
+        return [Detail(finding.describe(quote), finding.output, is_prose)]
+    details = []
+    if len(finding.remark) > SHOWN_REMARK:
+        details.append(Detail("The reviewer's whole remark", finding.remark, is_prose=True))
+    if finding.test_source:
+        details.append(Detail(finding.describe_test(quote), finding.test_source))
+        details.append(Detail("Its failure", finding.output))
+    return details
 
 
 def _rank(finding: Finding) -> int:

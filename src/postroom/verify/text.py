@@ -10,13 +10,17 @@ from postroom.verify.summary import MARKS, Summary
 
 def render(findings: Sequence[Finding], *, commit: str, verbose: bool = False) -> str:
     """Return a heading, the summary, and the output of what has failed. `verbose` adds all other details."""
-    summary = Summary(findings, _on_one_line)
-    lines = [summary.heading(commit)]
-    lines += [f"{MARKS[line.level]} {line.text}" for line in summary.lines]
-    for finding in summary.details:
-        if verbose or finding.level == "failure":
-            ending = f":\n{textwrap.indent(finding.output, '    ')}" if finding.output else "."
-            lines.append(f"\n{finding.describe(_on_one_line)}{ending}")
+    heading = Summary(findings, _on_one_line).heading(commit)
+    return render_section(heading, findings, verbose=verbose)
+
+
+def render_section(heading: str, findings: Sequence[Finding], *, verbose: bool) -> str:
+    lines = [heading]
+    lines += [f"{MARKS[line.level]} {line.text}" for line in Summary(findings, _on_one_line).lines]
+    detailed = [finding for finding in findings if verbose or finding.level == "failure"]
+    for detail in Summary(detailed, _on_one_line).details:
+        ending = f":\n{textwrap.indent(detail.text.rstrip(), '    ')}" if detail.text else "."
+        lines.append(f"\n{detail.caption}{ending}")
     return printable("\n".join(lines))
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, get_args
 from urllib.parse import unquote
 
 from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
@@ -19,6 +19,7 @@ Kind = Literal[
     "lines_run", "single_lines_not_run", "lines_not_run", "lines_not_measured", "other_files_not_run",
     "inline_tests_changed", "suppressions", "new_dependencies", "setup_reused", "not_examined",
     "review_clean", "review_remarks", "review_unobserved",
+    "review_reproduced", "review_example", "review_opinion", "review_unconfirmed", "review_fixed", "review_lapsed",
     "lines_partly_measured", "lines_on_import", "submodule_unpushed",
     "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
@@ -34,6 +35,8 @@ PAGES = (
     "pages_pending",
 )  # fmt: skip
 """Each path that an agent has named for screenshots is in one finding of these kinds."""
+REVIEWS = tuple(kind for kind in get_args(Kind) if kind.startswith("review_"))
+FAILING_REVIEW_TESTS = ("review_reproduced", "review_example")
 Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
 OMISSIONS: dict[Omission, str] = {
     "bottom": "the bottom of a page that is too long",
@@ -47,6 +50,7 @@ MAX_PATHS = 50
 SHOWN_PATHS = 5
 SHOWN_CHARACTERS = 200
 MAX_NAME = 200
+SHOWN_REMARK = 600
 _WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
@@ -153,9 +157,15 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
         "clone would fail; to push it, run {reason}",
     ),
     "new_files": ("note", "Adds {paths}"),
-    "review_clean": ("good", "A second agent has reviewed the change, and has no remarks"),
-    "review_remarks": ("warning", "A second agent has reviewed the change, and has remarks"),
-    "review_unobserved": ("note", "The review by a second agent has no result: {reason}"),
+    "review_reproduced": ("warning", "Reproduced by a test{place}: {remark}"),
+    "review_example": ("note", "An opinion with an example{place}: {remark}"),
+    "review_opinion": ("note", "An opinion without a test{place}: {remark}"),
+    "review_fixed": ("good", "{test_file} now passes. It had shown: {remark}"),
+    "review_lapsed": ("note", "{test_file} does not confirm its finding any more, since {reason}. It was: {remark}"),
+    "review_unconfirmed": ("note", "{count} of the reviewer's tests {was} not confirmed, and {is} left out"),
+    "review_clean": ("note", "The reviewing agent has no new findings"),
+    "review_remarks": ("note", "The reviewing agent has untested remarks{place}"),
+    "review_unobserved": ("warning", "The review has no result: {reason}"),
     "page_changed": ("note", "Screenshots of {paths} on {base}, and with this change"),
     "page_same": ("note", "Screenshots of {paths}, which are the same on {base} and with this change"),
     "page_new": ("note", "Screenshot of {paths}, which is new: on {base} it answers 404"),
@@ -223,6 +233,17 @@ class Finding:
     """What the screenshots do not show of their page."""
     has_login: bool = False
     """Whether the preview's login came before the page."""
+    remark: str = ""
+    """What a reviewer says about the file in `paths`, or about the whole change. Untrusted."""
+    line: int = 0
+    test_file: str = ""
+    """Where the reviewer's test belongs."""
+    test_source: str = ""
+    """That file's content, while its test fails. Untrusted."""
+    reply: str = ""
+    """What the author says about a remark. Untrusted."""
+    is_earlier: bool = False
+    """Whether the remark was made about an earlier version of the change."""
 
     @classmethod
     def about(
@@ -247,8 +268,14 @@ class Finding:
     def level(self) -> Level:
         return "note" if self.is_minor else self._words[0]
 
-    def describe(self, literal: Callable[[str], str] = str) -> str:
-        """Return a sentence without its full stop. `literal` sets untrusted text apart."""
+    @property
+    def place(self) -> str:
+        """The file and line of a remark."""
+        path = "".join(self.paths)
+        return f"{path}:{self.line}" if path and self.line else path
+
+    def describe(self, literal: Callable[[str], str] = str, prose: Callable[[str], str] = str) -> str:
+        """Return a sentence without its full stop. `literal` sets untrusted names apart, and `prose` gets remarks."""
         shown = (self.tests or self.names or self.paths)[:SHOWN_PATHS]
         while len(shown) > 1 and sum(map(len, shown)) > SHOWN_CHARACTERS:
             shown.pop()
@@ -275,10 +302,26 @@ class Finding:
             "tests_pass": "test passes" if self.number == 1 else "tests pass",
             "lines": "line" if (self.total or self.number) == 1 else "lines",
         }
+        if self.kind in REVIEWS:
+            fields |= self._review_fields(literal, prose)
         verbs = _SINGULAR if self.count == 1 else _PLURAL
         if self.addresses:
             return self._caption(template, fields, literal)
         return template.format_map(fields | verbs)
+
+    def describe_test(self, literal: Callable[[str], str] = str) -> str:
+        """Say what Postroom has seen a reviewer's failing test do."""
+        on_base = "passes" if self.kind == "review_reproduced" else "cannot run"
+        return f"{literal(self.test_file)} {on_base} on {literal(self.base)}, and fails on this change"
+
+    def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
+        place = f", at {literal(self.place)}" if self.place else ""
+        if self.is_earlier:
+            place += " (still failing)" if self.test_file else " (before the author's last change)"
+        remark = _on_one_line(self.remark)
+        if self.reply:
+            remark += f". The author replies: {_on_one_line(self.reply)}"
+        return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
 
     def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
         """Describe a page by the address that was seen, which may not be the one that was asked for."""
@@ -332,6 +375,11 @@ def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
     """Whether a check has failed, other than in tests that are excused since they fail on the base too."""
     kinds = {finding.kind for finding in evidence}
     return bool(exit_code) and ("check_fails" in kinds or "check_excused" not in kinds)
+
+
+def _on_one_line(remark: str) -> str:
+    line = " ".join(remark.split()).removesuffix(".")
+    return line if len(line) <= SHOWN_REMARK else f"{line[:SHOWN_REMARK]}…"
 
 
 def _first(names: Sequence[str]) -> list[str]:

@@ -1,0 +1,1 @@
+"""An agent reviews a change, and Postroom runs its tests on both sides. Begin at `session.py`."""

@@ -1,0 +1,74 @@
+"""Turn remarks and the outcomes of their tests into findings."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from postroom.review.answer import Remark
+from postroom.review.intake import ReviewTest
+from postroom.review.reproduction import Outcome, Reproducer
+from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding, Kind
+
+MAX_REMARK = 10_000
+MAX_OPINIONS = 10
+"""Further ones share one line of the report."""
+CONFIRMED: dict[str, Kind] = {"reproduced": "review_reproduced", "example": "review_example"}
+
+
+def of_opinion(remark: Remark) -> Finding:
+    paths = [remark.path] if remark.path else []
+    return Finding.about("review_opinion", paths, line=remark.line, remark=shorten(remark.text))
+
+
+def of_opinions(remarks: Sequence[Remark]) -> list[Finding]:
+    findings = [of_opinion(remark) for remark in remarks[:MAX_OPINIONS]]
+    if rest := remarks[MAX_OPINIONS:]:
+        findings.append(of_text("\n".join(f"- {remark.place} {remark.text}" for remark in rest)))
+    return findings
+
+
+def of_text(text: str) -> Finding:
+    return Finding("review_remarks", output=shorten(text))
+
+
+def of_failure(reason: str) -> Finding:
+    return Finding("review_unobserved", reason=shorten(" ".join(reason.split()), 300))
+
+
+def with_failing_test(finding: Finding, test: ReviewTest, outcome: Outcome, reproducer: Reproducer) -> Finding:
+    sanitize = reproducer.verifier.sanitize
+    return replace(
+        finding,
+        kind=CONFIRMED[outcome.status],
+        test_file=test.path,
+        test_source=test.source,
+        output=sanitize(outcome.output),
+        check=sanitize(outcome.check),
+        base=reproducer.checked.change.base.name,
+    )
+
+
+def test_of(finding: Finding) -> ReviewTest:
+    return ReviewTest(finding.test_file, finding.test_source)
+
+
+def repeat(findings: Sequence[Finding], reproducer: Reproducer) -> list[Finding]:
+    """Return the findings about an earlier version of a change as they stand now. Their failing tests run again."""
+    findings = [replace(finding, is_earlier=True, line=0) for finding in findings]
+    failing = [finding for finding in findings if finding.kind in FAILING_REVIEW_TESTS]
+    others = [finding for finding in findings if finding not in failing]
+    try:
+        outcomes = reproducer.judge([test_of(finding) for finding in failing])
+    except OSError as error:
+        return [of_failure(reproducer.verifier.sanitize(f"its earlier tests cannot run: {error}")), *others]
+    repeated = []
+    for finding, outcome in zip(failing, outcomes, strict=True):
+        if outcome.status in CONFIRMED:
+            repeated.append(with_failing_test(finding, test_of(finding), outcome, reproducer))
+        else:
+            kind: Kind = "review_fixed" if outcome.status == "passes" else "review_lapsed"
+            repeated.append(replace(finding, kind=kind, reason=outcome.reason, test_source="", output="", reply=""))
+    return [*repeated, *others]
+
+
+def shorten(text: str, limit: int = MAX_REMARK) -> str:
+    return text if len(text) <= limit else f"{text[:limit]} [cut]"

@@ -1,0 +1,56 @@
+"""Give a review's findings to the author, and keep the tests of those that it fixes."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from postroom.git.listings import Listings
+from postroom.programs.markdown import fenced, quoted
+from postroom.review.execution import open_side
+from postroom.review.findings import shorten, test_of
+from postroom.review.intake import ReviewTest
+from postroom.verify.evidence.model import SHOWN_REMARK, Finding
+from postroom.verify.verifier import Verifier
+
+ADVICE = (
+    "If you fix a finding, add its test under the same path. If the new behavior is intended, do not add the test, "
+    "and give the reason in one line of your result, in the form `TEST-FILE: REASON`."
+)
+
+
+def describe_for_author(finding: Finding) -> str:
+    if not finding.remark:
+        return f"{finding.describe()}:\n{quoted(finding.output)}"
+    remark = quoted(f"{finding.place} {finding.remark}".strip())
+    if not finding.test_source:
+        return f"An opinion without a test:\n{remark}"
+    return f"{remark}\n\n{finding.describe_test()}:\n{fenced(finding.test_source)}\n{fenced(finding.output)}"
+
+
+def with_reply(finding: Finding, description: str) -> Finding:
+    """Add the line of the author's description that names a finding's failing test."""
+    if finding.test_source:
+        name = re.escape(finding.test_file.rpartition("/")[2])
+        for line in reversed(description.splitlines()):
+            if re.search(rf"(?<![\w.-]){name}", line):
+                reply = re.sub(rf"^[-*\s]*\S*{name}[`*]*:[*\s]*", "", line)
+                return replace(finding, reply=shorten(reply, SHOWN_REMARK))
+    return finding
+
+
+def list_forgotten_tests(findings: Sequence[Finding], verifier: Verifier, *, old: str, new: str) -> list[ReviewTest]:
+    """Return the tests that the commit `new` has made pass, but does not have. Raise OSError."""
+    present = Listings(verifier.git).entries(new)
+    names = {verifier.sanitize(check.name): check.name for check in verifier.recipe.checks}
+    checks = {}
+    for finding in findings:
+        if finding.test_source and finding.test_file not in present and finding.check in names:
+            checks[test_of(finding)] = names[finding.check]
+    if not checks:
+        return []
+    with open_side(verifier, new, "the change") as side:
+        passing = [test for test, check in checks.items() if side.run(test, check).passes]
+    if not passing:
+        return []
+    with open_side(verifier, old, "the change before this turn") as side:
+        return [test for test in passing if side.run(test, checks[test]).fails]

@@ -1,0 +1,202 @@
+"""Decide what a reviewer's test shows, by running it on the base and on the change."""
+
+import math
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Literal
+
+from postroom.core.checks import Check
+from postroom.detect import mutation
+from postroom.git.listings import Listings
+from postroom.git.objects import read_texts
+from postroom.review.execution import FileResult, Side, open_side
+from postroom.review.intake import ReviewTest
+from postroom.verify.change_check import CheckedChange
+from postroom.verify.check_command import Instrument
+from postroom.verify.coverage.escapes import COPY
+from postroom.verify.coverage.languages import language_of
+from postroom.verify.coverage.measuring import instrument_for
+from postroom.verify.inventory import parents
+from postroom.verify.model import Measurement
+from postroom.verify.recipe import covers, is_test
+from postroom.verify.verifier import Verifier
+
+REPEATS = 2
+"""On each side. A test that fails half of the time then gets through once in 64 reviews."""
+HANG_S = 60
+HANG_FACTOR = 5
+"""A test hangs on the change after `HANG_S` and this many times its duration on the base."""
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What a test shows. One that `passes` does so on the change."""
+
+    status: Literal["reproduced", "example", "passes", "unconfirmed"]
+    reason: str
+    """A clause."""
+    output: str = ""
+    check: str = ""
+
+
+_FLAKY = Outcome("unconfirmed", "it is flaky: a repetition had another result")
+_RUNS_NO_CODE = Outcome("unconfirmed", "it was not seen to run any of the project's code")
+
+
+def compare(on_base: FileResult, on_change: FileResult) -> Outcome:
+    """Judge the first run on each side."""
+    if on_change.passes:
+        return Outcome("passes", "it passes on the change")
+    if not on_change.fails:
+        return Outcome("unconfirmed", "it was skipped on the change, or the check did not run it", on_change.output)
+    if on_base.lacks_code and on_change.failing and not on_change.lacks_code:
+        return Outcome("example", "it fails on the change, and needs the new code", on_change.output)
+    if on_base.fails:
+        return Outcome("unconfirmed", "it fails on the base too", on_base.output)
+    if not on_base.passes or (on_change.failing and on_change.failing.isdisjoint(on_base.passing)):
+        return Outcome("unconfirmed", "what fails on the change was not seen to pass on the base", on_change.output)
+    if on_base.result.coverage and on_base.result.coverage.reads_checkout:
+        return Outcome("unconfirmed", "it reads the text of a changed file, or runs git in the checkout")
+    return Outcome("reproduced", "it passes on the base, and fails on the change", on_change.output)
+
+
+@dataclass(kw_only=True)
+class _Attempt:
+    """One test on its way through both sides."""
+
+    test: ReviewTest
+    check: str
+    on_base: FileResult
+    outcome: Outcome = field(init=False)
+
+
+@dataclass
+class Reproducer:
+    """Runs tests for one change. Each is judged once, so that a flaky one gets no second chance."""
+
+    checked: CheckedChange
+    verifier: Verifier
+    """It must have a clean checkout."""
+    outcomes: dict[ReviewTest, Outcome] = field(default_factory=dict)
+
+    @property
+    def suites(self) -> list[Check]:
+        """The checks that were seen to run tests, and can run a single file."""
+        results = self.checked.verification.results
+        reporting = [check for check in self.verifier.recipe.checks if results[check.name].report]
+        return [check for check in reporting if check.only or results[check.name].is_watched]
+
+    def judge(self, tests: Sequence[ReviewTest]) -> list[Outcome]:
+        """Return each test's outcome. Raise OSError if a side cannot be set up."""
+        checks = {}
+        for test in tests:
+            check = self._find_check(test.path)
+            if not check:
+                self.outcomes[test] = Outcome("unconfirmed", "no check was seen to run tests in its folder")
+            elif test not in self.outcomes:
+                checks[test] = check
+        if checks:
+            for attempt in self._run(checks):
+                self.outcomes[attempt.test] = replace(attempt.outcome, check=attempt.check)
+        return [self.outcomes[test] for test in tests]
+
+    def _run(self, checks: dict[ReviewTest, Check]) -> list[_Attempt]:
+        """Take all tests through one side after the other, since a change of sides may need a setup."""
+        change = self.checked.change
+        attempts = []
+        with open_side(self.verifier, change.base.commit, "the base") as base:
+            for test, check in checks.items():
+                on_base = base.run(test, check.name, instrument=self._instrument(check))
+                attempts.append(_Attempt(test=test, check=check.name, on_base=on_base))
+        self._go_on(attempts, change.commit, "the change", _run_on_change)
+        self._go_on(_reproduced(attempts), change.base.commit, "the base", _repeat_on_base)
+        if unseen := [attempt for attempt in _reproduced(attempts) if not _has_run_changed_file(attempt)]:
+            self._require_project_code(unseen)
+        return attempts
+
+    def _go_on(
+        self, attempts: list[_Attempt], commit: str, name: str, step: Callable[[Side, _Attempt], Outcome]
+    ) -> None:
+        if attempts:
+            with open_side(self.verifier, commit, name) as side:
+                for attempt in attempts:
+                    attempt.outcome = step(side, attempt)
+
+    def _require_project_code(self, attempts: list[_Attempt]) -> None:
+        """Break all sources, for tests that coverage cannot vouch for, as when only a template has changed."""
+        base = self.checked.change.base.commit
+        sources = mutation.find_sources(sorted(self._listings.files(base)))
+        sources = [path for path in sources if not is_test(path, self.verifier.recipe)]
+        scripts = [attempt for attempt in attempts if mutation.can_add_test(attempt.test.path)]
+        if scripts:
+            broken = mutation.commit_broken(self.verifier.git, base, sources, mutation.failing_line)
+            self._go_on(scripts, broken, mutation.TREE, _run_on_broken_code)
+        for attempt in attempts:  # broken code would not compile, whatever such a test does
+            if attempt not in scripts and _coverage_of(attempt).run:
+                attempt.outcome = _RUNS_NO_CODE
+
+    def _find_check(self, path: str) -> Check | None:
+        """Return the check whose test files are nearest to this one."""
+
+        def likeness(check: Check) -> int:
+            report = self.checked.verification.results[check.name].report
+            assert report
+            files = {case.file for case in report.cases if language_of(case.file) == language_of(path)}
+            return max((len(parents([file]) & parents([path])) for file in files), default=-1)
+
+        return max((check for check in self.suites if covers(check, path)), key=likeness, default=None)
+
+    def _instrument(self, check: Check) -> Instrument:
+        base = self.checked.change.base.commit
+        instrument = instrument_for(self.verifier, replace(check, coverage=""), base, self._line_counts)
+        return instrument._replace(notes_reads=True)
+
+    @cached_property
+    def _line_counts(self) -> dict[str, int]:
+        """For the files of the base that the change touches, without its tests."""
+        change = self.checked.change
+        entries = self._listings.entries(change.base.commit)
+        changed = sorted(self._listings.changed(change.base.commit, change.commit) & entries.keys())
+        paths = [path for path in changed if entries[path].is_file and not is_test(path, self.verifier.recipe)]
+        texts = read_texts(self.verifier.git, [entries[path].id for path in paths])
+        return {path: text.count("\n") + 1 for path, text in zip(paths, texts, strict=True)}
+
+    @cached_property
+    def _listings(self) -> Listings:
+        return Listings(self.verifier.git)
+
+
+def _run_on_change(change: Side, attempt: _Attempt) -> Outcome:
+    limit_s = math.ceil(HANG_S + HANG_FACTOR * attempt.on_base.result.command.duration_s)
+    first = change.run(attempt.test, attempt.check, limit_s=limit_s)
+    outcome = compare(attempt.on_base, first)
+    if outcome.status == "reproduced":
+        for _ in range(1 if first.hangs else REPEATS):
+            if not change.run(attempt.test, attempt.check, limit_s=limit_s).agrees_with(first):
+                return _FLAKY
+    return outcome
+
+
+def _repeat_on_base(base: Side, attempt: _Attempt) -> Outcome:
+    for _ in range(REPEATS):
+        if not base.run(attempt.test, attempt.check).passes:
+            return _FLAKY
+    return attempt.outcome
+
+
+def _run_on_broken_code(broken: Side, attempt: _Attempt) -> Outcome:
+    return _RUNS_NO_CODE if broken.run(attempt.test, attempt.check).passes else attempt.outcome
+
+
+def _reproduced(attempts: Sequence[_Attempt]) -> list[_Attempt]:
+    return [attempt for attempt in attempts if attempt.outcome.status == "reproduced"]
+
+
+def _coverage_of(attempt: _Attempt) -> Measurement:
+    return attempt.on_base.result.coverage or Measurement()
+
+
+def _has_run_changed_file(attempt: _Attempt) -> bool:
+    coverage = _coverage_of(attempt)
+    return any(coverage.run.values()) or COPY in (coverage.escapes or {}).values()

@@ -1,0 +1,113 @@
+"""An agent program that reviews a change in a conversation of its own, and answers in its last message."""
+
+import math
+import time
+from collections.abc import Sequence
+from contextlib import closing, suppress
+from dataclasses import dataclass, replace
+
+from postroom.detect.model import Budget
+from postroom.programs import Program, program_for
+from postroom.programs.model import NO_USAGE, Usage
+from postroom.programs.turn import TurnRequest, take_turn
+from postroom.review import findings, task
+from postroom.review.answer import is_malformed, read_message
+from postroom.review.reproduction import Reproducer
+from postroom.review.session import Confirmation, ReviewSession
+from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.needs import NO_NEEDS
+from postroom.sandbox.shell import Shell
+from postroom.verify.evidence.model import Finding
+from postroom.verify.recipe import Recipe
+from postroom.verify.verifier import Verifier
+
+FOLDER = "reviewer"
+
+
+def reviewing_program(name: str, arguments: Sequence[str], config: SandboxConfig) -> Program:
+    """Return a program that may do anything in the sandbox, and only read outside it."""
+    if not config.sandbox:
+        arguments = [*program_for(name).read_only_arguments, *arguments]
+    return program_for(name, arguments, repository=config.repository, is_sandboxed=config.sandbox)
+
+
+def check_out_for_reviewer(verifier: Verifier, commit: str, *, base: str) -> Shell:
+    """Return a shell in a checkout that no check uses. If setup fails there, the reviewer can still read and write."""
+    own = verifier.in_other_workspace(FOLDER)
+    if own.workspace.wants_base_check(base):
+        own.run(base, name="the base, to fill the reviewer's caches", only={})
+    own.run(commit, name="the reviewer's checkout", only={})
+    return replace(own.shell, area=own.workspace.area)
+
+
+@dataclass
+class Reviewer:
+    """Serves one review: a turn, and a second one if a test is not confirmed. It has no token for Postroom."""
+
+    program: Program
+    budget: Budget
+    usage: Usage = NO_USAGE
+    _session: str | None = None
+    _elapsed_s: float = 0
+
+    def review(
+        self, reproducer: Reproducer, shell: Shell, material: str, *, earlier: Sequence[Finding] = ()
+    ) -> list[Finding]:
+        """Return what has become of the `earlier` findings, and the new ones. A failure is a finding too."""
+        recipe = reproducer.verifier.recipe
+        with closing(ReviewSession(reproducer, shell, earlier)) as session:
+            rules = session.list_rules(may_write=self.program.is_sandboxed or not self.program.is_known)
+            rules.append(task.IN_LAST_MESSAGE.format(minutes=math.ceil(self.budget.minutes), form=task.FORM))
+            prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
+            try:
+                result = _conclude(self._ask(prompt, session, recipe), session)
+            except (OSError, ValueError) as error:
+                return [*session.earlier, findings.of_failure(shell.sanitize(str(error)))]
+            if result.feedback and self._has_budget:
+                prompt = result.feedback if self._session else f"{prompt}\n{result.feedback}"
+                with suppress(OSError, ValueError):  # then the first answer stands
+                    message = self._ask(prompt, session, recipe)
+                    if read_message(message):
+                        result = _conclude(message, session)
+            return [*session.earlier, *result.findings]
+
+    @property
+    def _has_budget(self) -> bool:
+        return (self.usage.cost_usd or 0) < self.budget.usd and self._elapsed_s < self.budget.minutes * 60
+
+    def _ask(self, prompt: str, session: ReviewSession, recipe: Recipe) -> str:
+        """Return the last message of a turn, or raise OSError or ValueError with the reason that there is none."""
+        request = TurnRequest(
+            prompt=prompt,
+            directory=recipe.directory,
+            needs=recipe.needs if self.program.is_sandboxed else NO_NEEDS,
+            time_limit_s=math.ceil(self.budget.minutes * 60),
+            elapsed_s=self._elapsed_s,
+            budget_usd=self.budget.usd - (self.usage.cost_usd or 0),
+            session=self._session,
+            spent=self.usage,
+            variables={"POSTROOM_TOKEN": "none", **self.program.long_command_variables},
+        )
+        started_at = time.monotonic()
+        with session.serving():
+            turn = take_turn(session.shell, self.program, request)
+        self._elapsed_s += time.monotonic() - started_at
+        result = turn.result
+        self.usage += result.usage
+        self._session = result.session
+        if turn.obstacle:
+            raise OSError(turn.obstacle.failure)
+        if turn.cutoff or not (result.succeeded and result.note):
+            raise OSError(turn.cutoff or result.note or "it said nothing")
+        return result.last_message.strip()
+
+
+def _conclude(message: str, session: ReviewSession) -> Confirmation:
+    if is_malformed(message):
+        return Confirmation([findings.of_failure("its answer is not valid JSON")], task.MALFORMED)
+    answer = read_message(message)
+    if not answer:
+        return Confirmation([findings.of_text(message)], "")
+    tested = session.confirm(answer.with_tests)
+    nothing = Finding("review_clean", output=findings.shorten(answer.summary))
+    return tested._replace(findings=[*tested.findings, *findings.of_opinions(answer.opinions)] or [nothing])

@@ -1,0 +1,155 @@
+"""One review: the earlier findings, the reviewer's command for trying tests, and the verdict on its remarks.
+
+`postroom verify --review` and a runner's `reviewer` use it through `reviewer.py`. A run that reviews a pull request
+has a conversation already, and calls it directly.
+"""
+
+import shlex
+import threading
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from functools import cached_property
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from postroom.git.listings import Listings
+from postroom.programs.markdown import fenced
+from postroom.review import findings, task
+from postroom.review.answer import Remark
+from postroom.review.intake import Refused, ReviewTest, take_test
+from postroom.review.reproduction import Outcome, Reproducer
+from postroom.sandbox.channel import Channel
+from postroom.sandbox.cleanup import beside_command
+from postroom.sandbox.model import Interrupted
+from postroom.sandbox.shell import Shell
+from postroom.verify.evidence.model import Finding
+
+MAX_TESTS = 10
+POLL_S = 0.1
+
+
+class Confirmation(NamedTuple):
+    """What has become of the remarks that have a test."""
+
+    findings: list[Finding]
+    feedback: str
+    """Tells the reviewer why some are not confirmed."""
+
+
+class _Tried(NamedTuple):
+    name: str
+    test: ReviewTest | None
+    outcome: Outcome
+
+    def describe(self) -> str:
+        labels = {"reproduced": "reproduced", "example": "an opinion with an example"}
+        label = labels.get(self.outcome.status, "not confirmed") if self.test else "refused"
+        return f"{self.name} is {label}: {self.outcome.reason}."
+
+    def explain(self) -> str:
+        output = self.outcome.output
+        return f"{self.describe()}\n{fenced(output)}" if output else self.describe()
+
+
+class ReviewSession:
+    """Takes tests from the workspace of `shell`. In the sandbox, the reviewer may try them during its turn."""
+
+    def __init__(self, reproducer: Reproducer, shell: Shell, earlier: Sequence[Finding]) -> None:
+        self._reproducer = reproducer
+        self.earlier = findings.repeat(earlier, reproducer)
+        self.shell = shell
+        """For the reviewer's turns."""
+        self._folder = TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True)
+        self._channel = None
+        if shell.isolation.config.sandbox:
+            self._channel = Channel(Path(self._folder.name).resolve(), "try")
+            self.shell = replace(shell, area=shell.area._replace(writable=[*shell.area.writable, self._channel.folder]))
+
+    def close(self) -> None:
+        self._folder.cleanup()
+
+    def list_rules(self, *, may_write: bool = True) -> list[str]:
+        if not (may_write and self._reproducer.suites):
+            return [task.GOAL, task.WITHOUT_TESTS]
+        rules = [task.GOAL, task.WITH_TESTS]
+        if self._channel:
+            rules.append(task.TRY.format(command=shlex.quote(str(self._channel.command))))
+        return rules
+
+    @contextmanager
+    def serving(self) -> Iterator[None]:
+        """Answer the reviewer's command until the block ends, which cancels an unfinished call."""
+        ended = threading.Event()
+        thread = threading.Thread(target=self._serve, args=[ended])
+        thread.start()
+        try:
+            yield
+        finally:
+            ended.set()
+            thread.join()
+
+    def confirm(self, remarks: Sequence[Remark]) -> Confirmation:
+        """Judge the tests that the remarks name, as they are in the workspace now."""
+        verifier = self._reproducer.verifier
+        try:
+            results = self._try([remark.test for remark in remarks], self._reproducer)
+        except OSError as error:
+            return Confirmation([findings.of_failure(verifier.sanitize(f"its tests cannot run: {error}"))], "")
+        known = [findings.test_of(finding) for finding in self.earlier]
+        confirmed = []
+        problems = []
+        for remark, tried in zip(remarks, results, strict=True):
+            verifier.shell.log.announce(tried.describe())
+            if not (tried.test and tried.outcome.status in findings.CONFIRMED):
+                problems.append(tried.explain())
+            elif tried.test not in known:
+                opinion = findings.of_opinion(remark)
+                confirmed.append(findings.with_failing_test(opinion, tried.test, tried.outcome, self._reproducer))
+        confirmed.sort(key=lambda finding: finding.kind != "review_reproduced")
+        if not problems:
+            return Confirmation(confirmed, "")
+        count = Finding("review_unconfirmed", count=len(problems))
+        return Confirmation([*confirmed, count], task.NOT_CONFIRMED.format(problems="\n\n".join(problems)))
+
+    def _serve(self, ended: threading.Event) -> None:
+        channel = self._channel
+        while channel and not ended.wait(POLL_S):
+            with suppress(OSError, Interrupted):  # if the reviewer damages the folder, its tests run after the turn
+                if request := channel.take():
+                    channel.answer(request, self._answer(request.arguments, ended))
+
+    def _answer(self, names: Sequence[str], ended: threading.Event) -> str:
+        verifier = self._reproducer.verifier
+        with beside_command(), verifier.shell.log.in_background() as log:
+            verifier = replace(verifier, shell=verifier.shell.in_background(log, ended))
+            try:
+                results = self._try(names, replace(self._reproducer, verifier=verifier))
+            except OSError as error:
+                return verifier.sanitize(f"The tests cannot run: {error}")
+        return "\n\n".join(tried.explain() for tried in results)
+
+    def _try(self, names: Sequence[str], reproducer: Reproducer) -> list[_Tried]:
+        tests: dict[int, ReviewTest] = {}
+        outcomes: dict[int, Outcome] = {}
+        for position, name in enumerate(names):
+            try:
+                tests[position] = self._take(name, beside=list(tests.values()))
+            except Refused as reason:
+                outcomes[position] = Outcome("unconfirmed", str(reason))
+        outcomes.update(zip(tests, reproducer.judge(list(tests.values())), strict=True))
+        return [_Tried(name, tests.get(position), outcomes[position]) for position, name in enumerate(names)]
+
+    def _take(self, name: str, *, beside: Sequence[ReviewTest]) -> ReviewTest:
+        if len(beside) >= MAX_TESTS:
+            raise Refused(f"at most {MAX_TESTS} tests are run")
+        test = take_test(name, self.shell, self._reproducer.verifier.recipe, tracked=self._tracked)
+        earlier = {finding.test_file: finding.test_source for finding in self.earlier if finding.test_source}
+        if test in beside or earlier.get(test.path, test.source) != test.source:
+            raise Refused("another remark has that file, and each needs its own")
+        return test
+
+    @cached_property
+    def _tracked(self) -> set[str]:
+        return set(Listings(self._reproducer.verifier.git).entries(self._reproducer.checked.change.commit))
