@@ -21,7 +21,7 @@ def begin(rig):
     async def run(script, *, old_test="import cart; assert cart.total > 0", check="true", **settings):
         sh(rig.shop, f"test -e cart.py || {{ commit cart.py 'total = 1'; commit test_old.py '{old_test}'; }}")
         tests = f"for test in test_*.py; do {sys.executable} -S $test || exit; done"
-        check = f'echo >> $RIG/checks; test -z "$(git status --porcelain)" && {check} && {tests}'
+        check = f'echo >> $RIG/checked; test -z "$(git status --porcelain)" && {check} && {tests}'
         await rig.configure(script, evidence=True, check=check, **settings)
         return await rig.finish()
 
@@ -49,16 +49,21 @@ async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig
     }
     assert 'File "test_new.py"' in run.evidence[3].output
     assert run.evidence[3].level == "note"  # an exit code does not show which test has failed
-    assert (run.rounds, count(rig, "checks"), count(rig, "setups")) == (1, 3, 1)
+    assert (run.rounds, count(rig, "checked"), count(rig, "setups")) == (1, 3, 1)
     assert (sh(rig.shop, f"git show {run.branch}:cart.py"), run.other_branches, run.warnings) == ("total = 2", [], [])
     _, run = await begin(FIX + NEW_TEST + "echo '# more' | tee -a test_old.py", setup="echo >> $RIG/setups")
-    assert ("old_tests_pass" in kinds(run), count(rig, "checks")) == (True, 6)
+    assert ("old_tests_pass" in kinds(run), count(rig, "checked")) == (True, 6)
 
 
 @on_sqlite
 async def test_the_agent_is_told_once_that_its_test_shows_nothing(rig, begin):
     todo, run = await begin(FIX + "echo pass > test_new.py")
-    assert (todo["state"], run.rounds, "passes_without_fix" in kinds(run), count(rig, "checks")) == ("done", 2, True, 3)
+    assert (todo["state"], run.rounds, "passes_without_fix" in kinds(run), count(rig, "checked")) == (
+        "done",
+        2,
+        True,
+        3,
+    )
     assert "also passes without the fix, with the changed test files (test_new.py)" in rig.prompts[1]
     follow_up = await rig.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "More"})
     assert (await rig.finish(follow_up["id"]))[1].rounds == 1
@@ -83,7 +88,7 @@ async def test_a_red_base_gets_one_more_turn_and_no_further_attempt(rig, begin):
 
 @on_sqlite
 async def test_a_check_that_failed_and_then_passed_is_named(begin):
-    _, run = await begin(FIX, check='test "$(wc -c < $RIG/checks)" != 1')
+    _, run = await begin(FIX, check='test "$(wc -c < $RIG/checked)" != 1')
     assert (run.outcome, list(kinds(run))[:3]) == ("done", ["check_passes", "base_passes", "flaky"])
 
 
@@ -114,7 +119,9 @@ async def test_a_reviewers_remarks_go_to_the_author_once_and_its_edits_are_undon
     )
     reviewer.chmod(0o700)
     _, run = await begin(FIX + "echo Set the total", reviewer=str(reviewer))
-    assert (run.rounds, run.evidence[-1].output, run.cost_usd) == (2, "- Name it better", 0.25)
+    assert run.evidence[-1] == Finding("review_remarks", output="- Name it better")
+    assert run.rounds == 2
+    assert run.cost_usd == 0.25
     assert "Name it better" in rig.prompts[1]
     asked = (rig.folder / "review").read_text()
     assert all(each in asked for each in ("--tools Read,Grep,Glob none", "+total = 2", "> Set the total", "# Fix it"))

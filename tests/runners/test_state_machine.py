@@ -106,7 +106,11 @@ TABLE = {
     "an answer to a plain todo": ([READY, ANSWER, FAILED], "AgentTurn Verify AgentTurn"),
     "an answer on unpublished work": ([READY, ANSWER], "AgentTurn Verify", COMMENT | {"has_unpublished_work": True}),
     "a repair by a mere merge": ([READY, ANSWER], "AgentTurn Verify", {"may_answer": True}),
-    "a review": ([READY, Observed(), DONE], "Observe AgentTurn done", THEIRS | {"is_review": True}),
+    "a review": (
+        [READY, Observed(), DONE, Inspected()],
+        "Observe AgentTurn Inspect done",
+        THEIRS | {"is_review": True},
+    ),
     "their failure, once seen": (
         [READY, Observed(), DONE, replace(INHERITED, was_seen=True)],
         "Observe AgentTurn Verify done",

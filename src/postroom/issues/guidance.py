@@ -1,6 +1,7 @@
 """Postroom's own words in a task: where the result will appear, and the ways to end."""
 
 from postroom.issues.model import FEEDBACK, REPAIR, PushMode, Record, Work
+from postroom.review.task import FORM
 
 _NEW_COMMENTS = "New comments reach you automatically, as messages from postroom, and are part of the task."
 _QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You continue once it is answered."
@@ -19,16 +20,9 @@ _RULES = (
     'If a reviewer states a standing rule, such as one that begins with "from now on", also add it to the '
     "repository's AGENTS.md, or to its CLAUDE.md if it has only that file. Postroom keeps no memory of it."
 )
-FOR_REVIEW = """\
-You are reviewing a pull request, and your workspace has its commit. Fix nothing, even if a check fails.
-Look for what its author should change: wrong behavior, missed cases, security problems, tests that prove nothing. \
-Read the code around the diff, and confirm a suspicion before you report it. Leave out praise and matters of taste.
-Call `complete` once, with a result of this form: \
-{"summary": "Your conclusion, in a few sentences", "remarks": [{"path": "src/cart.py", "line": 12, "text": "…"}]}
-Texts are Markdown. `path` is from the repository's root, and `line` is a line number of the file in your workspace. \
-It need not be in the diff. If you find nothing, say so and give no remarks.
-Postroom posts the remarks on their lines, and its own report below your summary: do not repeat the report, but \
-explain the cause of a failure. The review neither approves nor rejects."""
+FOR_REVIEW = f"""\
+You are reviewing a pull request. Give your answer to `complete`, as a result of this form: {FORM}
+Postroom posts the remarks on their lines, and its own report below your summary. If a check fails, explain why."""
 
 
 def for_local_work(reason: str, record: Record | None = None) -> str:

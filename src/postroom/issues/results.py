@@ -5,6 +5,7 @@ from pydantic_core import from_json, to_json
 from postroom.core.markup import plain
 from postroom.programs.markdown import fenced
 from postroom.queue.todos.model import Todo
+from postroom.review.answer import Answer, read_result
 from postroom.runners.model import Run
 
 MAX_QUOTE = 10_000
@@ -50,3 +51,8 @@ def reply(todo: Todo, run: Run) -> str:
     result = from_json(todo.result or "null")
     is_from_supervisor = isinstance(result, dict) and result.get("session", False) == run.session
     return "" if is_from_supervisor else summary_of(todo).strip()
+
+
+def read_review(todo: Todo) -> Answer:
+    """Return a done review as the agent gave it. Only its run's evidence tells which tests were confirmed."""
+    return read_result(from_json(todo.result or "null"))

@@ -7,7 +7,7 @@ from datetime import UTC
 from postroom.forges.model import Issue
 from postroom.issues import state, wording
 from postroom.issues.model import FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
-from postroom.issues.reviews import read_review
+from postroom.issues.results import read_review
 from postroom.issues.state import UNTRUSTED
 from postroom.issues.thread import ShownRemark, VisibleThread
 from postroom.programs.markdown import describe_payload, fenced, quoted
@@ -56,11 +56,11 @@ def write_context(
 
 
 def _last_review(record: Record) -> str:
-    """Quote our last review, to which people may refer. The conversation leaves out all that Postroom has posted."""
+    """Quote our last review, which the conversation leaves out. The run adds the findings that have tests."""
     for work in record.work:
         if work.todo.state == "done" and record.reviewed_by(work):
             review = read_review(work.todo)
-            text = "\n\n".join([review.summary, *(f"{remark.place} {remark.text}" for remark in review.remarks)])
+            text = "\n\n".join([review.summary, *(f"{remark.place} {remark.text}" for remark in review.opinions)])
             return f"## Postroom's last review\n\n{quoted(_cut(text, MAX_BODY))}"
     return ""
 

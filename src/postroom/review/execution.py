@@ -7,10 +7,9 @@ from dataclasses import replace
 from postroom.git.edits import commit_with
 from postroom.git.repository import Git
 from postroom.review.intake import ReviewTest
-from postroom.verify.check_command import Instrument
 from postroom.verify.check_workspace import CheckWorkspace
 from postroom.verify.evidence.tally import Tally, Test
-from postroom.verify.model import CheckResult
+from postroom.verify.model import CheckResult, Instrument
 from postroom.verify.testing.model import SuiteReport
 from postroom.verify.verifier import Verifier
 

@@ -13,12 +13,11 @@ from postroom.git.objects import read_texts
 from postroom.review.execution import FileResult, Side, open_side
 from postroom.review.intake import ReviewTest
 from postroom.verify.change_check import CheckedChange
-from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.escapes import COPY
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import instrument_for
 from postroom.verify.inventory import parents
-from postroom.verify.model import Measurement
+from postroom.verify.model import Instrument, Measurement
 from postroom.verify.recipe import covers, is_test
 from postroom.verify.verifier import Verifier
 

@@ -90,6 +90,7 @@ class Policy:
     secret_scanner: str = ""
     reviewer: str = ""
     reviewer_arguments: list[str] = field(default_factory=list)
+    review_budget_usd: float = 5
     time_limit_s: int = 0
     silence_limit_s: int | None = None
 
@@ -143,6 +144,12 @@ class Task:
     """The `topic` of each finding that the subject's agent has been told about."""
     screenshots: list[str] = field(default_factory=list)
     """The paths that the subject's earlier work has named. They hold until the agent names others."""
+    review_tests: list[dict[str, Any]] = field(default_factory=list)
+    """The fields of each finding of the subject's reviews whose test was last seen to fail."""
+
+    @property
+    def open_findings(self) -> list[Finding]:
+        return [Finding(**values) for values in self.review_tests]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -284,6 +291,8 @@ class Directive:
     note: str = ""
     retry: bool = True
     screenshots: list[str] | None = None
+    remarks: list[dict[str, Any]] | None = None
+    """The fields of those remarks of a review that have a test."""
 
 
 def base_holder_of(runner: str) -> str:

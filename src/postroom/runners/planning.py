@@ -3,7 +3,7 @@
 import hashlib
 import re
 from collections.abc import Collection, Sequence
-from dataclasses import fields, replace
+from dataclasses import asdict, fields, replace
 from pathlib import Path
 
 from postroom.core.auth.service import new_token
@@ -17,7 +17,7 @@ from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, 
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.prompt import list_rules, list_sections, summarize, write_prompt
 from postroom.runners.variants import agents_of, config_of
-from postroom.verify.evidence.model import PAGES
+from postroom.verify.evidence.model import PAGES, Finding
 
 
 def build_job(
@@ -38,6 +38,7 @@ def build_job(
     runner = program.settings
     if _builds_on_foreign_code(earlier, inherited):
         start = replace(start, has_foreign_code=True)
+    open_findings = [] if start.is_merged else _list_open_findings(earlier, for_review=start.is_review)
     if start.is_review:
         name = _name(f"todo:{todo.id}")
         earlier = [run for run in earlier if run.todo_id == todo.id]
@@ -73,6 +74,7 @@ def build_job(
         spent=vars(Usage.total(session_runs)),
         told=_list_reported_topics(earlier),
         screenshots=_last_screenshots(earlier),
+        review_tests=[asdict(finding) for finding in open_findings],
     )
     return Job(
         id=id,
@@ -133,6 +135,15 @@ def _list_reported_topics(earlier: Sequence[Run]) -> list[list[str]]:
         if run.outcome == "done":
             topics += [finding.topic for finding in run.evidence if finding.count]
     return topics
+
+
+def _list_open_findings(earlier: Sequence[Run], *, for_review: bool) -> list[Finding]:
+    """Return the findings whose tests still failed. A review of a pull request goes on from the last such review."""
+    by_file: dict[str, Finding] = {}
+    for run in earlier:
+        if run.outcome == "done" and (run.is_review or not for_review):
+            by_file |= {finding.test_file: finding for finding in run.evidence}
+    return [finding for finding in by_file.values() if finding.test_source]
 
 
 def _builds_on_foreign_code(earlier: Sequence[Run], inherited: Sequence[Inherited]) -> bool:

@@ -1,6 +1,7 @@
 """What reaches the daemon from a run: its agent's proposals, and its supervisor's heartbeats and report."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
 from pydantic_core import to_json
 
@@ -10,6 +11,7 @@ from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.programs import program_for
 from postroom.queue.todos.leases import Refusals
 from postroom.queue.todos.requests import Lease, Outcome
+from postroom.review.answer import read_result
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.run_secrets import RunSecrets
@@ -69,6 +71,7 @@ class Reports:
         count, proposal = await self.store.proposal(run.id)
         if proposal is None:
             return Directive(claim=claim)
+        remarks = read_result(proposal.result).with_tests if run.is_review else []
         return Directive(
             claim=claim,
             proposals=count,
@@ -76,6 +79,7 @@ class Reports:
             note=_note_of(proposal),
             retry=proposal.retry,
             screenshots=proposal.screenshots,
+            remarks=[asdict(remark) for remark in remarks] or None,
         )
 
     async def finish(self, run: Run, report: Report) -> None:

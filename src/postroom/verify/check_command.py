@@ -1,17 +1,16 @@
 """Run the command of one check, and read what its test runners or its linter have found."""
 
 import shlex
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import NamedTuple
 
 from postroom.core.checks import FILES, REPORT, Check
 from postroom.core.exits import describe_exit
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
 from postroom.verify import flaky
-from postroom.verify.model import CheckResult, Measurement
+from postroom.verify.model import CheckResult, Instrument
 from postroom.verify.recipe import needs_of
 from postroom.verify.testing import linters, reports
 from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, without_report
@@ -24,19 +23,6 @@ from postroom.verify.watching.watch import PREFIX, Sample, Watch, WatchRequest, 
 _REPORT_FILE = "report.xml"
 MAX_REPEATED_FILES = 10
 """More failing files than these are no accident, so the others are not run again."""
-
-
-class Instrument(NamedTuple):
-    """Measures which lines a check's command runs. Both functions get the folder of the watch."""
-
-    sources: Sequence[str]
-    """The files that the hooks measure."""
-    wrap: Callable[[str, Path], str]
-    """Returns the script to run in place of the command."""
-    read: Callable[[Path], Measurement]
-    only_measures: bool = False
-    """Whether the run gives no verdict."""
-    notes_reads: bool = False
 
 
 class CheckCommand:

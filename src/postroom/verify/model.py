@@ -1,8 +1,9 @@
 """What a recipe says about one tree, and the workspace in which it is run."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Literal, Protocol
+from pathlib import Path
+from typing import Any, Literal, NamedTuple, Protocol
 
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.model import CommandResult
@@ -35,6 +36,19 @@ class Measurement:
     """Why there is no report to use, as a short clause."""
     reads_checkout: bool = False
     """Whether a test has read a measured file or asked git, if the hooks were to note that."""
+
+
+class Instrument(NamedTuple):
+    """Measures which lines a check's command runs. Both functions get the folder of the watch."""
+
+    sources: Sequence[str]
+    """The files that the hooks measure."""
+    wrap: Callable[[str, Path], str]
+    """Returns the script to run in place of the command."""
+    read: Callable[[Path], Measurement]
+    only_measures: bool = False
+    """Whether the run gives no verdict."""
+    notes_reads: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,6 +7,7 @@ from issues import agent
 from issues.marks import on
 from issues.publishing.proxy import serve_proxy
 from requirements import require
+from review import cents
 from standins.forges.driver import git
 
 pytestmark = [on_sqlite, pytest.mark.real_run]
@@ -44,7 +45,7 @@ async def test_a_red_pull_request_gets_one_review_and_no_push(theirs, hosted):
     [review] = posted(theirs, "One problem.")
     assert f"review of {theirs.first}" in review
     assert "❌" in review
-    assert hosted.line_comments(theirs.ref) == [("feature", 1, "Off by one")]
+    assert hosted.line_comments(theirs.ref) == [("feature", 1, "▫️ An opinion without a test\n\nOff by one")]
     [rest] = posted(theirs, "README.md:1")
     assert "In another form" in rest
     assert "@owner" not in rest
@@ -53,6 +54,34 @@ async def test_a_red_pull_request_gets_one_review_and_no_push(theirs, hosted):
     assert git(theirs.folder, "branch", "--list", "postroom/*") == ""
     assert "reviewed" in theirs.status()
     assert (await theirs.listed()).state == "reviewed"
+
+
+@on("memory", "gitea", "github", "gitlab")
+async def test_a_true_test_is_posted_handed_to_the_agent_and_run_again(theirs, hosted):
+    hosted.commit("main", cents.BASE)
+    review = cents.write(cents.TESTS) + agent.complete(summary="I read it.", remarks=cents.REMARKS)
+    await theirs.begin(review, review_pull_requests=True, runner={"check": cents.CHECK, "clean_check": True})
+    hosted.commit("feature", cents.CHANGE)
+    await theirs.ask("@bot review")
+    [(path, line, text)] = hosted.line_comments(theirs.ref)
+    assert f"{path}:{line}" == "cart.py:2"
+    assert cents.TRUE in text.partition("<details>")[2]
+    assert posted(theirs, "1 of the reviewer's tests was not confirmed")
+    assert not posted(theirs, "crashes")
+    assert "test_empty.py is not confirmed" in prompts(theirs)[-1]
+    assert prompts(theirs)[0].index("What follows comes from others") < 3000
+
+    theirs.script(cents.write(cents.FIX))
+    await theirs.ask("@bot fix these")
+    assert cents.TRUE in prompts(theirs)[-1]
+    assert "crashes" not in prompts(theirs)[-1]
+    assert "test_cents.py" in theirs.files()
+
+    theirs.script("exit 1")
+    await theirs.ask("@bot review")
+    [second] = posted(theirs, "The review has no result")
+    assert "2 tests pass" in second
+    assert "`test_cents.py` now passes" in second
 
 
 @on("memory", "gitea", "gitlab")

@@ -131,7 +131,7 @@ class Hosted(Tracked):
 
     @abstractmethod
     def line_comments(self, ref) -> list[tuple[str, int, str]]:
-        """The path, line and first paragraph of each published line comment, sorted."""
+        """The path, line and text of each published line comment, sorted and without its marker."""
 
     @abstractmethod
     def reply(self, ref, path, line, text, *, by="owner"):

@@ -273,7 +273,7 @@ class GiteaRepository(Hosted):
         comments = []
         for review in self._submitted_reviews(ref):
             comments += self.api("GET", f"pulls/{ref.number}/reviews/{review['id']}/comments")
-        return sorted((raw["path"], raw["position"], raw["body"].partition("\n\n")[0]) for raw in comments)
+        return sorted((raw["path"], raw["position"], raw["body"].partition("\n\n<!--")[0]) for raw in comments)
 
     def reply(self, ref, path, line, text, *, by="owner"):
         self.review(ref, verdict="commented", lines=[(path, line, text)], by=by)

@@ -302,7 +302,7 @@ class SimulatedRepository(Hosted):
 
     def line_comments(self, ref):
         lines = [line for event in self.items[ref].events for line in event.lines]
-        return sorted((path, number, text.partition("\n\n")[0]) for path, number, text in lines)
+        return sorted((path, number, text.partition("\n\n<!--")[0]) for path, number, text in lines)
 
     def diff_positions(self, item):
         """Map the path and number of each line on the new side of a diff to its old path, and its old number if any."""

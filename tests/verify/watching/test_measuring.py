@@ -5,9 +5,9 @@ import subprocess
 import pytest
 
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.measuring import read_watched
+from postroom.verify.model import Instrument
 from postroom.verify.testing.paths import Paths
 from requirements import require
 from verify.watching.runners import PYTHON

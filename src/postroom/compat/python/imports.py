@@ -41,6 +41,7 @@ MOVED_MODULES = {
     "issues.look": "issues.reconciler",
     "issues.publishing.model": "issues.pulls.model",
     "issues.publishing.pulls": "issues.pulls.store",
+    "issues.reviews": "review.answer",
     "issues.theirs.rules": "issues.decide.theirs",
     "library": "client",
     "queue.notifications.watcher": "server.monitoring.watcher",

@@ -2,63 +2,94 @@
 
 import asyncio
 from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
 
-from postroom.core.markup import MAX_BODY, code_span, prose
+from postroom.core.markup import MAX_BODY, code_block, code_span, prose
 from postroom.forges.model import NewLineComment, NewReview, PullRequest
 from postroom.issues.effects import Message, NewComment, Publication
 from postroom.issues.publishing import evidence
 from postroom.issues.publishing.work import DoneWork
-from postroom.issues.results import clip
-from postroom.issues.reviews import ReviewRemark, read_review
+from postroom.issues.results import clip, read_review
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
+from postroom.verify.evidence.model import Finding
+from postroom.verify.markdown import fold
+from postroom.verify.summary import MARKS
 
 MAX_LINE_COMMENTS = 50
 """Further remarks are listed in a comment, since forges limit how fast an account may write."""
+
+
+class _Comment(NamedTuple):
+    """A remark as Markdown that is safe to post."""
+
+    path: str
+    line: int
+    body: str
 
 
 async def post(work: DoneWork, pull: PullRequest) -> Publication:
     """Post the review once. The remarks that cannot stand on their lines follow as comments."""
     commit = str(work.run.commit)
     result = read_review(work.todo)
-    comments, others = await asyncio.to_thread(_place, work.run, result.remarks)
+    tested = [finding for finding in work.run.evidence if finding.test_source and not finding.is_earlier]
+    remarks = [_with_test(finding) for finding in tested]
+    for opinion in result.opinions:
+        body = f"{MARKS['note']} An opinion without a test\n\n{prose(clip(opinion.text))}"
+        remarks.append(_Comment(opinion.path, opinion.line, body))
+    comments, others = await asyncio.to_thread(_place, work.run, remarks)
     opening = f"An agent's review of {commit}. It is not an approval."
     if pull.head_sha != commit:
         opening += " The pull request has changed since."
     summary = prose(clip(result.summary or work.run.summary))
-    report = evidence.block(work.runs, commit=commit, base=pull.base, pages_url=work.pages_url)
+    block = evidence.collect(work.runs, commit=commit, base=pull.base, pages_url=work.pages_url)
+    findings = [replace(finding, test_source="") if finding in tested else finding for finding in block.findings]
+    report = block.model_copy(update={"findings": findings}).to_markdown()  # the comments have those tests
     body = "\n\n".join(filter(None, [opening, summary, report]))
     review = NewReview(commit=commit, body=body, comments=tuple(comments), marker=f"review:{work.effect_id}")
     unplaced = await work.forge.post_review(pull.number, review)
 
-    entries = [_with_place(f"{comment.path}:{comment.line}", comment.body) for comment in unplaced]
-    entries += [_with_place(remark.place, prose(clip(remark.text))) for remark in others]
+    entries = [_with_place(comment) for comment in unplaced] + [_with_place(remark) for remark in others]
     heading = f"Remarks from the review of {commit} that could not be attached to a line of the diff:"
     reply_to = work.origin.at_pull(pull.number)
     notices = [NewComment(origin=reply_to, message=Message(text=text)) for text in _paginate(heading, entries)]
     return Publication(outcome="reviewed", url=pull.url, notices=tuple(notices))
 
 
-def _place(run: Run, remarks: Sequence[ReviewRemark]) -> tuple[list[NewLineComment], list[ReviewRemark]]:
+def _place(run: Run, remarks: Sequence[_Comment]) -> tuple[list[NewLineComment], list[_Comment]]:
     """Return the comments for the lines of the diff, and the remarks about anything else."""
     shown = Checkout(run.repository or "").lines_in_diff(run, {remark.path for remark in remarks})
     comments: list[NewLineComment] = []
     others = []
     for remark in remarks:
-        line = remark.line or 0
+        line = remark.line
         old = shown.get((remark.path, line))
         if old and len(comments) < MAX_LINE_COMMENTS:
-            body = prose(clip(remark.text))
             comments.append(
-                NewLineComment(path=remark.path, line=line, old_path=old.path, old_line=old.line, body=body)
+                NewLineComment(path=remark.path, line=line, old_path=old.path, old_line=old.line, body=remark.body)
             )
         else:
             others.append(remark)
     return comments, others
 
 
-def _with_place(place: str, text: str) -> str:
-    return f"On {code_span(place)}:\n\n{text}" if place else f"In general:\n\n{text}"
+def _with_test(finding: Finding) -> _Comment:
+    label = "**Reproduced by a test**" if finding.kind == "review_reproduced" else "An opinion with an example"
+    parts = [
+        f"{MARKS[finding.level]} {label}",
+        prose(finding.remark),
+        f"Postroom has seen that {finding.describe_test(code_span)}.",
+        fold("The test and its failure", code_block(finding.test_source), code_block(finding.output)),
+    ]
+    return _Comment("".join(finding.paths), finding.line, "\n\n".join(parts))
+
+
+def _with_place(comment: _Comment | NewLineComment) -> str:
+    if not comment.path:
+        return f"In general:\n\n{comment.body}"
+    place = f"{comment.path}:{comment.line}" if comment.line else comment.path
+    return f"On {code_span(place)}:\n\n{comment.body}"
 
 
 def _paginate(heading: str, entries: Sequence[str]) -> list[str]:

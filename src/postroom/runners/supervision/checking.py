@@ -156,6 +156,13 @@ class RunChecks:
         self._journal.observations.evidence = self._evidence[commit]
         return self._evidence[commit]
 
+    def checked(self, commit: str) -> CheckedChange:
+        """Return a commit with the results of its checks, which are empty if the recipe has none."""
+        if commit in self._checked:
+            return self._checked[commit]
+        change = ChangeToCheck(commit, self._base_of(commit))
+        return CheckedChange(change, self._verifier, Verification({}), self._job.policy.evidence)
+
     def take_screenshots(self, commit: str, paths: Sequence[str]) -> None:
         """Add screenshots to the evidence. Our own pull request gets them once it is open."""
         from postroom.verify.preview import pairs  # few runs need it
@@ -184,12 +191,9 @@ class RunChecks:
         return checked.verifier.stored(checked.change.base.commit).results.keys() == checked.verification.results.keys()
 
     def _find_evidence(self, commit: str) -> list[Finding]:
-        checked = self._checked.get(commit)
-        if not checked:
-            change = ChangeToCheck(commit, self._base_of(commit))
-            return CheckedChange(
-                change, self._verifier, Verification({}), self._job.policy.evidence
-            ).assessment.evidence()
+        checked = self.checked(commit)
+        if commit not in self._checked:
+            return checked.assessment.evidence()
         checked.assessment.evidence()  # checks the mixed trees
         if checked.assessment.has_setup_error:
             better_pass = self._placement.move_evidence(commit, checked.verification)

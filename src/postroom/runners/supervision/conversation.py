@@ -1,4 +1,4 @@
-"""A run's turns with its agent and its reviewer: the conversation, the time and the cost."""
+"""A run's turns with its agent: the conversation, the time and the cost."""
 
 import math
 import shlex
@@ -8,14 +8,13 @@ from dataclasses import replace
 from pathlib import Path
 
 from postroom.core.caller import REPEAT_VARIABLE
-from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage, program_for
+from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage
 from postroom.programs.turn import Turn, TurnRequest, take_turn
 from postroom.runners.job import Job
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
 from postroom.sandbox.isolation import Isolation
-from postroom.sandbox.model import Log
 from postroom.sandbox.shell import Shell
 from postroom.verify.recipe import Recipe
 
@@ -58,22 +57,10 @@ class AgentConversation:
         self._session_usage = Usage()
         return self._invoke(shell, recipe, workspace, fresh)
 
-    def ask_reviewer(self, shell: Shell, directory: str, prompt: str) -> Turn:
-        """Ask the reviewer in a new conversation. It has no token."""
-        config = self._job.config
-        policy = self._job.policy
-        arguments = [*program_for(policy.reviewer).read_only_arguments, *policy.reviewer_arguments]
-        reviewer = program_for(policy.reviewer, arguments, repository=config.repository, is_sandboxed=config.sandbox)
-        if policy.reviewer != config.program:
-            shell = replace(shell, log=Log())  # a transcript has one format
-        request = TurnRequest(
-            prompt=prompt, directory=directory, time_limit_s=policy.time_limit_s, variables={"POSTROOM_TOKEN": "none"}
-        )
-        with self._journal.timeline.step("the reviewer's turn"):
-            turn = take_turn(shell, reviewer, request)
-        self._usage += turn.result.usage
+    def add_usage(self, usage: Usage) -> None:
+        """Count what a reviewer has used towards the run."""
+        self._usage += usage
         self._record(self._session, self._usage)
-        return turn
 
     def _invoke(self, shell: Shell, recipe: Recipe, workspace: InPlaceWorkspace, prompt: str) -> Turn:
         started_at = time.monotonic()
@@ -81,6 +68,7 @@ class AgentConversation:
         proposals = self._heartbeat.directive.proposals
         default_silence_limit_s = SILENCE_LIMIT_S if self._program.is_known else None
         tool_limit_s = min(self._program.tool_timeout_s, policy.silence_limit_s or SILENCE_LIMIT_S)
+        is_review = self._job.start.is_review
         request = TurnRequest(
             prompt=prompt,
             directory=recipe.directory,
@@ -88,11 +76,13 @@ class AgentConversation:
             time_limit_s=policy.time_limit_s,
             elapsed_s=self._elapsed_s,
             silence_limit_s=policy.silence_limit_s or default_silence_limit_s,
+            budget_usd=policy.review_budget_usd - (self._usage.cost_usd or 0) if is_review else math.inf,
             session=self._session,
             spent=self._session_usage,
             variables={
                 "POSTROOM_PROPOSALS": str(proposals),  # after one more, hooks bring no mail
                 REPEAT_VARIABLE: str(max(0, tool_limit_s - LAST_CALL_S)),
+                **(self._program.long_command_variables if is_review else {}),
             },
             begin_prepare=workspace.begin_prepare,
         )

@@ -345,8 +345,8 @@ class Preparation:
         self._job.files.sections.write_text(" ".join([*task.sections, *map(section_key, rules)]))
         new_rules = [rule for rule in rules if section_key(rule) not in task.known_sections]
         return PreparedRun(
-            prompt=_insert_rules(task.prompt, rules) + notes,
-            news=_insert_rules(task.news or task.prompt, new_rules) + notes,
+            prompt=insert_rules(task.prompt, rules) + notes,
+            news=insert_rules(task.news or task.prompt, new_rules) + notes,
             prepared=prepared,
             workspace=workspace,
             verifier=placement.in_place,
@@ -386,6 +386,6 @@ def _find_obstacle(shell: Shell, lookup: CommandLookup, recipe: Recipe) -> str |
     return None
 
 
-def _insert_rules(prompt: str, rules: list[str]) -> str:
+def insert_rules(prompt: str, rules: list[str]) -> str:
     """Add rules at the end of Postroom's own, before any text from others."""
     return prompt.replace(f"\n{TASK_FOLLOWS}", "\n".join(["", *rules, TASK_FOLLOWS]), 1)

@@ -7,7 +7,7 @@ Prepare ─► AgentTurn ─► Verify ─► Inspect ─► Verdict
 
 Verify also leads back to Prepare, if the target branch has to be merged in.
 Observe checks a commit only to report on it: somebody else's before the first turn, or in place of Verify if the
-agent has only answered. A review ends after its one turn.
+agent has only answered. A review goes from its turn straight to Inspect, which runs its tests.
 If a person has taken the run over, PersonTurn replaces AgentTurn.
 """
 
@@ -318,6 +318,8 @@ def _after_turn(state: RunState) -> Transition:
     last_turn = state.last_turn
     if last_turn.directive.claim == "lost":
         return state, Verdict(outcome="failed", note="its todo was taken back")
+    if state.job.start.is_review:
+        return _after_review_turn(state, last_turn)
     if last_turn.turn.is_over_limit:
         return state, Verdict(outcome="failed", note=f"the agent's turn was stopped: {last_turn.turn.cutoff}")
     verdict = _judge_turn(state, last_turn)
@@ -330,8 +332,6 @@ def _after_turn(state: RunState) -> Transition:
         if state.knows_base_fails and last_turn.has_proposed and verdict.outcome == "failed":
             verdict = replace(verdict, retry=False)
         return state, verdict
-    if state.job.start.is_review:
-        return state, verdict
     if _is_answer(state.job, last_turn):
         return replace(state, verdict=verdict), Observe() if last_turn.saved.branch else verdict
     if last_turn.missing and not last_turn.saved.conflict:  # git leaves only one conflict at a time
@@ -340,6 +340,20 @@ def _after_turn(state: RunState) -> Transition:
         note = f"the branch lacks the work of its predecessors on {', '.join(last_turn.missing)}"
         return state, Verdict(outcome="failed", note=note)
     return _request_check(replace(state, verdict=verdict), keep_edits=last_turn.saved.branch is not None)
+
+
+def _after_review_turn(state: RunState, last_turn: TurnResult) -> Transition:
+    """Confirm the reviewer's tests. If it has crashed or reached a limit, Postroom's own report is still posted."""
+    verdict = _judge_turn(state, last_turn)
+    if state.before_remarks and not last_turn.has_proposed:
+        verdict = state.before_remarks.verdict
+    elif verdict.outcome == "failed" and not last_turn.has_proposed:
+        verdict = Verdict(outcome="done", note=f"The review has no result: {verdict.note}")
+    if trouble := last_turn.turn.result.trouble:
+        verdict = replace(verdict, pause=Obstacle.of(trouble, state.job))
+    if verdict.outcome != "done":
+        return state, verdict
+    return replace(state, verdict=verdict), Inspect(verdict.note)
 
 
 def _has_broken_off_idle(state: RunState, result: TurnResult) -> bool:
@@ -471,10 +485,14 @@ def _after_inspection(state: RunState, inspected: Inspected) -> Transition:
     assert state.verdict
     if state.before_remarks or state.verdict.pause or not inspected.remarks:
         return state, state.verdict
+    if state.job.start.is_review and state.last_turn.turn.cutoff:
+        return state, state.verdict
     state = replace(state, before_remarks=PassedWork(state.last_turn.saved.commit, state.verdict))
     remarks = "\n\n".join(inspected.remarks)
     if state.job.take:
         return state, PersonTurn(remarks)
+    if state.job.start.is_review:
+        return state, AgentTurn(remarks)
     return state, AgentTurn(REMARKS.format(remarks=remarks))
 
 

@@ -1,12 +1,12 @@
 """Perform the steps of a run, and record what they observe. `state_machine.py` decides which one follows."""
 
 import os
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing
 from dataclasses import replace
 
 from postroom.programs import ProgramResult, program_for
 from postroom.programs.turn import Turn
+from postroom.review.task import describe_diff
 from postroom.runners.job import Directive, Job
 from postroom.runners.supervision import briefing
 from postroom.runners.supervision.conversation import AgentConversation
@@ -17,6 +17,7 @@ from postroom.runners.supervision.interim import InterimReports
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Decision, InteractiveSession, Terminal
 from postroom.runners.supervision.preparation import Preparation, PreparedRun
+from postroom.runners.supervision.reviews import PullRequestReview, WorkReview, discarding_edits
 from postroom.runners.supervision.state_machine import (
     AgentTurn,
     Edited,
@@ -105,7 +106,9 @@ class Steps:
             heartbeat=heartbeat,
         )
         self._run: PreparedRun
-        self._inspector: Inspector
+        self._resources = ExitStack()
+        self._work_review = WorkReview(job, self.workspace, journal, self._conversation.add_usage)
+        self._pull_review: PullRequestReview | None = None
         self._interim: InterimReports
         self._screenshots: list[str] | None = None
         """The paths that the agent has last named."""
@@ -115,7 +118,7 @@ class Steps:
         """Take the run to its verdict; raise Interrupted, or OSError if the work cannot be saved."""
         state = RunState(job=self.job)
         step: Step | Verdict = Prepare()
-        with closing(self._preparation):
+        with closing(self._preparation), self._resources:
             while not isinstance(step, Verdict):
                 result = self._perform(step)
                 state, step = next_step(state, result)
@@ -191,13 +194,8 @@ class Steps:
             return run
         self._run = run
         self._interim = InterimReports(self.job, run, self.workspace, self._journal)
-        self._inspector = Inspector(
-            self.job,
-            self._journal,
-            git=self.workspace.source,
-            ask_reviewer=self._ask_reviewer,
-            sanitize=run.verifier.shell.sanitize,
-        )
+        if not self.job.start.is_review:
+            self._work_review.hand_over(run)
         return Ready(has_checks=bool(run.verifier.recipe.checks), is_known_program=self._program.is_known)
 
     def _run_agent_turn(self, feedback: str) -> TurnResult | Verdict:
@@ -211,14 +209,14 @@ class Steps:
         earlier_proposals = self._heartbeat.directive.proposals
         self._run.placement.ignored.begin_turn()
         try:
-            with self._discarding_edits() if is_review else self._interim.serving():
+            with self._pull_review.session.serving() if self._pull_review else self._interim.serving():
                 turn = self._take_turn(feedback)
         except (OSError, ValueError) as error:
             return obstructed(f"{self.job.config.program} cannot run: {error}", holder=self.job.slot.own_holder)
         result = turn.result
         if result.succeeded:
             observations.summary = result.note
-        saved = self._nothing_saved() if is_review else self._save_for_checks()
+        saved = self._nothing_saved() if is_review else self._save_turn()
         directive = self._heartbeat.synchronize()
         has_proposed = directive.proposals > earlier_proposals
         if has_proposed:
@@ -228,6 +226,14 @@ class Steps:
         elif result.advice and result.succeeded and observations.changed:
             self._journal.warn([f"{result.advice[0].upper()}{result.advice[1:]}"])
         return self._turn_result(turn, saved, directive, has_proposed=has_proposed)
+
+    def _save_turn(self) -> Saved:
+        before = self._run.workspace.saved_commit
+        saved = self._save_for_checks()
+        is_whole = saved.on_branch and not saved.conflict
+        if is_whole and self._work_review.add_forgotten_tests(self._run, old=before, new=saved.commit):
+            return self._save_for_checks("Add the reviewer's tests")
+        return saved
 
     def _nothing_saved(self) -> Saved:
         prepared = self._run.prepared
@@ -256,7 +262,7 @@ class Steps:
         notes = ""
         while True:
             turn = self._conversation.ask_agent(
-                run.verifier.shell,
+                self._pull_review.session.shell if self._pull_review else run.verifier.shell,
                 recipe,
                 run.workspace,
                 resumed=(feedback or run.news) + notes,
@@ -366,15 +372,23 @@ class Steps:
             observations.base_commit = base.commit
             report = briefing.describe_report(observations.evidence, commit, base)
             run.news += report
-            run.prompt += report + briefing.describe_diff(self.job.config.repository, commit, base)
+            run.prompt += report + describe_diff(run.verifier.git, base.commit, commit)
+        if self.job.start.is_review:
+            self._pull_review = PullRequestReview(self.job, run, self._journal)
+            self._resources.callback(self._pull_review.session.close)
+            self._resources.enter_context(discarding_edits(self.workspace, commit))
         return Observed()
 
     def _inspect(self, description: str) -> Inspected:
+        if self._pull_review:
+            return Inspected(tuple(self._pull_review.confirm(self._heartbeat.directive)))
         checks = self._run.checks
         commit = str(self._observations.commit)
         findings = checks.caused_by_agent(commit, checks.gather_evidence(commit))
         self._restore_saved_commit()
-        remarks = self._inspector.inspect(findings, description, seen=self._interim.seen_findings)
+        inspector = Inspector(self.job, self._journal, self.workspace.source)
+        remarks = inspector.inspect(findings, description, seen=self._interim.seen_findings)
+        remarks += self._work_review.inspect(self._run, description)
         return Inspected(tuple(remarks))
 
     def _take_screenshots(self) -> None:
@@ -391,21 +405,6 @@ class Steps:
             )
         elif self._observations.branch:
             self._run.checks.take_screenshots(str(commit), paths)
-
-    def _ask_reviewer(self, prompt: str) -> Turn:
-        """Give the reviewer a turn, and undo what it writes."""
-        verifier = self._run.verifier
-        with self._discarding_edits():
-            return self._conversation.ask_reviewer(verifier.shell, verifier.recipe.directory, prompt)
-
-    @contextmanager
-    def _discarding_edits(self) -> Iterator[None]:
-        checkout = self.workspace.temporary_checkout
-        checkout.begin(str(self._observations.commit))
-        try:
-            yield
-        finally:
-            checkout.end()
 
     def _restore_saved_commit(self) -> None:
         """Give the agent its files back, with an environment that fits them."""

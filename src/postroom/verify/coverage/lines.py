@@ -4,7 +4,6 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from postroom.core.checks import REPORT, Check
-from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.confirmation import confirm
 from postroom.verify.coverage.languages import is_auxiliary, language_of
 from postroom.verify.coverage.launchers import COVERAGE_PY
@@ -18,7 +17,7 @@ from postroom.verify.coverage.measuring import (
 )
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.coverage.sources import Source, read_sources
-from postroom.verify.model import CheckResult, Measurement, Verification
+from postroom.verify.model import CheckResult, Instrument, Measurement, Verification
 from postroom.verify.recipe import Recipe, covers, is_test
 from postroom.verify.verifier import Verifier
 

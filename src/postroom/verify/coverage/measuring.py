@@ -10,12 +10,11 @@ from pathlib import Path
 
 from postroom.core.checks import COVERAGE, FILES, TESTS, Check
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.check_command import Instrument
 from postroom.verify.coverage import launchers
 from postroom.verify.coverage.escapes import UNMEASURED, has_read_checkout, read_escapes
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
-from postroom.verify.model import CheckResult, Measurement, Verification
+from postroom.verify.model import CheckResult, Instrument, Measurement, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.results import digest
 from postroom.verify.testing import text

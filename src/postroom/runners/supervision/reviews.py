@@ -1,0 +1,142 @@
+"""The reviews in a run: of its own work by the runner's `reviewer`, or of a pull request by the run's agent."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
+from dataclasses import replace
+
+from postroom.core.untrusted import UntrustedFolder
+from postroom.detect.model import Budget
+from postroom.programs import Usage
+from postroom.review import findings, handover, task
+from postroom.review.answer import Remark
+from postroom.review.reproduction import Reproducer
+from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
+from postroom.review.session import ReviewSession
+from postroom.runners.job import TASK_FOLLOWS, Directive, Job
+from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.preparation import PreparedRun, insert_rules
+from postroom.runners.workspaces.workspace import Workspace
+from postroom.sandbox.model import Log
+from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding
+
+_FOR_AUTHOR = (*FAILING_REVIEW_TESTS, "review_opinion", "review_remarks")
+_EARLIER = "## Findings of Postroom's reviews, with their tests\n\nWork on them only if the task asks for that."
+
+
+class PullRequestReview:
+    """A run whose agent is the reviewer. It answers with `complete`, from where its opinions are posted."""
+
+    def __init__(self, job: Job, run: PreparedRun, journal: Journal) -> None:
+        """Run the earlier tests, and add the review's task to the prompt. The checks must have run."""
+        self._observations = journal.observations
+        self._report = self._observations.evidence
+        reproducer = Reproducer(run.checks.checked(run.prepared.commit), run.placement.clean)
+        self.session = ReviewSession(reproducer, run.verifier.shell, job.task.open_findings)
+        rules = self.session.list_rules()
+        earlier = task.describe_earlier(self.session.earlier)
+        run.prompt = insert_rules(run.prompt, rules) + earlier
+        run.news = insert_rules(run.news, rules) + earlier
+
+    def confirm(self, directive: Directive) -> list[str]:
+        """Add the findings to the evidence, and return what the reviewer should hear."""
+        self._observations.phase = "evidence"
+        confirmation = self.session.confirm([Remark(**values) for values in directive.remarks or ()])
+        self._observations.evidence = [*self._report, *self.session.earlier, *confirmation.findings]
+        return [confirmation.feedback] if confirmation.feedback else []
+
+
+class WorkReview:
+    """A run whose agent is the author. It gets the findings of earlier reviews, and one review of its own work."""
+
+    def __init__(self, job: Job, workspace: Workspace, journal: Journal, add_usage: Callable[[Usage], None]) -> None:
+        self._job = job
+        self._workspace = workspace
+        self._journal = journal
+        self._observations = journal.observations
+        self._add_usage = add_usage
+        self._findings = job.task.open_findings
+        self._reviewed_commit = ""
+
+    def hand_over(self, run: PreparedRun) -> None:
+        """Add the earlier findings to the prompt, unless the branch has their tests by now."""
+        missing = [
+            finding for finding in self._job.task.open_findings if finding.test_file not in run.workspace.tracked
+        ]
+        if missing:
+            text = "\n\n".join([f"{_EARLIER} {handover.ADVICE}", *map(handover.describe_for_author, missing)])
+            run.prompt += f"\n{text}\n"
+            run.news += f"\n{text}\n"
+
+    def add_forgotten_tests(self, run: PreparedRun, *, old: str, new: str) -> bool:
+        """Write the tests that a turn has made pass into the workspace. Return whether there are any."""
+        if old == new or not any(finding.test_source for finding in self._findings):
+            return False
+        if run.lookahead:
+            run.lookahead.give_way(self._journal)
+        tests = []
+        with suppress(OSError):  # the checks get the same error, and report it
+            tests = handover.list_forgotten_tests(self._findings, run.placement.clean, old=old, new=new)
+            for test in tests:
+                UntrustedFolder(self._workspace.folder).write(test.path, test.source.encode())
+        return bool(tests)
+
+    def inspect(self, run: PreparedRun, description: str) -> list[str]:
+        """Add the review to the evidence, and return its new findings for the author. Later, only its tests run."""
+        observations = self._observations
+        commit = str(observations.commit)
+        is_due = self._job.policy.reviewer and observations.changed and not (self._job.take or self._reviewed_commit)
+        if not (is_due or self._findings):
+            return []
+        reproducer = Reproducer(run.checks.checked(commit), run.placement.clean)
+        news = []
+        if is_due:
+            self._findings = self._review(run, reproducer, description)
+            self._reviewed_commit = commit
+            news = [finding for finding in self._findings if finding.kind in _FOR_AUTHOR and not finding.is_earlier]
+        current = self._findings if commit == self._reviewed_commit else findings.repeat(self._findings, reproducer)
+        answered = [handover.with_reply(finding, description) for finding in current]
+        observations.evidence = [*observations.evidence, *answered]
+        if not news:
+            return []
+        heading = "A second agent has reviewed your work. Fix what you agree with, and answer the rest in the result."
+        if any(finding.test_source for finding in news):
+            heading += f" {handover.ADVICE}"
+        return [heading, *map(handover.describe_for_author, news)]
+
+    def _review(self, run: PreparedRun, reproducer: Reproducer, description: str) -> list[Finding]:
+        job = self._job
+        policy = job.policy
+        commit = str(self._observations.commit)
+        self._observations.phase = "review"
+        self._journal.announce(f"review by {policy.reviewer}")
+        git = reproducer.verifier.git
+        base = reproducer.checked.change.base.commit
+        material = task.describe_change(git, git("merge-base", base, commit), commit, description)
+        after_rules = job.task.prompt.partition(TASK_FOLLOWS)[2]
+        material += "\n## The task\n" + after_rules.partition("\n")[2]
+
+        shell = run.verifier.shell
+        if job.config.sandbox:  # it may run anything there, which must not reach the author's files
+            try:
+                shell = check_out_for_reviewer(reproducer.verifier, commit, base=base)
+            except OSError as error:
+                return [findings.of_failure(shell.sanitize(str(error)))]
+        if policy.reviewer != job.config.program:
+            shell = replace(shell, log=Log())  # a transcript has one format
+        program = reviewing_program(policy.reviewer, policy.reviewer_arguments, job.config.sandbox_config)
+        reviewer = Reviewer(program, Budget(policy.review_budget_usd, policy.time_limit_s / 60))
+        guard = nullcontext() if job.config.sandbox else discarding_edits(self._workspace, commit)
+        try:
+            with guard, self._journal.timeline.step("the reviewer's turn"):
+                return reviewer.review(reproducer, shell, material, earlier=self._findings)
+        finally:
+            self._add_usage(reviewer.usage)
+
+
+@contextmanager
+def discarding_edits(workspace: Workspace, commit: str) -> Iterator[None]:
+    workspace.temporary_checkout.begin(commit)
+    try:
+        yield
+    finally:
+        workspace.temporary_checkout.end()

@@ -1,0 +1,81 @@
+"""A reviewer's answer and files are untrusted."""
+
+import json
+from contextlib import closing
+
+import pytest
+from markdown_it import MarkdownIt
+
+from postroom.review.answer import Remark, read_message
+from postroom.review.handover import with_reply
+from postroom.review.reviewer import check_out_for_reviewer
+from postroom.review.session import ReviewSession
+from postroom.verify.evidence.model import Finding
+from postroom.verify.markdown import render
+from review.cents import FIX, REMARKS, TRUE, write
+from runners.repositories import sh
+
+ANSWER = json.dumps({"summary": "", "remarks": REMARKS[:1]}, indent=2)
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        ANSWER,
+        f"I have looked at {{x}}.\n```json\n{ANSWER}\n```\nThat is all.",
+        '{"remarks": []}' + ANSWER,
+        "\ufeff" + ANSWER.replace("\n", "\r\n"),
+        ANSWER.replace("2", '"2-4"').replace("test_cents", "./test_cents"),
+    ],
+)
+def test_an_answer_is_found_however_it_is_written(message):
+    assert read_message(message).remarks == [Remark(**REMARKS[0])]
+
+
+@pytest.mark.parametrize("line", ["test_a.py: It is wanted.", "- **`tests/test_a.py`:** It is wanted."])
+def test_the_authors_reply_is_the_line_that_names_the_test(line):
+    finding = Finding("review_reproduced", test_file="tests/test_a.py", test_source="…")
+    assert with_reply(finding, f"Done.\n{line}\nlatest_a.py: other").reply == "It is wanted."
+
+
+def test_only_new_test_files_are_taken_and_no_other_edit(reproducer_for):
+    reproducer = reproducer_for()
+    change = reproducer.checked.change
+    shell = check_out_for_reviewer(reproducer.verifier, change.commit, base=change.base.commit)
+    files = {"test_cents.py": TRUE.replace("not rounded", "hunter2-hunter2"), "test_big.py": "#" * 16_001}
+    links = "ln -s test_cents.py test_link.py; ln -s . tests; mkfifo test_pipe.py"
+    sh(shell.area.root, write(FIX | files | {"conftest.py": ""}) + links)
+    refusals = {
+        "../test_a.py": "it is outside the checkout",
+        "/etc/test_a.py": "it is outside the checkout",
+        ".git/test_a.py": "it is outside the checkout",
+        "test_link.py": "it is a link",
+        "tests/test_cents.py": "it is a link",
+        "test_missing.py": "there is no such file",
+        "test_pipe.py": "there is no such file",
+        "test_big.py": "it has more than 16,000 bytes",
+        "cart.py": "it would replace a file",
+        "cart.py/test_a.py": "it would replace a file",
+        "conftest.py": "it is not named like a test",
+        "test_cents.py::test_other": "another remark has that file",
+    }
+    with closing(ReviewSession(reproducer, shell, [])) as session:
+        confirmation = session.confirm([Remark("Wrong", test=name) for name in ["test_cents.py", *refusals]])
+    for name, reason in refusals.items():
+        assert f"{name} is refused: {reason}" in confirmation.feedback
+    reproduced, unconfirmed = confirmation.findings
+    assert reproduced.kind == "review_reproduced"
+    assert "hunter2" not in str(reproduced)
+    assert unconfirmed.count == len(refusals)
+
+
+def test_a_finding_stays_text_in_markdown():
+    text = "` <b>@owner ![x](y)\n```\n</details>\n- ✅ fine"
+    finding = Finding(
+        "review_reproduced", [text], remark=text, reply=text, test_file=text, test_source=text, output=text
+    )
+    html = MarkdownIt().render(render([Finding("check_passes"), finding], commit="abc"))
+    assert html.count("<li>") == 2
+    assert html.count("</details>") == 1
+    assert "<b>" not in html
+    assert "<img" not in html
