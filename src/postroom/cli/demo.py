@@ -1,6 +1,6 @@
 """`postroom demo`: an issue becomes a checked branch, although the agent and the daemon are killed.
 
-The daemon, the signed webhook, the git repository, the check and the kills are real. Only the agent is a script.
+The daemon, the signed webhook, the git repository, the check and the kills are real. The agents are scripts.
 """
 
 import json
@@ -30,40 +30,41 @@ from postroom.core.request import call
 from postroom.errors import TooSlow, Unavailable
 from postroom.git.repository import Git
 
-CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
-TESTS = "from cart import total\n\n\ndef test_two_items():\n    assert total([2, 3]) == 5\n"
-TEST_RUNNER = """
-import sys, xml.etree.ElementTree as xml, test_cart
+CART = "def total(prices):\n    return round(prices[0] + sum(prices[1:]), 2)\n"
+TESTS = """\
+import unittest
+from cart import total
 
-suite = xml.Element("testsuite")
-for name in [name for name in dir(test_cart) if name.startswith("test_")]:
-    case = xml.SubElement(suite, "testcase", name=name, file="test_cart.py")
-    try:
-        getattr(test_cart, name)()
-    except Exception as error:
-        print(xml.SubElement(case, "failure", message=f"{type(error).__name__}: {error}").get("message"))
-xml.ElementTree(suite).write(sys.argv[1])
-sys.exit(suite.find("*/failure") is not None)
+
+class Cart(unittest.TestCase):
+    def test_two_items(self):
+        assert total([2, 3]) == 5
 """
-"""Writes JUnit XML, as pytest would. The demo installs nothing."""
-CHECK = {
-    "name": "tests",
-    "command": "python3 -B run.py {report}",
-    "coverage": "postroom-coverage-py {coverage} {tests}",
-}
+CHECK = {"name": "tests", "command": "python3 -B -m unittest"}
+REVIEWER = """
+import json, pathlib
+
+header = pathlib.Path("test_cart.py").read_text().partition("    def")[0]
+test = "    def test_cents(self):\\n        self.assertEqual(total([0.1, 0.2]), 0.3)\\n"
+pathlib.Path("test_cents.py").write_text(header + test)
+remark = {"path": "cart.py", "line": 2, "text": "Totals are no longer rounded.", "test": "test_cents.py"}
+print(json.dumps({"remarks": [remark]}))
+"""
 AGENT = """
 import os, pathlib, re, sys, time
 from postroom.core.request import call
 
 task, stage = sys.stdin.read(), pathlib.Path(__file__).parent
-if (stage / "finished").exists():
+if "test_cents.py" in task:
+    cart = pathlib.Path("cart.py")
+    cart.write_text(cart.read_text().replace("sum(prices)", "round(sum(prices), 2)"))
     sys.exit()
 has_feedback = "AssertionError: an empty cart costs 0" in task
 fix = "sum(prices)" if has_feedback else "sum(prices) or None"
 untested = "\\n\\ndef average(prices):\\n    return total(prices) / len(prices)\\n"
 pathlib.Path("cart.py").write_text(f"def total(prices):\\n    return {fix}\\n{untested}")
 tests = pathlib.Path("test_cart.py")
-new = '\\n\\ndef test_empty_cart():\\n    assert total([]) == 0, "an empty cart costs 0"\\n'
+new = '\\n    def test_empty_cart(self):\\n        assert total([]) == 0, "an empty cart costs 0"\\n'
 tests.write_text(tests.read_text().removesuffix(new) + new)
 id, lease_id = re.search(r"id (\\S+) and lease_id ([^,]+)", task).groups()
 summary = "`total` read the first price, which an empty cart lacks. It now adds up all prices."
@@ -74,7 +75,7 @@ if has_feedback:
 while (stage / "working").exists():
     time.sleep(0.1)
 """
-"""The scripted agent. Its fix is wrong until its task has the check's output. The demo ends each of its turns."""
+"""The scripted agent. Its fix is wrong until it has had the check's output, and the reviewer's test."""
 
 T = TypeVar("T")
 TIMEOUT_S = 60
@@ -92,7 +93,7 @@ COLOURS = {"KILL": "red", "postroom": "cyan", "github": "magenta", "check": "yel
 def demo(keep: bool) -> None:
     """Watch an issue become a checked branch, despite two crashes."""
     click.echo("An issue becomes a checked branch, despite two crashes.")
-    click.echo("The agent is a script, and the issue a sample. Everything else is real.\n")
+    click.echo("Agent and reviewer are scripts, and the issue a sample. All else is real.\n")
     with _open_stage() as stage:
         _play(stage)
         if keep:
@@ -143,7 +144,7 @@ class Stage:
     def create_project(self) -> None:
         """Write a repository with a bug, and the settings of its runner."""
         self.git.folder.mkdir()
-        files = {"shop/cart.py": CART, "shop/test_cart.py": TESTS, "shop/run.py": TEST_RUNNER, "agent.py": AGENT}
+        files = {"shop/cart.py": CART, "shop/test_cart.py": TESTS, "reviewer.py": REVIEWER, "agent.py": AGENT}
         for name, text in files.items():
             (self.folder / name).write_text(text)
         self.git("init", "--initial-branch=main")
@@ -155,6 +156,8 @@ class Stage:
             "repository": str(self.git.folder),
             "program": sys.executable,
             "arguments": [str(self.folder / "agent.py")],
+            "reviewer": sys.executable,
+            "reviewer_arguments": [str(self.folder / "reviewer.py")],
             "checks": [CHECK],
             "clean_check": True,
             "environment": {"PATH": f"{Path(sys.executable).parent}:{os.environ.get('PATH', '')}"},
@@ -237,15 +240,19 @@ def _play(stage: Stage) -> None:
     stage.end_turn()
     stage.say("fixer", "starts again, and says that it has finished")
     stage.wait_for_agent()
-    stage.say("check", f"fails: {_wait_for(lambda: newest_run()['check_output']).strip().splitlines()[-1]}")
+    output = _wait_for(lambda: newest_run()["check_output"])
+    stage.say("check", f"fails: {re.findall('AssertionError.*', output)[0]}")
     stage.say("fixer", "gets that output, and corrects its fix")
     stage.kill_daemon()
     stage.say("KILL", "Postroom itself, while the agent works on (kill -9)")
-    (stage.folder / "finished").touch()  # the agent will hear of its untested function, and leave it as it is
     stage.end_turn()
     stage.start_daemon()
     stage.say("postroom", "runs again")
     run = _wait_for(lambda: newest_run(outcome="done", check_exit_code=0))
+    [finding] = [finding for finding in run["evidence"] if finding["kind"] == "review_fixed"]
+    stage.say("reviewer", f'says "{finding["remark"]}", and writes a test')
+    stage.say("postroom", f"sees {finding['test_file']} pass on main, and fail on the fix")
+    stage.say("fixer", "gets that test, and rounds again")
     stage.say("check", f"passes on {run['commit'][:7]}, so the todo is done")
 
     click.echo(click.style(f"\n$ git diff main {run['branch']}", dim=True))
