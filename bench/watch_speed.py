@@ -13,9 +13,9 @@ from tempfile import TemporaryDirectory
 
 import report
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.check_command import Instrument
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.measuring import read_watched
+from postroom.verify.model import Instrument
 from postroom.verify.testing.paths import Paths
 from verify.watching.project import VARIABLES, Project
 

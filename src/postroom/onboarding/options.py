@@ -11,6 +11,7 @@ class Options:
 
     program: str | None = None
     fallback: tuple[str, ...] = ()
+    reviewer: str | None = None
     setup: str | None = None
     check: str | None = None
     no_trial: bool = False

@@ -81,6 +81,7 @@ class RunnerSteps:
         programs.offer_fallbacks(plan, options.fallback, data=self.settings.data, dialog=self.dialog)
         programs.protect_subscriptions(plan, data=self.settings.data, dialog=self.dialog)
         self._plan_sandbox()
+        programs.offer_reviewer(plan, options.reviewer, dialog=self.dialog)
         self._recipe_planner.propose()
         if options.install_tools is not None:
             plan.set_runner(install_tools=options.install_tools)
