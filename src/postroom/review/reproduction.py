@@ -39,6 +39,7 @@ class Outcome:
     check: str = ""
 
 
+_NO_CHECK = Outcome("unconfirmed", "no check was seen to run tests in its folder")
 _FLAKY = Outcome("unconfirmed", "it is flaky: a repetition had another result")
 _RUNS_NO_CODE = Outcome("unconfirmed", "it was not seen to run any of the project's code")
 
@@ -61,23 +62,25 @@ def compare(on_base: FileResult, on_change: FileResult) -> Outcome:
 
 
 @dataclass(kw_only=True)
-class _Attempt:
-    """One test on its way through both sides."""
+class Attempt:
+    """A test with its first run on each side."""
 
     test: ReviewTest
     check: str
     on_base: FileResult
-    outcome: Outcome = field(init=False)
+    on_change: FileResult
+    outcome: Outcome
+    is_repeated: bool = False
 
 
 @dataclass
 class Reproducer:
-    """Runs tests for one change. Each is judged once, so that a flaky one gets no second chance."""
+    """Runs tests for one change. It remembers their results, so that a flaky one gets no second chance."""
 
     checked: CheckedChange
     verifier: Verifier
     """It must have a clean checkout."""
-    outcomes: dict[ReviewTest, Outcome] = field(default_factory=dict)
+    attempts: dict[ReviewTest, Attempt] = field(default_factory=dict)
 
     @property
     def suites(self) -> list[Check]:
@@ -86,43 +89,58 @@ class Reproducer:
         reporting = [check for check in self.verifier.recipe.checks if results[check.name].report]
         return [check for check in reporting if check.only or results[check.name].is_watched]
 
-    def judge(self, tests: Sequence[ReviewTest]) -> list[Outcome]:
-        """Return each test's outcome. Raise OSError if a side cannot be set up."""
+    def try_once(self, tests: Sequence[ReviewTest]) -> list[Outcome]:
+        """Return what one run on each side shows. Raise OSError if a side cannot be set up."""
         checks = {}
         for test in tests:
-            check = self._find_check(test.path)
-            if not check:
-                self.outcomes[test] = Outcome("unconfirmed", "no check was seen to run tests in its folder")
-            elif test not in self.outcomes:
+            if test not in self.attempts and (check := self._find_check(test.path)):
                 checks[test] = check
         if checks:
-            for attempt in self._run(checks):
-                self.outcomes[attempt.test] = replace(attempt.outcome, check=attempt.check)
-        return [self.outcomes[test] for test in tests]
+            self._run_first(checks)
+        return [self._outcome_of(test) for test in tests]
 
-    def _run(self, checks: dict[ReviewTest, Check]) -> list[_Attempt]:
-        """Take all tests through one side after the other, since a change of sides may need a setup."""
+    def judge(self, tests: Sequence[ReviewTest]) -> list[Outcome]:
+        """Like `try_once`, but a test is reproduced only if it is steady, and runs the project's code."""
+        self.try_once(tests)
         change = self.checked.change
-        attempts = []
-        with open_side(self.verifier, change.base.commit, "the base") as base:
-            for test, check in checks.items():
-                on_base = base.run(test, check.name, instrument=self._instrument(check))
-                attempts.append(_Attempt(test=test, check=check.name, on_base=on_base))
-        self._go_on(attempts, change.commit, "the change", _run_on_change)
-        self._go_on(_reproduced(attempts), change.base.commit, "the base", _repeat_on_base)
+        attempts = [attempt for test, attempt in self.attempts.items() if test in tests and not attempt.is_repeated]
+        self._test_further(_reproduced(attempts), change.commit, "the change", _repeat_on_change)
+        self._test_further(_reproduced(attempts), change.base.commit, "the base", _repeat_on_base)
         if unseen := [attempt for attempt in _reproduced(attempts) if not _has_run_changed_file(attempt)]:
             self._require_project_code(unseen)
-        return attempts
+        for attempt in attempts:
+            attempt.is_repeated = True
+        return [self._outcome_of(test) for test in tests]
 
-    def _go_on(
-        self, attempts: list[_Attempt], commit: str, name: str, step: Callable[[Side, _Attempt], Outcome]
+    def _outcome_of(self, test: ReviewTest) -> Outcome:
+        attempt = self.attempts.get(test)
+        return replace(attempt.outcome, check=attempt.check) if attempt else _NO_CHECK
+
+    def _run_first(self, checks: dict[ReviewTest, Check]) -> None:
+        """Take all tests through one side after the other, since a change of sides may need a setup."""
+        change = self.checked.change
+        base_results = {}
+        with open_side(self.verifier, change.base.commit, "the base") as side:
+            for test, check in checks.items():
+                base_results[test] = side.run(test, check.name, instrument=self._instrument(check))
+        with open_side(self.verifier, change.commit, "the change") as side:
+            for test, check in checks.items():
+                on_base = base_results[test]
+                on_change = side.run(test, check.name, limit_s=_hang_limit_s(on_base))
+                outcome = compare(on_base, on_change)
+                self.attempts[test] = Attempt(
+                    test=test, check=check.name, on_base=on_base, on_change=on_change, outcome=outcome
+                )
+
+    def _test_further(
+        self, attempts: list[Attempt], commit: str, name: str, step: Callable[[Side, Attempt], Outcome]
     ) -> None:
         if attempts:
             with open_side(self.verifier, commit, name) as side:
                 for attempt in attempts:
                     attempt.outcome = step(side, attempt)
 
-    def _require_project_code(self, attempts: list[_Attempt]) -> None:
+    def _require_project_code(self, attempts: list[Attempt]) -> None:
         """Break all sources, for tests that coverage cannot vouch for, as when only a template has changed."""
         base = self.checked.change.base.commit
         sources = mutation.find_sources(sorted(self._listings.files(base)))
@@ -130,7 +148,7 @@ class Reproducer:
         scripts = [attempt for attempt in attempts if mutation.can_add_test(attempt.test.path)]
         if scripts:
             broken = mutation.commit_broken(self.verifier.git, base, sources, mutation.failing_line)
-            self._go_on(scripts, broken, mutation.TREE, _run_on_broken_code)
+            self._test_further(scripts, broken, mutation.TREE, _run_on_broken_code)
         for attempt in attempts:  # broken code would not compile, whatever such a test does
             if attempt not in scripts and _coverage_of(attempt).run:
                 attempt.outcome = _RUNS_NO_CODE
@@ -166,36 +184,37 @@ class Reproducer:
         return Listings(self.verifier.git)
 
 
-def _run_on_change(change: Side, attempt: _Attempt) -> Outcome:
-    limit_s = math.ceil(HANG_S + HANG_FACTOR * attempt.on_base.result.command.duration_s)
-    first = change.run(attempt.test, attempt.check, limit_s=limit_s)
-    outcome = compare(attempt.on_base, first)
-    if outcome.status == "reproduced":
-        for _ in range(1 if first.hangs else REPEATS):
-            if not change.run(attempt.test, attempt.check, limit_s=limit_s).agrees_with(first):
-                return _FLAKY
-    return outcome
+def _hang_limit_s(on_base: FileResult) -> int:
+    return math.ceil(HANG_S + HANG_FACTOR * on_base.result.command.duration_s)
 
 
-def _repeat_on_base(base: Side, attempt: _Attempt) -> Outcome:
+def _repeat_on_change(change: Side, attempt: Attempt) -> Outcome:
+    for _ in range(1 if attempt.on_change.hangs else REPEATS):
+        again = change.run(attempt.test, attempt.check, limit_s=_hang_limit_s(attempt.on_base))
+        if not again.agrees_with(attempt.on_change):
+            return _FLAKY
+    return attempt.outcome
+
+
+def _repeat_on_base(base: Side, attempt: Attempt) -> Outcome:
     for _ in range(REPEATS):
         if not base.run(attempt.test, attempt.check).passes:
             return _FLAKY
     return attempt.outcome
 
 
-def _run_on_broken_code(broken: Side, attempt: _Attempt) -> Outcome:
+def _run_on_broken_code(broken: Side, attempt: Attempt) -> Outcome:
     return _RUNS_NO_CODE if broken.run(attempt.test, attempt.check).passes else attempt.outcome
 
 
-def _reproduced(attempts: Sequence[_Attempt]) -> list[_Attempt]:
+def _reproduced(attempts: Sequence[Attempt]) -> list[Attempt]:
     return [attempt for attempt in attempts if attempt.outcome.status == "reproduced"]
 
 
-def _coverage_of(attempt: _Attempt) -> Measurement:
+def _coverage_of(attempt: Attempt) -> Measurement:
     return attempt.on_base.result.coverage or Measurement()
 
 
-def _has_run_changed_file(attempt: _Attempt) -> bool:
+def _has_run_changed_file(attempt: Attempt) -> bool:
     coverage = _coverage_of(attempt)
     return any(coverage.run.values()) or COPY in (coverage.escapes or {}).values()

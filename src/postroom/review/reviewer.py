@@ -57,6 +57,7 @@ class Reviewer:
         recipe = reproducer.verifier.recipe
         with closing(ReviewSession(reproducer, shell, earlier)) as session:
             rules = session.list_rules(may_write=self.program.is_sandboxed or not self.program.is_known)
+            rules += map(task.describe_suite, reproducer.suites)
             rules.append(task.IN_LAST_MESSAGE.format(minutes=math.ceil(self.budget.minutes), form=task.FORM))
             prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
             try:

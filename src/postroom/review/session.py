@@ -6,7 +6,7 @@ has a conversation already, and calls it directly.
 
 import shlex
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
@@ -94,7 +94,7 @@ class ReviewSession:
         """Judge the tests that the remarks name, as they are in the workspace now."""
         verifier = self._reproducer.verifier
         try:
-            results = self._try([remark.test for remark in remarks], self._reproducer)
+            results = self._try([remark.test for remark in remarks], self._reproducer.judge)
         except OSError as error:
             return Confirmation([findings.of_failure(verifier.sanitize(f"its tests cannot run: {error}"))], "")
         known = [findings.test_of(finding) for finding in self.earlier]
@@ -125,12 +125,12 @@ class ReviewSession:
         with beside_command(), verifier.shell.log.in_background() as log:
             verifier = replace(verifier, shell=verifier.shell.in_background(log, ended))
             try:
-                results = self._try(names, replace(self._reproducer, verifier=verifier))
+                results = self._try(names, replace(self._reproducer, verifier=verifier).try_once)
             except OSError as error:
                 return verifier.sanitize(f"The tests cannot run: {error}")
         return "\n\n".join(tried.explain() for tried in results)
 
-    def _try(self, names: Sequence[str], reproducer: Reproducer) -> list[_Tried]:
+    def _try(self, names: Sequence[str], run: Callable[[Sequence[ReviewTest]], list[Outcome]]) -> list[_Tried]:
         tests: dict[int, ReviewTest] = {}
         outcomes: dict[int, Outcome] = {}
         for position, name in enumerate(names):
@@ -138,7 +138,7 @@ class ReviewSession:
                 tests[position] = self._take(name, beside=list(tests.values()))
             except Refused as reason:
                 outcomes[position] = Outcome("unconfirmed", str(reason))
-        outcomes.update(zip(tests, reproducer.judge(list(tests.values())), strict=True))
+        outcomes.update(zip(tests, run(list(tests.values())), strict=True))
         return [_Tried(name, tests.get(position), outcomes[position]) for position, name in enumerate(names)]
 
     def _take(self, name: str, *, beside: Sequence[ReviewTest]) -> ReviewTest:
