@@ -39,7 +39,8 @@ MALFORMED = "Your answer is not valid JSON. Give it again. This is your last tur
 
 
 def describe_suite(check: Check) -> str:
-    return f"Postroom has already run the tests in {check.directory or 'the root'}, with `{without_report(check.command)}`."
+    folder = check.directory or "the root"
+    return f"Postroom has already run the tests in {folder}, with `{without_report(check.command)}`."
 
 
 def describe_diff(git: Git, base: str, commit: str) -> str:

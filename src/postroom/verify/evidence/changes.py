@@ -1,17 +1,19 @@
 """The files of a change by their role, and the trees that mix its tests and its code with those of the base."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from pathlib import PurePosixPath
 
 from postroom.git import objects
 from postroom.git.edits import commit_with
-from postroom.git.listings import TreeEntry
+from postroom.git.listings import Listings, TreeEntry
 from postroom.git.raw_diff import FileChange, read_raw_diff
 from postroom.git.repository import Git
 from postroom.verify.coverage.languages import has_no_code
 from postroom.verify.coverage.syntax import read_outline
 from postroom.verify.evidence.declarations import declares_tests, is_source
+from postroom.verify.evidence.imports import Imports
 from postroom.verify.evidence.roles import find_misnamed_sources
 from postroom.verify.recipe import Recipe, is_test
 from postroom.verify.setups import is_manifest
@@ -68,6 +70,22 @@ class Changes:
     @cached_property
     def new_texts(self) -> dict[str, str]:
         return {path: new for path, _, new in self.test_texts if declares_tests(path, new)}
+
+    def find_imported_tests(self, *, by: Collection[str]) -> set[str]:
+        """Return the edited test files that one of the unchanged files `by` imports, as for a table of cases."""
+        edited = self.old_texts.keys() & self.new_texts.keys()
+        importers = set(by) - self.tests.keys()
+        if not (edited and importers):
+            return set()
+        entries = Listings(self.git).entries(self.head)
+        paths = [path for path in importers if path in entries and entries[path].is_file]
+        imports = Imports(edited, tracked=entries, go_modules={})
+        stems = {PurePosixPath(path).stem for path in edited}
+        imported = set()
+        for path, text in zip(paths, objects.read_texts(self.git, [entries[path].id for path in paths]), strict=True):
+            if any(stem in text for stem in stems):  # parsing every file would take seconds
+                imported |= imports.of(path, text)
+        return imported
 
     def has_fix(self) -> bool:
         """Return whether anything has changed besides tests, documentation and comments."""

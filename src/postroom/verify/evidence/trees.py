@@ -161,7 +161,7 @@ class Trees:
                 continue
             if path not in texts or is_mixin(path, texts[path], self._recipe, self.head_tallies):
                 support.append(path)
-        return support
+        return [*support, *self._changes.find_imported_tests(by=reported)]
 
     def _without_fix(self, only: Selection) -> TreeResults:
         """Check the base with the new tests, to see whether they need the fix."""
