@@ -162,3 +162,9 @@ def test_django_in_parallel(project):
     assert list(outcomes(project.run(command)).values()) == ["passed", "passed"]
     result = project.run(command, test_files=["tests/test_fee.py"])
     assert outcomes(result) == {("tests/test_fee.py", "Fee::test_fee"): "passed"}
+
+
+def test_a_failure_shows_its_difference_once(project):
+    project.write({"test_cart.py": "def test_cart(): assert {'a': 1} == {'a': 2}"})
+    result = project.run(f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest")
+    assert result.report.cases[0].message.count("Differing items") == 1

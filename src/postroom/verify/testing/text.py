@@ -29,6 +29,10 @@ def message(reason: str, trace: str = "", *, innermost_last: bool = False) -> st
     reason = plain(reason[:window]).strip()
     if not innermost_last and reason.partition("\n")[0] in trace.partition("\n")[0]:
         return _truncate(trace or reason, MAX_MESSAGE)
+    first_line, *others = reason.split("\n")
+    marked_by_pytest = {line[1:].strip() for line in lines if line.startswith("E ")}
+    if len(first_line) + len(trace) < MAX_MESSAGE and marked_by_pytest.issuperset(map(str.strip, others)):
+        reason = first_line
     reason = _truncate(reason, MAX_MESSAGE // 2)
     room = MAX_MESSAGE - len(reason) - 1
     if innermost_last and len(trace) > room:
