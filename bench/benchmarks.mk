@@ -53,6 +53,9 @@ bench-init: .venv/ready ## Measure `postroom init` with a right first guess (4 m
 bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an unchanged tree (2 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/verify_speed.py $(ARGS)
 
+bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/finding_speed.py $(ARGS)
+
 bench-watch: .venv/ready npm ## Measure what the hooks and their coverage add to a run of the tests (12 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/watch_speed.py $(ARGS)
 
