@@ -4,6 +4,7 @@ import json
 import re
 import shutil
 import sys
+import tempfile
 import tomllib
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from leftovers import temporary_folder
 from postroom.core.address import ADMIN_TOKEN
 from postroom.programs import program_for
 from postroom.programs.parser import ADVICE
+from review import cents
 from runners.real.site import COMMIT, COMPLETE, LEASE, PROJECT, SHELL_TOOLS, Site, only, play
 from standins.index import serve_index
 from standins.model import Refusal
@@ -86,6 +88,14 @@ async def test_a_reviewer_reads_the_change_and_cannot_complete_the_todo(site):
         todo, run = await site.work()
     assert (todo["state"], run["rounds"], run["evidence"][-1]["output"]) == ("done", 2, "- Name the cart better")
     assert ("+full" in site.heard("user"), "complete" in str(site.model.tools)) == (True, False)
+
+
+def test_verify_lets_the_program_write_and_try_a_test_in_the_sandbox(site):
+    site.home.run(f"{cents.write(cents.BASE)}git add .; {COMMIT}\n{cents.write(cents.CHANGE)}")
+    attempt = site.shell(f"{cents.write(cents.TESTS)}{tempfile.gettempdir()}/postroom-*/try test_cents.py")
+    site.model.script = [attempt, json.dumps({"remarks": cents.REMARKS[:1]})]
+    site.home.run(f"postroom verify --review --program {site.program} --setup '' --check '{cents.CHECK}' >../report")
+    assert "⚠️ Reproduced by a test, at cart.py:2" in (site.home.shop.parent / "report").read_text()
 
 
 @only("claude")
