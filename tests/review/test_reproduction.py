@@ -56,11 +56,12 @@ def test_a_changed_template_counts_through_the_code_that_reads_it(reproducer_for
 
 @pytest.mark.matrix
 def test_a_hang_meets_its_deadline(reproducer_for, monkeypatch):
-    monkeypatch.setattr(reproduction, "HANG_S", 0)
+    monkeypatch.setattr(reproduction, "HANG_S", 3)
     reproducer = reproducer_for(change={"cart.py": "def total(prices):\n    while not prices: pass\n    return 3\n"})
     [outcome] = reproducer.judge([ReviewTest("test_empty.py", INVENTED)])
     assert outcome.status == "reproduced"
     assert "took longer than" in outcome.output
+    assert_outcomes(reproducer, {"import time; time.sleep(999)": "does not finish on the base"})
 
 
 def test_each_side_keeps_its_own_setup_and_only_the_test_file_runs(reproducer_for, tmp_path):

@@ -17,7 +17,7 @@ from postroom.verify.coverage.escapes import COPY
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import instrument_for
 from postroom.verify.inventory import parents
-from postroom.verify.model import Instrument, Measurement
+from postroom.verify.model import CheckResult, Instrument, Measurement
 from postroom.verify.recipe import covers, is_test
 from postroom.verify.verifier import Verifier
 
@@ -25,7 +25,7 @@ REPEATS = 2
 """On each side. A test that fails half of the time then gets through once in 64 reviews."""
 HANG_S = 60
 HANG_FACTOR = 5
-"""A test hangs on the change after `HANG_S` and this many times its duration on the base."""
+"""A test hangs after `HANG_S` plus this many times its first run on the base or, in that run, the whole suite."""
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,8 @@ _RUNS_NO_CODE = Outcome("unconfirmed", "it was not seen to run any of the projec
 
 def compare(on_base: FileResult, on_change: FileResult) -> Outcome:
     """Judge the first run on each side."""
+    if on_base.hangs:
+        return Outcome("unconfirmed", "it does not finish on the base", on_base.output)
     if on_change.passes:
         return Outcome("passes", "it passes on the change")
     if not on_change.fails:
@@ -71,6 +73,10 @@ class Attempt:
     on_change: FileResult
     outcome: Outcome
     is_repeated: bool = False
+
+    @property
+    def limit_s(self) -> int:
+        return _hang_limit_s(self.on_base.result)
 
 
 @dataclass
@@ -122,11 +128,14 @@ class Reproducer:
         base_results = {}
         with open_side(self.verifier, change.base.commit, "the base") as side:
             for test, check in checks.items():
-                base_results[test] = side.run(test, check.name, instrument=self._instrument(check))
+                limit_s = _hang_limit_s(self.checked.verification.results[check.name])
+                base_results[test] = side.run(test, check.name, limit_s=limit_s, instrument=self._instrument(check))
         with open_side(self.verifier, change.commit, "the change") as side:
             for test, check in checks.items():
                 on_base = base_results[test]
-                on_change = side.run(test, check.name, limit_s=_hang_limit_s(on_base))
+                on_change = on_base
+                if not on_base.hangs:  # or no result could confirm it
+                    on_change = side.run(test, check.name, limit_s=_hang_limit_s(on_base.result))
                 outcome = compare(on_base, on_change)
                 self.attempts[test] = Attempt(
                     test=test, check=check.name, on_base=on_base, on_change=on_change, outcome=outcome
@@ -184,13 +193,13 @@ class Reproducer:
         return Listings(self.verifier.git)
 
 
-def _hang_limit_s(on_base: FileResult) -> int:
-    return math.ceil(HANG_S + HANG_FACTOR * on_base.result.command.duration_s)
+def _hang_limit_s(usual: CheckResult) -> int:
+    return math.ceil(HANG_S + HANG_FACTOR * usual.command.duration_s)
 
 
 def _repeat_on_change(change: Side, attempt: Attempt) -> Outcome:
     for _ in range(1 if attempt.on_change.hangs else REPEATS):
-        again = change.run(attempt.test, attempt.check, limit_s=_hang_limit_s(attempt.on_base))
+        again = change.run(attempt.test, attempt.check, limit_s=attempt.limit_s)
         if not again.agrees_with(attempt.on_change):
             return _FLAKY
     return attempt.outcome
@@ -198,7 +207,7 @@ def _repeat_on_change(change: Side, attempt: Attempt) -> Outcome:
 
 def _repeat_on_base(base: Side, attempt: Attempt) -> Outcome:
     for _ in range(REPEATS):
-        if not base.run(attempt.test, attempt.check).passes:
+        if not base.run(attempt.test, attempt.check, limit_s=attempt.limit_s).passes:
             return _FLAKY
     return attempt.outcome
 
