@@ -49,7 +49,7 @@ def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
     assert [what for what, _ in trace] == ["received", "created", "claimed", "ran", "failed", "claimed", "ran", "done"]
     assert re.search(r"are scripts.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return round\(sum\(", said, re.S)
     assert "in a clean checkout\n\n- ✅ `tests`: 3 tests pass\n- ✅ `Cart::test_empty_cart` fails without" in said
-    assert "✅ `test_cents.py` now passes" in said
+    assert "✅ Fixed after a review, and `test_cents.py` now passes" in said
     assert re.search(r"⚠️ Tests cover 1 of 2 changed lines. Not run: `cart.py:", said)
     assert max(map(len, said.splitlines())) <= 80
     assert said.endswith(" postroom init\n")

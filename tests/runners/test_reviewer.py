@@ -22,11 +22,11 @@ async def work(rig, reaction):
 async def test_the_test_of_a_fixed_finding_stays_in_the_change(rig):
     run = await work(rig, write(FIX))
     assert files(rig.shop, run.branch) == {*BASE, "test_cents.py"}
-    assert run.evidence[-1].describe() == "test_cents.py now passes. It had shown: Cents are lost"
+    assert run.evidence[-1].describe() == "Fixed after a review, and test_cents.py now passes: Cents are lost"
 
 
 async def test_an_intended_difference_is_shown_with_its_reason(rig):
     run = await work(rig, "echo test_cents.py: The caller rounds.")
     assert files(rig.shop, run.branch) == {*BASE}
     assert run.evidence[-1].level == "warning"
-    assert run.evidence[-1].describe().endswith("Cents are lost. The author replies: The caller rounds")
+    assert run.evidence[-1].describe().endswith("Cents are lost. The author keeps this, and says: The caller rounds")

@@ -52,6 +52,13 @@ def test_a_reviewer_that_fails_leaves_the_report_whole(verify, put_on_path, scri
     assert reason in last["text"]
 
 
+def test_an_answer_counts_although_it_has_spent_the_budget(verify, put_on_path):
+    message = {"content": [{"text": '{"remarks": ["Rename it."]}'}]}
+    last = emit(type="assistant", message=message) + emit(type="result", is_error=True, total_cost_usd=6)
+    put_on_path("claude", last)
+    assert "An opinion without a test: Rename it" in verify("--review").stdout
+
+
 def test_wrong_options_are_refused_before_any_check(verify):
     assert "--program needs --review" in verify("--program", "claude").stderr
     assert "nobody cannot be found" in verify("--review", "--program", "nobody").stderr
@@ -66,6 +73,10 @@ def test_in_the_sandbox_the_reviewer_can_try_its_test(check_change, verify, put_
     result = verify("--review", "--program", "../bin/critic", "--github", folder=tmp_path / "project", sandbox=True)
     assert result.returncode == 0
     assert "::warning title=Postroom,file=cart.py,line=2::Reproduced by a test" in result.stdout
+
+    put_on_path("critic", write(TESTS) + attempt + "exit 1")
+    result = verify("--review", "--program", "critic", folder=tmp_path / "project", sandbox=True)
+    assert "Reproduced by a test: The reviewer ended before" in result.stdout
 
 
 @pytest.mark.matrix

@@ -27,7 +27,7 @@ from postroom.runners.recheck_model import RecheckRequest, RecheckResult
 from postroom.runners.service import Runners
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
-from postroom.verify.evidence.model import PAGES, REVIEWS, Finding
+from postroom.verify.evidence.model import PAGES, REVIEWS, Finding, with_review
 
 QUIET_S = 90
 """How long the branches must rest before a check, so that a burst of merges gets only one."""
@@ -167,4 +167,4 @@ def _after_check(stored: StoredEvidence, result: RecheckResult, *, base: str) ->
     if stored.head != block.commit:  # a person has pushed, so the review and the pictures are out of date
         paths = [path for finding in kept if finding.kind in PAGES for path in finding.paths]
         kept = [Finding("pages_pending", paths, len(paths), base=base, commit=stored.tip)] if paths else []
-    return block.model_copy(update={"commit": stored.head, "findings": [*result.findings, *kept]})
+    return block.model_copy(update={"commit": stored.head, "findings": with_review(result.findings, kept)})

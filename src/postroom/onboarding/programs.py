@@ -59,7 +59,7 @@ def offer_reviewer(plan: RunnerPlan, named: str | None, *, dialog: Dialog) -> No
     if program_of(runner).budget_option:
         limit += f" or at ${runner.review_budget_usd:g}"
     dialog.say(
-        f"Before a pull request opens, {name} can look for bugs in a new conversation, and prove each with a test. "
+        f"Before a change is pushed, {name} can look for bugs in a new conversation, and prove each with a test. "
         f"That costs one more conversation for each change, on the same account. It stops {limit}."
     )
     is_wanted = dialog.confirm("Review each change?", default=False)

@@ -216,6 +216,8 @@ class RunnerSteps:
         if self.plan.has_team_recipe:
             rows.append(("checks", f"The team's checks are used: {recipe_of(runner).summary}"))
         rows += _describe_rights(runner, runs_trial=self.runs_trial)
+        if runner.reviewer:
+            rows.append(("reviewer", f"{name_of(runner.reviewer)} reviews each change before it is pushed."))
         if runner.install_tools:
             rows.append(tools.describe_consent(data))
         if not self.dialog.yes:

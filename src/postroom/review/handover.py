@@ -13,8 +13,8 @@ from postroom.verify.evidence.model import SHOWN_REMARK, Finding
 from postroom.verify.verifier import Verifier
 
 ADVICE = (
-    "If you fix a finding, add its test under the same path. If the new behavior is intended, do not add the test, "
-    "and give the reason in one line of your result, in the form `TEST-FILE: REASON`."
+    "Postroom adds each of these tests that your work makes pass. To run one yourself, write it to its path. If the "
+    "new behavior is intended, leave the test out, and say why in one line of your result: `TEST-FILE: REASON`."
 )
 
 
@@ -24,6 +24,8 @@ def describe_for_author(finding: Finding) -> str:
     remark = quoted(f"{finding.place} {finding.remark}".strip())
     if not finding.test_source:
         return f"An opinion without a test:\n{remark}"
+    if finding.reply:
+        remark += f"\n\nYour earlier reply still stands:\n{quoted(finding.reply)}"
     return f"{remark}\n\n{finding.describe_test()}:\n{fenced(finding.test_source)}\n{fenced(finding.output)}"
 
 
@@ -38,8 +40,13 @@ def with_reply(finding: Finding, description: str) -> Finding:
     return finding
 
 
-def list_forgotten_tests(findings: Sequence[Finding], verifier: Verifier, *, old: str, new: str) -> list[ReviewTest]:
-    """Return the tests that the commit `new` has made pass, but does not have. Raise OSError."""
+def list_forgotten_tests(
+    findings: Sequence[Finding], verifier: Verifier, *, old: str | None, new: str
+) -> list[ReviewTest]:
+    """Return the tests that the commit `new` has made pass, but does not have. Raise OSError.
+
+    `old` is the commit before it, unless all the tests are known to fail there.
+    """
     present = Listings(verifier.git).entries(new)
     names = {verifier.sanitize(check.name): check.name for check in verifier.recipe.checks}
     checks = {}
@@ -50,7 +57,7 @@ def list_forgotten_tests(findings: Sequence[Finding], verifier: Verifier, *, old
         return []
     with open_side(verifier, new, "the change") as side:
         passing = [test for test, check in checks.items() if side.run(test, check).passes]
-    if not passing:
-        return []
+    if not (passing and old):
+        return passing
     with open_side(verifier, old, "the change before this turn") as side:
         return [test for test in passing if side.run(test, checks[test]).fails]

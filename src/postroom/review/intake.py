@@ -49,4 +49,5 @@ def take_test(name: str, shell: Shell, recipe: Recipe, *, tracked: Collection[st
     source = content.decode(errors="replace")
     if source.encode() != content or "\0" in source:
         raise Refused("it is not text in UTF-8")
+    source = source.removeprefix("\ufeff").replace("\r\n", "\n")
     return ReviewTest(path, shell.sanitize(source))

@@ -58,14 +58,15 @@ class Reviewer:
         with closing(ReviewSession(reproducer, shell, earlier)) as session:
             rules = session.list_rules(may_write=self.program.is_sandboxed or not self.program.is_known)
             rules += map(task.describe_suite, reproducer.suites)
-            rules.append(task.IN_LAST_MESSAGE.format(minutes=math.ceil(self.budget.minutes), form=task.FORM))
+            rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=task.FORM))
             prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
             try:
                 result = _conclude(self._ask(prompt, session, recipe), session)
             except (OSError, ValueError) as error:
-                return [*session.earlier, findings.of_failure(shell.sanitize(str(error)))]
+                return [*session.earlier, *session.salvage(), findings.of_failure(shell.sanitize(str(error)))]
             if result.feedback and self._has_budget:
                 prompt = result.feedback if self._session else f"{prompt}\n{result.feedback}"
+                reproducer.verifier.shell.log.announce("the reviewer gets one more turn")
                 with suppress(OSError, ValueError):  # then the first answer stands
                     message = self._ask(prompt, session, recipe)
                     if read_message(message):
@@ -96,6 +97,8 @@ class Reviewer:
         result = turn.result
         self.usage += result.usage
         self._session = result.session
+        if self.program.is_known and read_message(result.last_message):  # even if that request has spent the budget
+            return result.last_message
         if turn.obstacle:
             raise OSError(turn.obstacle.failure)
         if turn.cutoff or not (result.succeeded and result.note):

@@ -28,6 +28,7 @@ from postroom.verify.evidence.model import Finding
 
 MAX_TESTS = 10
 POLL_S = 0.1
+_UNEXPLAINED = "The reviewer ended before it could explain this test, so the difference may be intended."
 
 
 class Confirmation(NamedTuple):
@@ -46,7 +47,7 @@ class _Tried(NamedTuple):
     def describe(self) -> str:
         labels = {"reproduced": "reproduced", "example": "an opinion with an example"}
         label = labels.get(self.outcome.status, "not confirmed") if self.test else "refused"
-        return f"{self.name} is {label}: {self.outcome.reason}."
+        return f"The test {self.name} is {label}: {self.outcome.reason}."
 
     def explain(self) -> str:
         output = self.outcome.output
@@ -63,6 +64,7 @@ class ReviewSession:
         """For the reviewer's turns."""
         self._folder = TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True)
         self._channel = None
+        self._last_tries: dict[str, Outcome] = {}
         if shell.isolation.config.sandbox:
             self._channel = Channel(Path(self._folder.name).resolve(), "try")
             self.shell = replace(shell, area=shell.area._replace(writable=[*shell.area.writable, self._channel.folder]))
@@ -113,6 +115,11 @@ class ReviewSession:
         count = Finding("review_unconfirmed", count=len(problems))
         return Confirmation([*confirmed, count], task.NOT_CONFIRMED.format(problems="\n\n".join(problems)))
 
+    def salvage(self) -> list[Finding]:
+        """Judge the tests that a reviewer has tried with success, if it has ended without an answer."""
+        paths = [path for path, outcome in self._last_tries.items() if outcome.status == "reproduced"]
+        return self.confirm([Remark(_UNEXPLAINED, test=path) for path in paths]).findings
+
     def _serve(self, ended: threading.Event) -> None:
         channel = self._channel
         while channel and not ended.wait(POLL_S):
@@ -128,6 +135,7 @@ class ReviewSession:
                 results = self._try(names, replace(self._reproducer, verifier=verifier).try_once)
             except OSError as error:
                 return verifier.sanitize(f"The tests cannot run: {error}")
+        self._last_tries |= {tried.test.path: tried.outcome for tried in results if tried.test}
         return "\n\n".join(tried.explain() for tried in results)
 
     def _try(self, names: Sequence[str], run: Callable[[Sequence[ReviewTest]], list[Outcome]]) -> list[_Tried]:

@@ -45,11 +45,11 @@ class ModelAccess:
             return ""
         dialog.say(
             "The reviewer runs the branch's code, which could then read that login. If the reviewer renews its copy "
-            f"of a login, you may have to log in again. With {program.key}, the sandbox avoids both."
+            f"of a login, you may have to log in again. A key in {program.key} would stay outside the sandbox."
         )
         if dialog.may_ask and dialog.confirm("Do you trust this branch with the login?", default=False):
             return ""
-        return f"the branch's code could read your login: agree with --share-login, or set {program.key}"
+        return f"your login was not shared; agree with --share-login, or set {program.key}"
 
     @contextmanager
     def granted(self, shell: Shell) -> Iterator[Shell]:

@@ -18,6 +18,7 @@ from postroom.review.execution import commit_test
 from postroom.review.reproduction import Reproducer
 from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
 from postroom.sandbox.config import SandboxConfig
+from postroom.standalone.attempt import ChangeProgress
 from postroom.standalone.configuration import Configuration
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.model_access import ModelAccess
@@ -25,6 +26,13 @@ from postroom.verify.api import lock_workspace
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.evidence.model import Finding
 from postroom.verify.results import digest
+
+
+class _ReviewProgress(ChangeProgress):
+    """Shows the outcome of each test whole. A step's name would be cut."""
+
+    def announce(self, step: str) -> None:
+        self.report("part", step)
 
 
 class BranchReview:
@@ -67,8 +75,9 @@ class BranchReview:
             return [findings.of_failure(checked.verifier.sanitize(str(error)))]
         finally:
             cost_usd = self._reviewer.usage.cost_usd
-            cost = "no cost" if cost_usd is None else f"a cost of ${cost_usd:.2f}"
-            self._dialog.say(f"{self._name} has reported {cost}.")
+            self._dialog.say(
+                "The review's cost is unknown." if cost_usd is None else f"The review cost ${cost_usd:.2f}."
+            )
 
     def save_tests(self, reviewed: Sequence[Finding], commit: str) -> list[Path]:
         """Write a patch for each failing test, outside the user's clone."""
@@ -92,10 +101,12 @@ class BranchReview:
         def show(action: str) -> None:
             self._dialog.progress("step", shell.sanitize(f"reviewer: {action}"))
 
-        checkout = check_out_for_reviewer(checked.verifier, head, base=revisions.base.commit)
+        log = _ReviewProgress(self._dialog.progress)
+        verifier = replace(checked.verifier, shell=replace(checked.verifier.shell, log=log))
+        checkout = check_out_for_reviewer(verifier, head, base=revisions.base.commit)
         with self._access.granted(checkout) as shell:
             shell = replace(shell, log=ActionLog(self._reviewer.program, show))
-            return self._reviewer.review(Reproducer(checked, checked.verifier), shell, material)
+            return self._reviewer.review(Reproducer(checked, verifier), shell, material)
 
 
 def _choose_program(named: str | None, configuration: Configuration) -> tuple[str, list[str]]:

@@ -116,9 +116,10 @@ class Summary:
 
 
 def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
+    if finding.kind in ("review_remarks", "review_clean"):
+        return [Detail("The reviewer says", finding.output, is_prose=True)]
     if not finding.remark:
-        is_prose = finding.kind in ("review_remarks", "review_clean")
-        return [Detail(finding.describe(quote), finding.output, is_prose)]
+        return [Detail(finding.describe(quote), finding.output)]
     details = []
     if len(finding.remark) > SHOWN_REMARK:
         details.append(Detail("The reviewer's whole remark", finding.remark, is_prose=True))

@@ -17,7 +17,7 @@ from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.preparation import PreparedRun, insert_rules
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.model import Log
-from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding
+from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding, with_review
 
 _FOR_AUTHOR = (*FAILING_REVIEW_TESTS, "review_opinion", "review_remarks")
 _EARLIER = "## Findings of Postroom's reviews, with their tests\n\nWork on them only if the task asks for that."
@@ -41,8 +41,9 @@ class PullRequestReview:
         """Add the findings to the evidence, and return what the reviewer should hear."""
         self._observations.phase = "evidence"
         confirmation = self.session.confirm([Remark(**values) for values in directive.remarks or ()])
-        self._observations.evidence = [*self._report, *self.session.earlier, *confirmation.findings]
-        return [confirmation.feedback] if confirmation.feedback else []
+        new = confirmation.findings if directive.outcome else self.session.salvage()
+        self._observations.evidence = with_review(self._report, [*self.session.earlier, *new])
+        return ["Call `complete` again.", confirmation.feedback] if confirmation.feedback else []
 
 
 class WorkReview:
@@ -75,7 +76,8 @@ class WorkReview:
             run.lookahead.give_way(self._journal)
         tests = []
         with suppress(OSError):  # the checks get the same error, and report it
-            tests = handover.list_forgotten_tests(self._findings, run.placement.clean, old=old, new=new)
+            untested = None if old == self._reviewed_commit else old
+            tests = handover.list_forgotten_tests(self._findings, run.placement.clean, old=untested, new=new)
             for test in tests:
                 UntrustedFolder(self._workspace.folder).write(test.path, test.source.encode())
         return bool(tests)
@@ -95,7 +97,7 @@ class WorkReview:
             news = [finding for finding in self._findings if finding.kind in _FOR_AUTHOR and not finding.is_earlier]
         current = self._findings if commit == self._reviewed_commit else findings.repeat(self._findings, reproducer)
         answered = [handover.with_reply(finding, description) for finding in current]
-        observations.evidence = [*observations.evidence, *answered]
+        observations.evidence = with_review(observations.evidence, answered)
         if not news:
             return []
         heading = "A second agent has reviewed your work. Fix what you agree with, and answer the rest in the result."
@@ -113,7 +115,7 @@ class WorkReview:
         base = reproducer.checked.change.base.commit
         material = task.describe_change(git, git("merge-base", base, commit), commit, description)
         after_rules = job.task.prompt.partition(TASK_FOLLOWS)[2]
-        material += "\n## The task\n" + after_rules.partition("\n")[2]
+        material += "\n## The task that the author was given\n" + after_rules.partition("\n")[2] + job.task.history
 
         shell = run.verifier.shell
         if job.config.sandbox:  # it may run anything there, which must not reach the author's files

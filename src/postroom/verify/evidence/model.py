@@ -1,7 +1,7 @@
 """One observation about a change, and its words."""
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple, get_args
 from urllib.parse import unquote
 
@@ -160,7 +160,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "review_reproduced": ("warning", "Reproduced by a test{place}: {remark}"),
     "review_example": ("note", "An opinion with an example{place}: {remark}"),
     "review_opinion": ("note", "An opinion without a test{place}: {remark}"),
-    "review_fixed": ("good", "{test_file} now passes. It had shown: {remark}"),
+    "review_fixed": ("good", "Fixed after a review, and {test_file} now passes: {remark}"),
     "review_lapsed": ("note", "{test_file} does not confirm its finding any more, since {reason}. It was: {remark}"),
     "review_unconfirmed": ("note", "{count} of the reviewer's tests {was} not confirmed, and {is} left out"),
     "review_clean": ("note", "The reviewing agent has no new findings"),
@@ -316,11 +316,11 @@ class Finding:
 
     def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
         place = f", at {literal(self.place)}" if self.place else ""
-        if self.is_earlier:
+        if self.is_earlier and not self.reply:
             place += " (still failing)" if self.test_file else " (before the author's last change)"
         remark = _on_one_line(self.remark)
         if self.reply:
-            remark += f". The author replies: {_on_one_line(self.reply)}"
+            remark += f". The author keeps this, and says: {_on_one_line(self.reply)}"
         return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
 
     def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
@@ -369,6 +369,16 @@ class Finding:
 
 def describe_omissions(left_out: Sequence[Omission]) -> str:
     return f"Not shown: {'; '.join(OMISSIONS[omission] for omission in left_out)}"
+
+
+def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Finding]:
+    """Join both. The test of a fixed regression is meant to pass on the base, so that is no warning."""
+    fixed = {finding.test_file for finding in review if finding.kind == "review_fixed"}
+    findings = []
+    for finding in report:
+        is_expected = finding.kind == "passes_without_fix" and finding.paths and fixed.issuperset(finding.paths)
+        findings.append(replace(finding, kind="passes_either_way") if is_expected else finding)
+    return [*findings, *review]
 
 
 def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
