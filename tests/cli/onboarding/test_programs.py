@@ -63,6 +63,9 @@ def test_a_person_decides(subscriber, tmp_path, monkeypatch, answer):
     programs.protect_subscriptions(plan, data=tmp_path, dialog=dialog)
     assert [each.program for each in plan.planned_runner.fallback] == ["codex"] * answer
     assert plan.planned_runner.environment == {"ANTHROPIC_API_KEY": "env:ANTHROPIC_API_KEY" * answer}
+    plan.set_runner(sandbox=True)
+    programs.offer_reviewer(plan, None, dialog=dialog)
+    assert plan.planned_runner.reviewer == ("claude" if answer else "")
 
 
 def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init, subscriber, tmp_path):
