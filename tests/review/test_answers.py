@@ -32,6 +32,11 @@ def test_an_answer_is_found_however_it_is_written(message):
     assert read_message(message).remarks == [Remark(**REMARKS[0])]
 
 
+def test_a_test_without_words_is_not_lost():
+    answer = read_message('{"remarks": [{"text": "", "test": "test_a.py"}]}')
+    assert answer.remarks == [Remark("test_a.py", test="test_a.py")]
+
+
 @pytest.mark.parametrize("line", ["test_a.py: It is wanted.", "- **`tests/test_a.py`:** It is wanted."])
 def test_the_authors_reply_is_the_line_that_names_the_test(line):
     finding = Finding("review_reproduced", test_file="tests/test_a.py", test_source="…")

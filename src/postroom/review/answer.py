@@ -79,7 +79,7 @@ def _read_remark(entry: object) -> Remark:
         return Remark(_as_text(entry))
     line = re.match(r"[0-9]{1,9}", str(entry.get("line")))
     return Remark(
-        text=entry["text"],
+        text=entry["text"].strip() or _as_path(entry.get("test")),
         path=_as_path(entry.get("path")),
         line=int(line[0]) if line else 0,
         test=_as_path(entry.get("test")),
