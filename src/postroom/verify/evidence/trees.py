@@ -22,6 +22,9 @@ WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
 PAST_OLD_FAILURES = "the change, going on after the old failures"
 ALONE = "the change, with only the changed test files"
+HANG_S = 300
+HANG_FACTOR = 5
+"""The test for an endless loop hangs without its fix. It gets `HANG_S` plus this many times the change's check."""
 
 TreeResults = dict[str, TreeResult]
 
@@ -224,7 +227,9 @@ class Trees:
         self, unknown: Kind, paths: Collection[str], combine: Callable[[], str], name: str, only: Selection
     ) -> Verification:
         whole = {check: result for check, result in self.head.results.items() if check in only and not only[check]}
-        verifier = self._verifier.past_failed_tests(whole)
+        usual_s = max(result.command.duration_s for result in self.head.results.values())
+        limit_s = HANG_S + round(HANG_FACTOR * usual_s)
+        verifier = replace(self._verifier.past_failed_tests(whole), check_limit_s=limit_s)
         return self._observe(unknown, paths, lambda: verifier.verify(combine(), name=name, only=only))
 
     def _observe(self, unknown: Kind, paths: Collection[str], verify: Callable[[], Verification]) -> Verification:
