@@ -57,7 +57,8 @@ class Reviewer:
         recipe = reproducer.verifier.recipe
         with closing(ReviewSession(reproducer, shell, earlier)) as session:
             rules = session.list_rules(may_write=self.program.is_sandboxed or not self.program.is_known)
-            rules += map(task.describe_suite, reproducer.suites)
+            results = reproducer.checked.verification.results
+            rules += [task.describe_suite(check, results[check.name]) for check in reproducer.suites]
             rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=task.FORM))
             prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
             try:
