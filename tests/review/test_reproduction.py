@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.review import reproduction
+from postroom.review import findings, reproduction
 from postroom.review.intake import ReviewTest
 from requirements import require
 from review.cents import BASE, CHANGE, CHECK, INVENTED, TRUE
@@ -117,3 +117,18 @@ def test_go(reproducer_for):
         case("Text", f"len(text) == {len(cart % 1)}"): "any of the project's code",
     }
     assert_outcomes(reproducer, expected, "new{}_test.go")
+
+
+def test_a_finding_says_so_where_nothing_shows_that_its_test_runs_the_code(reproducer_for):
+    runner = """echo '<testsuite>' > $1
+        for file in ${2:-*_test.pl}; do
+          echo "<testcase file='$file' name='it'>$(perl $file || echo '<failure/>')</testcase>" >> $1
+        done
+        echo '</testsuite>' >> $1; ! grep -q failure $1"""
+    base = {"run": runner, "cart.pl": "2", "cart_test.pl": "1"}
+    reproducer = reproducer_for(base, {"cart.pl": "3"}, check="sh run {report}", only="sh run {report} {files}")
+    test = ReviewTest("price_test.pl", "exit(2 - do './cart.pl')")
+    [outcome] = reproducer.judge([test])
+    finding = findings.with_failing_test(findings.of_text(""), test, outcome, reproducer)
+    assert finding.kind == "review_reproduced"
+    assert "not observed whether the test runs the project's code" in finding.describe()

@@ -42,6 +42,7 @@ def with_failing_test(finding: Finding, test: ReviewTest, outcome: Outcome, repr
         test_file=test.path,
         test_source=test.source,
         output=sanitize(outcome.output),
+        reason=outcome.unobserved,
         check=sanitize(outcome.check),
         base=reproducer.checked.change.base.name,
     )

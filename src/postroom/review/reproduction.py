@@ -37,11 +37,14 @@ class Outcome:
     """A clause."""
     output: str = ""
     check: str = ""
+    unobserved: str = ""
+    """A sentence about a condition for `reproduced` that could not be tested."""
 
 
 _NO_CHECK = Outcome("unconfirmed", "no check was seen to run tests in its folder")
 _FLAKY = Outcome("unconfirmed", "it is flaky: a repetition had another result")
 _RUNS_NO_CODE = Outcome("unconfirmed", "it was not seen to run any of the project's code")
+_CODE_UNOBSERVED = "It was not observed whether the test runs the project's code"
 
 
 def compare(on_base: FileResult, on_change: FileResult) -> Outcome:
@@ -159,8 +162,12 @@ class Reproducer:
             broken = mutation.commit_broken(self.verifier.git, base, sources, mutation.failing_line)
             self._test_further(scripts, broken, mutation.TREE, _run_on_broken_code)
         for attempt in attempts:  # broken code would not compile, whatever such a test does
-            if attempt not in scripts and _coverage_of(attempt).run:
+            if attempt in scripts:
+                continue
+            if _coverage_of(attempt).run:
                 attempt.outcome = _RUNS_NO_CODE
+            else:
+                attempt.outcome = replace(attempt.outcome, unobserved=_CODE_UNOBSERVED)
 
     def _find_check(self, path: str) -> Check | None:
         """Return the check whose test files are nearest to this one."""

@@ -319,6 +319,8 @@ class Finding:
         if self.is_earlier and not self.reply:
             place += " (still failing)" if self.test_file else " (before the author's last change)"
         remark = _on_one_line(self.remark)
+        if self.kind == "review_reproduced" and self.reason:
+            remark += f". {self.reason}"
         if self.reply:
             remark += f". The author keeps this, and says: {_on_one_line(self.reply)}"
         return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
