@@ -212,7 +212,7 @@ class Runner(Table):
     """Agent program that reviews each change in a new conversation, such as `codex`. It may equal `program`."""
     reviewer_arguments: list[str] = []
     """Extra command-line arguments for the reviewer."""
-    review_budget_usd: Annotated[float, Field(gt=0, le=10_000)] = 5
+    review_budget_usd: Annotated[float, Field(gt=0, le=10_000)] | None = None
     """Cost at which a review stops, if its program reports one. It also applies to reviews of pull requests."""
     secret_scanner: str = ""
     """Shell command that reads the unpublished commits as patches from stdin, and fails if they have a secret."""

@@ -9,6 +9,7 @@ from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.runner_plan import RunnerPlan, find_program
 from postroom.programs import KNOWN
+from postroom.review import DEFAULT_BUDGET_USD
 from postroom.runners.variants import name_of, program_of, variants
 
 
@@ -49,21 +50,27 @@ def _offer_fallback(runner: Runner, name: str, data: Path, dialog: Dialog) -> bo
 def offer_reviewer(plan: RunnerPlan, named: str | None, *, dialog: Dialog) -> None:
     """Set the `named` reviewer, or else offer the runner's own program. Only in the sandbox can it write tests."""
     runner = plan.planned_runner
-    if named is not None:
-        plan.set_runner(reviewer=find_program([named], "--reviewer") if named else "")
+    budget_usd = runner.review_budget_usd or DEFAULT_BUDGET_USD
+    if named:
+        plan.set_runner(reviewer=find_program([named], "--reviewer"), review_budget_usd=budget_usd)
+        return
+    if named == "":
+        plan.set_runner(reviewer="")
         return
     name = name_of(runner.program)
     if not (dialog.may_ask and runner.sandbox and name in KNOWN) or "reviewer" in runner.model_fields_set:
         return
     limit = f"after {runner.time_limit_s / 60:.0f} minutes"
     if program_of(runner).budget_option:
-        limit += f" or at ${runner.review_budget_usd:g}"
+        limit += f" or at ${budget_usd:g}"
     dialog.say(
         f"Before a change is pushed, {name} can look for bugs in a new conversation, and prove each with a test. "
         f"That costs one more conversation for each change, on the same account. It stops {limit}."
     )
-    is_wanted = dialog.confirm("Review each change?", default=False)
-    plan.set_runner(reviewer=runner.program if is_wanted else "")
+    if dialog.confirm("Review each change?", default=False):
+        plan.set_runner(reviewer=runner.program, review_budget_usd=budget_usd)
+    else:
+        plan.set_runner(reviewer="")
     dialog.say()
 
 

@@ -90,7 +90,7 @@ class Policy:
     secret_scanner: str = ""
     reviewer: str = ""
     reviewer_arguments: list[str] = field(default_factory=list)
-    review_budget_usd: float = 5
+    review_budget_usd: float | None = None
     time_limit_s: int = 0
     silence_limit_s: int | None = None
 

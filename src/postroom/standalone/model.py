@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from postroom.errors import Unavailable
+from postroom.review import DEFAULT_BUDGET_USD
 from postroom.verify.evidence.model import Base
 
 
@@ -26,7 +27,7 @@ class VerifyOptions:
     install_tools: bool = False
     review: bool = False
     program: str | None = None
-    review_usd: float = 5
+    review_usd: float = DEFAULT_BUDGET_USD
     review_minutes: float = 20
     share_login: bool = False
 

@@ -66,6 +66,7 @@ def test_a_person_decides(subscriber, tmp_path, monkeypatch, answer):
     plan.set_runner(sandbox=True)
     programs.offer_reviewer(plan, None, dialog=dialog)
     assert plan.planned_runner.reviewer == ("claude" if answer else "")
+    assert plan.planned_runner.review_budget_usd == (5 if answer else None)
 
 
 def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init, subscriber, tmp_path):

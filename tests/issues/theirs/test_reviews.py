@@ -81,7 +81,7 @@ async def test_a_true_test_is_posted_handed_to_the_agent_and_run_again(theirs, h
     await theirs.ask("@bot review")
     [second] = posted(theirs, "The review has no result")
     assert "2 tests pass" in second
-    assert "⚠️" not in second
+    assert second.count("⚠️") == second.count("⚠️ The review has no result") > 0
     assert "`test_cents.py` now passes" in second
 
 

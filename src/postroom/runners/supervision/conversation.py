@@ -76,7 +76,7 @@ class AgentConversation:
             time_limit_s=policy.time_limit_s,
             elapsed_s=self._elapsed_s,
             silence_limit_s=policy.silence_limit_s or default_silence_limit_s,
-            budget_usd=policy.review_budget_usd - (self._usage.cost_usd or 0) if is_review else math.inf,
+            budget_usd=(policy.review_budget_usd or math.inf) - (self._usage.cost_usd or 0) if is_review else math.inf,
             session=self._session,
             spent=self._session_usage,
             variables={

@@ -1,5 +1,6 @@
 """The reviews in a run: of its own work by the runner's `reviewer`, or of a pull request by the run's agent."""
 
+import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
@@ -37,11 +38,13 @@ class PullRequestReview:
         run.prompt = insert_rules(run.prompt, rules) + earlier
         run.news = insert_rules(run.news, rules) + earlier
 
-    def confirm(self, directive: Directive) -> list[str]:
+    def confirm(self, directive: Directive, failure: str) -> list[str]:
         """Add the findings to the evidence, and return what the reviewer should hear."""
         self._observations.phase = "evidence"
         confirmation = self.session.confirm([Remark(**values) for values in directive.remarks or ()])
         new = confirmation.findings if directive.outcome else self.session.salvage()
+        if failure:
+            new.append(findings.of_failure(failure))
         self._observations.evidence = with_review(self._report, [*self.session.earlier, *new])
         return ["Call `complete` again.", confirmation.feedback] if confirmation.feedback else []
 
@@ -126,7 +129,7 @@ class WorkReview:
         if policy.reviewer != job.config.program:
             shell = replace(shell, log=Log())  # a transcript has one format
         program = reviewing_program(policy.reviewer, policy.reviewer_arguments, job.config.sandbox_config)
-        reviewer = Reviewer(program, Budget(policy.review_budget_usd, policy.time_limit_s / 60))
+        reviewer = Reviewer(program, Budget(policy.review_budget_usd or math.inf, policy.time_limit_s / 60))
         guard = nullcontext() if job.config.sandbox else discarding_edits(self._workspace, commit)
         try:
             with guard, self._journal.timeline.step("the reviewer's turn"):

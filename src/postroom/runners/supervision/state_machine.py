@@ -140,6 +140,8 @@ class Inspect:
     """Gather the evidence, search for secrets, and ask the reviewer."""
 
     description: str
+    review_failure: str = ""
+    """Why the reviewer of a pull request has given no answer."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -345,15 +347,17 @@ def _after_turn(state: RunState) -> Transition:
 def _after_review_turn(state: RunState, last_turn: TurnResult) -> Transition:
     """Confirm the reviewer's tests. If it has crashed or reached a limit, Postroom's own report is still posted."""
     verdict = _judge_turn(state, last_turn)
+    failure = ""
     if state.before_remarks and not last_turn.has_proposed:
         verdict = state.before_remarks.verdict
     elif verdict.outcome == "failed" and not last_turn.has_proposed:
-        verdict = Verdict(outcome="done", note=f"The review has no result: {verdict.note}")
+        failure = verdict.note
+        verdict = Verdict(outcome="done", note="The reviewing agent did not finish.")
     if trouble := last_turn.turn.result.trouble:
         verdict = replace(verdict, pause=Obstacle.of(trouble, state.job))
     if verdict.outcome != "done":
         return state, verdict
-    return replace(state, verdict=verdict), Inspect(verdict.note)
+    return replace(state, verdict=verdict), Inspect(verdict.note, failure)
 
 
 def _has_broken_off_idle(state: RunState, result: TurnResult) -> bool:

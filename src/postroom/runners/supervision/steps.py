@@ -185,6 +185,8 @@ class Steps:
                 return self._verify(keep_edits=step.keep_edits, may_end_early=step.may_end_early)
             case Observe():
                 return self._observe()
+            case Inspect() if self._pull_review:
+                return Inspected(tuple(self._pull_review.confirm(self._heartbeat.directive, step.review_failure)))
             case Inspect():
                 return self._inspect(step.description)
 
@@ -380,8 +382,6 @@ class Steps:
         return Observed()
 
     def _inspect(self, description: str) -> Inspected:
-        if self._pull_review:
-            return Inspected(tuple(self._pull_review.confirm(self._heartbeat.directive)))
         checks = self._run.checks
         commit = str(self._observations.commit)
         findings = checks.caused_by_agent(commit, checks.gather_evidence(commit))
