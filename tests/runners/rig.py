@@ -59,6 +59,7 @@ class Rig:
         self.runners = post.app.state.runners
         self.shop = make_repository(self.folder / "shop")
         self.tables = {}
+        self.top_level = {}
         (self.folder / "runs.sock").hardlink_to(post.settings.socket)  # the in-process daemon has one listener
 
     async def configure(self, script="", *, name="fixer", acts_as="agent", more="", environment=(), **settings):
@@ -76,7 +77,9 @@ class Rig:
             "environment": {"RIG": str(self.folder), "PYTHON": sys.executable, **dict(environment)},
             **settings,
         }
-        self.post.settings.config.write_text(tomlkit.dumps({"runner": list(self.tables.values())}) + more)
+        self.post.settings.config.write_text(
+            tomlkit.dumps(self.top_level | {"runner": list(self.tables.values())}) + more
+        )
         await self.post.let_pass(0)
 
     async def create(self, title="Fix it", **more):

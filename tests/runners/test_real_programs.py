@@ -31,6 +31,20 @@ def site(request, tmp_path):
 
 
 @only("claude")
+@pytest.mark.parametrize("is_own", [True, False])
+async def test_a_budget_stops_the_agent_and_keeps_its_work(site, is_own):
+    site.model.script = [site.shell("echo full > cart")] * 30
+    site.model.input_tokens = 20_000
+    site.daemon_variables = {"POSTROOM_ISSUE_BUDGET_USD": "9" if is_own else "0.30"}
+    async with site.serving(arguments=["--allowedTools", "Bash", "--max-budget-usd", "0.30" if is_own else "9"]):
+        todo, run = await site.work()
+    assert 0.30 <= run["cost_usd"] < 0.30 + run["cost_usd"] / len(site.model.asked)
+    assert run["outcome"] == ("failed" if is_own else "released")
+    assert bool(todo.reason) == is_own
+    assert site.cart(run) == "full"
+
+
+@only("claude")
 async def test_the_users_own_settings_argument_does_not_displace_the_tools(site):
     site.model.script = [COMPLETE, "It is fixed."]
     async with site.serving(arguments=["--settings", '{"env": {"SHOP": "1"}}']):

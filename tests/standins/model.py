@@ -68,6 +68,8 @@ class Model:
         """The host and path of each request for an answer, and its headers together with the model's name."""
         self.tls: ssl.SSLContext | None = None
         """With this, it also acts as an HTTPS proxy behind which it is every host."""
+        self.input_tokens = 1
+        """What each request to Anthropic's API is said to have used."""
         self.think_s = 0.0
         self.at_once = self.most_at_once = 0
         model = self
@@ -105,6 +107,8 @@ class Model:
                     return self.answer(body, "application/json", refusal.status, **refusal.headers)
                 turns, tools, as_events = speak(wanted)
                 events = as_events(model.next_step(turns, tools), f"{time.time_ns()}", wanted.get("model"))
+                if speak is _messages:
+                    events[0]["message"]["usage"]["input_tokens"] = model.input_tokens
                 lines = [
                     f"event: {event.get('type')}\n" * ("type" in event) + f"data: {json.dumps(event)}\n\n"
                     for event in events

@@ -17,7 +17,7 @@ from postroom.cli.issues import describe_check, describe_evidence
 from postroom.cli.output import short
 from postroom.core.files import decode, normalize_newlines
 from postroom.core.request import call, call_until
-from postroom.core.task_text import MAX_CHARACTERS, todo_for
+from postroom.core.task_text import MAX_CHARACTERS, PLAN_FIRST, todo_for
 from postroom.core.text import clean
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, Unavailable
 
@@ -43,7 +43,8 @@ PHASES = {
 @click.argument("words", metavar="TEXT", nargs=-1, required=True)
 @click.option("--runner", "name", metavar="NAME", help="Which runner, if this repository has several.")
 @click.option("--no-wait", is_flag=True, help="Return at once.")
-def do(words: tuple[str, ...], name: str | None, no_wait: bool) -> None:
+@click.option("--plan", is_flag=True, help="Get a plan first. No code is published until you approve it.")
+def do(words: tuple[str, ...], name: str | None, no_wait: bool, plan: bool = False) -> None:
     """Give this repository's runner a task, and print its pull request. With - as TEXT, read stdin.
 
     Without a forge, print the branch. Ctrl-C only stops watching.
@@ -53,6 +54,8 @@ def do(words: tuple[str, ...], name: str | None, no_wait: bool) -> None:
         runners = call("GET", "/v1/runners")
     runner = _choose(runners, roots, name)
     new = todo_for(text, runner["runner"], {agent["runner"]: agent["queues"] for agent in runners})
+    if plan:
+        new["kind"] = PLAN_FIRST
     todo = call("POST", "/v1/todos", new)["todo"]
     remember(todo["id"])
     if no_wait:

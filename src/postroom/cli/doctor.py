@@ -154,9 +154,11 @@ def privacy() -> Iterator[Finding]:
 def _configured_runners() -> list["Runner"]:
     """`check_settings` names a mistake in the file."""
     from postroom.cli.serve import load_settings
+    from postroom.runners.limits import MachineLimits
 
     with suppress(click.UsageError):
-        return load_settings({}).runner
+        settings = load_settings({})
+        return [MachineLimits.of(settings).apply_to(runner) for runner in settings.runner]
     return []
 
 
@@ -202,7 +204,8 @@ def limits() -> Iterator[Finding]:
 
 
 def _judge_limits(runner: "Runner") -> Finding:
-    from postroom.onboarding.limits import Capacity, find_unenforced
+    from postroom.onboarding.limits import find_unenforced
+    from postroom.runners.limits import Capacity
 
     values = runner.model_dump(include={"memory_limit_gb", "process_limit"}, exclude_none=True)
     if not values:

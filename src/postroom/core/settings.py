@@ -65,6 +65,7 @@ def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
 Secret = Annotated[str, AfterValidator(_check_secret)]
 """A signing secret in the Standard Webhooks format."""
 UserPath = Annotated[Path, AfterValidator(expand_path)]
+Dollars = Annotated[float, Field(ge=0.01, le=1_000_000)]
 UNIQUE_NAMES = AfterValidator(_check_unique_names)
 
 
@@ -233,7 +234,7 @@ class Runner(Table):
     delegate_to: list[QueueName] = []
     """Queues in which todos created by a run are trusted. In other queues, runners wait for approval."""
     at_once: Annotated[int, Field(ge=1, le=20)] = 1
-    """Maximum number of concurrent runs."""
+    """Maximum number of concurrent runs. A top-level `at_once` replaces the default."""
     time_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
     """Timeout for the program, in seconds, over all turns of one run."""
     command_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
@@ -241,7 +242,7 @@ class Runner(Table):
     silence_limit_s: Annotated[int, Field(ge=1, le=86_400)] | None = None
     """How long the program may print nothing, in seconds. The default is 900, and no limit for a custom program."""
     memory_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] | None = None
-    """Memory for each turn, setup, check or preview, with its services and all that it starts. Unset means no limit."""
+    """Memory for each turn, setup, check or preview, with all that it starts. See also the top-level `at_once`."""
     process_limit: Annotated[int, Field(ge=1)] | None = None
     """Maximum number of processes (not threads) in each turn, setup, check or preview. Unset means no limit."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
@@ -297,6 +298,12 @@ class Settings(Table):
     """This machine's name in `status` and on the pages. By default, its host name at the daemon's first start."""
     lost_after_s: Annotated[int, Field(ge=60, le=30 * 86_400)] = 900
     """Seconds that another machine may be offline before this one redoes that machine's unpublished work."""
+    at_once: Annotated[int, Field(ge=1, le=20)] | None = None
+    """Maximum number of concurrent runs of all runners together. They share half of the memory by default."""
+    daily_budget_usd: Dollars | None = None
+    """What all runners together may spend in a UTC day. At the limit, the work is saved and waits."""
+    issue_budget_usd: Dollars | None = None
+    """What one issue or task may cost, over all attempts and reviews, before Postroom asks whether to go on."""
     log: Literal["text", "json"] = "text"
     """Log format: plain text, or one JSON object per line."""
     port: Annotated[int, Field(ge=0, le=65535)] = 7373

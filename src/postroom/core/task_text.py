@@ -8,6 +8,8 @@ from postroom.core.text import printable
 
 MAX_CHARACTERS = 60_000
 MAX_TITLE = 72
+PLAN_FIRST = "plan-first"
+"""The kind of a todo whose plan a person approves before any code is published."""
 
 
 def todo_for(text: str, runner: str, queues_by_runner: Mapping[str, Sequence[str]]) -> dict[str, Any]:

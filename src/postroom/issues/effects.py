@@ -70,7 +70,7 @@ class Publication(Record):
     outcome: Literal[
         "opened", "updated", "pushed", "reviewed", "unchanged", "diverged", "redone", "withdrawn", "skipped"
     ]
-    """`pushed` is to a person's pull request. `redone` means that a new todo repeats a lost machine's work."""
+    """`pushed` is to a person's pull request. `redone` means that a new todo repeats the work."""
     reason: str = ""
     url: str = ""
     comment: NewComment | None = None

@@ -23,6 +23,7 @@ from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.transitions import Kind, Observer, TodoTransaction, Transition
+from postroom.runners.gates.service import Gates
 from postroom.sources.access import FORGE_KINDS, TRACKER_KINDS
 
 
@@ -93,7 +94,8 @@ class _Effects:
         target = await self.replies.place_of(tx, await reply_target(OwnPulls(tx), origin, todo))
         on_forge = self._is_host(target) and bool(target.item)
         if transition.kind == "asked":
-            message = wording.question(todo, on_forge=on_forge)
+            gate = await Gates(tx).find_open(todo)
+            message = wording.gate(gate) if gate else wording.question(todo, on_forge=on_forge)
         else:
             responds = (self.outlets.get(target.source) or outlet).responds
             needs_mention = target == origin and facts_of(todo).get("ref")  # the subject itself is a pull request

@@ -1,4 +1,4 @@
-"""Repeat a done todo whose commits cannot be published, since they are on another machine."""
+"""Repeat a done todo whose commits cannot be published, as when they are on another machine."""
 
 import hashlib
 import json

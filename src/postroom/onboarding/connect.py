@@ -18,7 +18,7 @@ from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.credentials import Credential
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.options import Options
-from postroom.onboarding.plan import KINDS, LABEL_DESCRIPTION, Plan, free_name, read_settings
+from postroom.onboarding.plan import KINDS, Plan, create_labels, free_name, read_settings
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.runner_steps import RunnerSteps
 from postroom.onboarding.team import Team
@@ -270,4 +270,4 @@ async def _verify_access(plan: Plan, credential: Credential, checkout: Checkout)
 async def _create_label(plan: Plan, credential: Credential) -> None:
     async with connect(plan.location, credential.token) as forge:
         if plan.label:
-            await forge.ensure_label(plan.label, description=LABEL_DESCRIPTION)
+            await create_labels(forge, plan.label)

@@ -19,17 +19,18 @@ Tables = Mapping[str, Mapping[str, Any]]
 
 A further table of a kind has a suffix, as in `source:tracker`.
 """
-SUGGESTED = (
-    "at_once = 2  # how many issues are worked on at the same time; by default 1",
-    "daily_budget_usd = 20  # no run starts beyond this; for a program that reports no cost, daily_budget_tokens",
-)
+TOP_LEVEL = ""
+"""The kind of the settings that are in no table."""
 
 
-def render(tables: Tables, *, before: Tables, new: bool) -> str:
+def render(tables: Tables, *, before: Tables) -> str:
     """Return tables as TOML, and as comments the values `before` that they replace or remove."""
     document = tomlkit.document()
     for key, values in tables.items():
-        _append(document, _kind_of(key), values, new=new)
+        if key == TOP_LEVEL:
+            document.update(values)
+        else:
+            _append(document, _kind_of(key), values)
     lines = tomlkit.dumps(document).strip().splitlines()
     for kind, values in before.items():
         replaced = {name: values[name] for name in tables.get(kind, {}) if name in values and name != "name"}
@@ -42,6 +43,10 @@ def store(file: Path, tables: Tables) -> None:
     """Update the tables of these names, or append them, in one step."""
     document, expected = _read(file)
     for key, values in tables.items():
+        if key == TOP_LEVEL:
+            document.update(values)
+            expected.update(values)
+            continue
         kind = _kind_of(key)
         existing = expected.setdefault(kind, [])
         names = [table.get("name") for table in existing]
@@ -51,7 +56,7 @@ def store(file: Path, tables: Tables) -> None:
             update(document[kind][position], changes)
             existing[position] = _without_removed(existing[position] | changes)
         else:
-            _append(document, kind, values, new=True)
+            _append(document, kind, values)
             existing.append(_without_removed(values))
     _write(file, document, expected)
 
@@ -78,7 +83,7 @@ def _kind_of(key: str) -> str:
 
 def _render_as_comments(kind: str, values: Mapping[str, Any]) -> list[str]:
     document = tomlkit.document()
-    _append(document, kind, values, new=False)
+    _append(document, kind, values)
     _header, *lines = tomlkit.dumps(document).splitlines()
     return [f"# Instead of, in [[{kind}]]:", *(f"#   {line}" for line in lines if line)]
 
@@ -113,8 +118,7 @@ def _without_removed(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in values.items() if value is not None}
 
 
-def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any], *, new: bool) -> None:
-    """Add a table to a document. A `new` runner gets comments that suggest further settings."""
+def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any]) -> None:
     if not document.get(kind):
         document.pop(kind, None)
         document[kind] = tomlkit.aot()
@@ -126,9 +130,6 @@ def _append(document: tomlkit.TOMLDocument, kind: str, values: Mapping[str, Any]
     checks = settings.pop(SUBTABLES, None)
     table = tomlkit.table()
     update(table, settings)
-    if new and kind == "runner":
-        for line in SUGGESTED:
-            table.add(tomlkit.comment(line))
     table.add(tomlkit.nl())
     update(table, {SUBTABLES: checks})
     needs_blank_line = len(tables) > 0 and not tomlkit.dumps(document).endswith("\n\n")

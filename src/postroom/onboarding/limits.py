@@ -1,17 +1,12 @@
 """Choose a runner's limits on memory and processes for this machine, and prove that they are enforced."""
 
-import math
-import os
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple, Self
 
-import psutil
-
-from postroom.core.settings import Runner
+from postroom.core.settings import Runner, Settings
 from postroom.onboarding.accounts import variables_of
+from postroom.runners.limits import Capacity, MachineLimits
 from postroom.runners.variants import config_of
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
@@ -19,41 +14,34 @@ from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
 
+PROPOSED = MachineLimits(at_once=1, daily_budget_usd=50, issue_budget_usd=10)
+"""For a machine's first runner."""
 PROOF_TIMEOUT_S = 15
 _HOLD_67_MB = 'x=x; while test ${#x} -lt 60000000; do x="$x$x"; done; sleep 60; :'
 _START_30_PROCESSES = "sleep 60 & " * 30 + "wait"
 
 
-class Capacity(NamedTuple):
-    """The size of this machine, or of the container."""
-
-    memory_gb: float
-    cores: int
-    tasks: float = math.inf
-    """How many processes and threads a container allows."""
-
-    @classmethod
-    def read(cls, cgroup: Path = Path("/sys/fs/cgroup")) -> Self:
-        memory_bytes = min(
-            psutil.virtual_memory().total,
-            _read_maximum(cgroup / "memory.max"),
-            _read_maximum(cgroup / "memory/memory.limit_in_bytes"),
-        )
-        tasks = min(_read_maximum(cgroup / "pids.max"), _read_maximum(cgroup / "pids/pids.max"))
-        return cls(memory_bytes / 10**9, os.cpu_count() or 1, tasks)
-
-
-def _read_maximum(file: Path) -> float:
-    with suppress(OSError, ValueError):  # "max" stands for none
-        return int(file.read_text())
-    return math.inf
-
-
 def suggest_limits(capacity: Capacity, *, at_once: int = 1) -> dict[str, float]:
-    """Return the settings that let the runs share half of the memory. Each gets 2 GB if the machine can spare that."""
-    memory_gb = max(capacity.memory_gb / 2 / at_once, min(2, capacity.memory_gb * 0.75))
+    """Return a runner's limits on memory and processes."""
     processes = min(max(512, 64 * capacity.cores), capacity.tasks / 2)
-    return {"memory_limit_gb": round(memory_gb, 1), "process_limit": int(processes)}
+    return {"memory_limit_gb": capacity.share_memory_gb(at_once), "process_limit": int(processes)}
+
+
+def choose_limits(settings: Settings) -> MachineLimits:
+    """Propose limits with a machine's first runner. For a later one, they would change how the others behave."""
+    written = MachineLimits.of(settings)
+    return written if settings.runner or any(written) else PROPOSED
+
+
+def describe_limits(limits: MachineLimits) -> str:
+    parts = []
+    if limits.at_once:
+        parts.append("One run at a time." if limits.at_once == 1 else f"{limits.at_once} runs at a time.")
+    if limits.daily_budget_usd:
+        parts.append(f"${limits.daily_budget_usd:g} a day for all repositories.")
+    if limits.issue_budget_usd:
+        parts.append(f"${limits.issue_budget_usd:g} for an issue, after which Postroom asks.")
+    return " ".join(parts)
 
 
 def find_unenforced(runner: Runner, data: Path) -> list[str]:

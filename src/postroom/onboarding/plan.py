@@ -10,8 +10,10 @@ from postroom.core import settings_loader
 from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
 from postroom.forges.connect import FORGES, connect, locate
-from postroom.forges.errors import ForgeError
+from postroom.forges.errors import Denied, ForgeError
+from postroom.forges.forge import Forge
 from postroom.forges.model import ForgeKind, Location
+from postroom.forges.standalone import StandaloneTracker
 from postroom.git.remotes import find_upstream
 from postroom.git.repository import Repository
 from postroom.onboarding import document
@@ -21,6 +23,7 @@ from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.team import Team
 from postroom.sources import saved_tokens
 from postroom.sources.settings_file import SettingsFile, load_settings_file
+from postroom.sources.trust import plan_label_for
 
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
 LABEL = "postroom"
@@ -141,6 +144,13 @@ class Plan(RunnerPlan):
         if not credential.reference:
             settings_loader.write(self.token_file, f"{credential.token}\n")
         document.store(self.file, self.changes)
+
+
+async def create_labels(tracker: Forge | StandaloneTracker, trigger_label: str) -> None:
+    await tracker.ensure_label(trigger_label, description=LABEL_DESCRIPTION)
+    with suppress(Denied):  # it is optional
+        description = f"Together with {trigger_label}: a plan comes first"
+        await tracker.ensure_label(plan_label_for(trigger_label), description=description)
 
 
 def read_settings(file: Path) -> SettingsFile:

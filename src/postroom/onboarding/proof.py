@@ -13,6 +13,7 @@ from postroom.detect.model import Budget, FailedTrial, PartResult, Search, Trial
 from postroom.git.repository import Git
 from postroom.onboarding import agent_offer, plan, summary
 from postroom.onboarding.dialog import Dialog
+from postroom.onboarding.limits import choose_limits
 from postroom.onboarding.trial_agent import TrialAgent
 from postroom.onboarding.trial_process import run_trial
 from postroom.runners.environment import Secrets
@@ -47,7 +48,8 @@ def prove(
 
     With a `budget`, the agent is offered if the search falls short, or starts at once if that `is_agreed`.
     """
-    config = config_of(variants(runner)[0], settings.data.resolve(), private=secrets.files)
+    variant = choose_limits(settings).apply_to(variants(runner)[0])
+    config = config_of(variant, settings.data.resolve(), private=secrets.files)
     request = TrialRequest(
         config=config.sandbox_config,
         base=config.base,

@@ -5,12 +5,13 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from postroom.core.settings import Runner
+from postroom.core.settings import Runner, Settings
 from postroom.errors import NotFound
 from postroom.onboarding import document
 from postroom.onboarding.checkout import Checkout
-from postroom.onboarding.limits import Capacity, suggest_limits
+from postroom.onboarding.limits import choose_limits, suggest_limits
 from postroom.programs import KNOWN, Program, program_for
+from postroom.runners.limits import NO_LIMITS, Capacity, MachineLimits
 from postroom.runners.variants import commands_of, program_of, variants, written_settings
 from postroom.sources.settings import Source
 from postroom.verify.project import RECIPE_SETTINGS, Project
@@ -53,8 +54,21 @@ class RunnerPlan:
         """Whether a new runner begins with the setup and checks of another machine."""
         self.tables: dict[str, dict[str, Any]] = {}
         """The new tables, or the changes to those that exist. A value of None removes a setting."""
+        self.limits = NO_LIMITS
+        """Those of the machine, once the plan is written."""
         self._suggested: list[list[str]] = []
         """The arguments that this plan has chosen, and so may replace."""
+
+    def plan_limits(self, settings: Settings) -> None:
+        self.limits = choose_limits(settings)
+        if self.limits != MachineLimits.of(settings):
+            self.tables[document.TOP_LEVEL] = self.limits._asdict()
+
+    def _suggest_limits(self, at_once: int) -> dict[str, float]:
+        suggested = suggest_limits(Capacity.read(), at_once=at_once)
+        if self.limits.at_once:  # the default follows that
+            del suggested["memory_limit_gb"]
+        return suggested
 
     def offer_newer_settings(self) -> None:
         """Add to existing tables the settings that `init` would write today. What the user has written stays."""
@@ -62,7 +76,7 @@ class RunnerPlan:
         if self.publish_to:
             newer["publish_to"] = self.publish_to
         if self.runner and not self.runner.wrapper:  # a container engine's processes cannot be seen
-            newer |= suggest_limits(Capacity.read(), at_once=self.runner.at_once)
+            newer |= self._suggest_limits(self.runner.at_once)
         if written_settings(self.runner).get("clean_check") is False:
             del newer["check_merge"]
             del newer["pause_on_broken_base"]
@@ -149,7 +163,7 @@ class RunnerPlan:
             "serves": list(self.serves),
             "publish_to": self.publish_to,
             **NEWER_FOR_RUNNER,
-            **suggest_limits(Capacity.read()),
+            **self._suggest_limits(1),
         }
         self.tables["runner"] = {key: value for key, value in table.items() if value}
 
@@ -161,7 +175,7 @@ class RunnerPlan:
     @property
     def text(self) -> str:
         """The changes as TOML, with the values that they replace."""
-        return document.render(self.changes, before={"runner": written_settings(self.runner)}, new=not self.has_runner)
+        return document.render(self.changes, before={"runner": written_settings(self.runner)})
 
 
 def _commands(recipe: Recipe) -> tuple[str, str]:

@@ -10,6 +10,7 @@ from postroom.errors import Conflict
 from postroom.onboarding import accounts, document, programs, proof, sandboxing, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
+from postroom.onboarding.limits import describe_limits
 from postroom.onboarding.options import Options
 from postroom.onboarding.recipe_planner import RecipePlanner
 from postroom.onboarding.runner_plan import RunnerPlan
@@ -67,6 +68,7 @@ class RunnerSteps:
 
     def begin(self, checkout: Checkout) -> None:
         """Plan a new runner, or with `--update` the settings that an existing one lacks."""
+        self.plan.plan_limits(self.settings)
         if not self.plan.has_runner:
             self.plan.add_runner(checkout, program=self.options.program)
         if self.options.update:
@@ -218,6 +220,8 @@ class RunnerSteps:
         rows += _describe_rights(runner, runs_trial=self.runs_trial)
         if runner.reviewer:
             rows.append(("reviewer", f"{name_of(runner.reviewer)} reviews each change before it is pushed."))
+        if limits := describe_limits(self.plan.limits):
+            rows.append(("limits", limits))
         if runner.install_tools:
             rows.append(tools.describe_consent(data))
         if not self.dialog.yes:

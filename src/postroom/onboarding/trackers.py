@@ -18,7 +18,7 @@ from postroom.forges.tokens import read_token
 from postroom.onboarding.credentials import Credential, file_reference
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.options import Options
-from postroom.onboarding.plan import LABEL, LABEL_DESCRIPTION, METERED_INTERVAL_S, Plan, free_name, read_settings
+from postroom.onboarding.plan import LABEL, METERED_INTERVAL_S, Plan, create_labels, free_name, read_settings
 from postroom.sources import saved_tokens
 from postroom.sources.access import DEFAULT_URLS, ApiSettings
 from postroom.sources.settings import Source
@@ -126,7 +126,7 @@ class TrackerSteps:
             return ""
         try:
             async with self._connect() as tracker:
-                await tracker.ensure_label(label, description=LABEL_DESCRIPTION)
+                await create_labels(tracker, label)
         except Denied as error:
             request = f'Ask an owner of {self.project_title} to create the label "{label}"'
             return f"{request}, since Postroom could not ({error})."

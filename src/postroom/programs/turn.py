@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import Program
 from postroom.programs.model import NO_USAGE, EntryKind, ProgramResult, Usage
 from postroom.programs.parser import Parser
@@ -17,6 +18,7 @@ from postroom.sandbox.profile import SandboxProfile
 from postroom.sandbox.shell import Shell, describe_cutoff
 
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
+ROUNDING_USD = 1e-6
 MODEL_TIMEOUT_S = 120.0
 """At the time limit, a model that has been silent for so long is to blame."""
 
@@ -57,6 +59,10 @@ class Turn(NamedTuple):
     """The failure of a service, which has ended the turn or kept it from beginning."""
     is_over_limit: bool = False
     """Whether `cutoff` is about memory or processes."""
+    is_over_budget: bool = False
+    """Whether `cutoff` is about the request's budget."""
+    is_final: bool = False
+    """Whether a repetition would defeat a budget: that of the program's arguments is spent, or the cost is lost."""
 
 
 def take_turn(
@@ -68,10 +74,16 @@ def take_turn(
     must_end: Callable[[], bool] = lambda: False,
 ) -> Turn:
     """Run a program until it exits, reaches a limit, or `must_end` returns True."""
-    program = _with_budget(program, request.budget_usd)
+    if request.budget_usd <= 0:
+        nothing = replace(ProgramResult.of_success(""), succeeded=False, session=request.session)
+        return Turn(nothing, cutoff="its budget is used up", is_over_budget=True)
+    own_budget_usd = _read_own_budget(program)
+    budget_usd = min(request.budget_usd, own_budget_usd)
+    program = _with_budget(program, budget_usd)
 
     def is_spent() -> bool:
-        return (parser.usage.cost_usd or 0) >= request.budget_usd
+        cost_usd = parser.usage.cost_usd
+        return cost_usd is not None and cost_usd >= budget_usd - ROUNDING_USD
 
     def build(variables: dict[str, str]) -> Invocation:
         return program.invocation(environment={**variables, **request.variables}, session=request.session)
@@ -97,8 +109,11 @@ def take_turn(
     if obstacle or exit.excess:  # neither the program's account nor its model is to blame
         result = replace(result, trouble=None, session_lost=False, session=result.session or request.session)
     cutoff = None
-    if is_spent() and not result.succeeded:
-        cutoff = f"it reached its budget of ${request.budget_usd:.2f}"
+    has_run_out = is_spent() and not result.succeeded
+    is_over_budget = has_run_out and request.budget_usd < own_budget_usd
+    has_lost_cost = bool(program.budget_option and result.usage.input_tokens) and result.usage.cost_usd is None
+    if has_run_out:
+        cutoff = f"it reached its budget of ${budget_usd:.2f}"
     elif exit.cutoff and not (result.trouble or is_spent()):
         cutoff = describe_cutoff(exit, limits, request.time_limit_s)
     return Turn(
@@ -107,15 +122,24 @@ def take_turn(
         unanswered=_is_model_to_blame(exit.cutoff, observer.unanswered_s),
         obstacle=obstacle,
         is_over_limit=bool(exit.excess),
+        is_over_budget=is_over_budget,
+        is_final=(has_run_out and not is_over_budget) or (has_lost_cost and request.budget_usd < math.inf),
     )
 
 
+def _read_own_budget(program: Program) -> float:
+    """Return the budget in a program's arguments; raise ValueError if it is no number."""
+    value = option_value(program.arguments, program.budget_option) if program.budget_option else None
+    return float(value) if value else math.inf
+
+
 def _with_budget(program: Program, budget_usd: float) -> Program:
-    """Return a program that stops at a cost, if it can. The user's own use of that option comes later, and wins."""
-    if not program.budget_option or budget_usd == math.inf:
+    """Return a program that stops at a cost, if it can."""
+    if not program.budget_option or budget_usd >= _read_own_budget(program):
         return program
     limited = copy.copy(program)
-    limited.arguments = [program.budget_option, f"{max(budget_usd, 0.01):.2f}", *program.arguments]
+    others = without_options(program.arguments, program.budget_option)
+    limited.arguments = [program.budget_option, f"{max(budget_usd, ROUNDING_USD):.6f}", *others]
     return limited
 
 

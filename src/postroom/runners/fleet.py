@@ -23,6 +23,7 @@ from postroom.programs import Account
 from postroom.runners.environment import Secrets, find_unset, resolve_value
 from postroom.runners.gaps import Gap, find_gaps
 from postroom.runners.job import base_holder_of
+from postroom.runners.limits import NO_LIMITS, MachineLimits
 from postroom.runners.model import Pause
 from postroom.runners.variants import (
     agents_of,
@@ -220,8 +221,9 @@ class Member:
 class Fleet:
     """All runners of one daemon."""
 
-    def __init__(self, runners: Iterable[Runner]) -> None:
-        self.members = {runner.name: Member(runner) for runner in runners}
+    def __init__(self, runners: Iterable[Runner], limits: MachineLimits = NO_LIMITS) -> None:
+        self.limits = limits
+        self.members = {runner.name: Member(limits.apply_to(runner)) for runner in runners}
         self._disk_warnings: list[str] = []
 
     @property

@@ -116,6 +116,8 @@ class Start:
     target_name: str = ""
     has_foreign_code: bool = False
     accepts_broken_base: bool = False
+    is_planning: bool = False
+    budget_usd: float | None = None
     superseded_runs: list[str] = field(default_factory=list)
     """The subject's abandoned runs, and its unfinished attempts that a later run has made up for."""
     expired_runs: list[str] = field(default_factory=list)

@@ -303,6 +303,11 @@ class StartDecision:
     """Whether the branch has commits from a fork, which must get no secrets and leave nothing for other runs."""
     accepts_broken_base: bool = False
     """Whether a person wants the work done although the base is broken."""
+    is_planning: bool = False
+    """Whether the run ends with a plan for a person to approve, and never finishes its todo."""
+    approved_plan: Section | None = None
+    budget_usd: float | None = None
+    """What is left for the run of its issue's budget, and of the machine's for the day."""
 
 
 class Progress(Input):

@@ -49,13 +49,18 @@ def list_sections(todo: Todo, start: StartDecision, *, images: Path) -> tuple[li
         request = describe_payload(json.loads(todo.payload or "null"))
     task = [Section(request, f"{todo.id} {request}"), *start.context, Section(_describe_images(start.images, images))]
     earlier = [*_list_attempts_and_answers(todo), Section(_describe_predecessors(todo))]
+    if start.approved_plan:
+        earlier.append(start.approved_plan)
     return task, earlier
 
 
 def list_rules(runner: Runner, start: StartDecision) -> list[Section]:
     """Return the rules that follow those of `PROMPT`."""
     if not program_of(runner).is_known:
-        return [Section(start.guidance if start.is_review else ""), Section(runner.instructions or "")]
+        return [
+            Section(start.guidance if start.is_review or start.is_planning else ""),
+            Section(runner.instructions or ""),
+        ]
     permissions = f"Your permissions cover {describe_permissions(runner)}. Nobody can grant more during this run."
     return [Section(start.guidance), Section(permissions), Section(runner.instructions or "")]
 

@@ -12,6 +12,7 @@ from postroom.programs import program_for
 from postroom.queue.todos.leases import Refusals
 from postroom.queue.todos.requests import Lease, Outcome
 from postroom.review.answer import read_result
+from postroom.runners.gates.service import Gates
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.run_secrets import RunSecrets
@@ -26,6 +27,7 @@ class Reports:
 
     def __init__(self, scheduler: Scheduler, secrets: RunSecrets, takes: Takes) -> None:
         self._takes = takes
+        self._gates = Gates(scheduler.db)
         self._secrets = secrets
         self.scheduler = scheduler
         self.store = scheduler.store
@@ -36,6 +38,8 @@ class Reports:
         for run in await self.store.find("by_token", digest=digest):
             member = self.scheduler.fleet.members.get(run.runner)
             delegate_to = frozenset(member.settings.delegate_to if member and not run.has_foreign_code else ())
+            if delegate_to and await self._gates.is_planning(run):
+                delegate_to = frozenset()
             scope = RunScope(
                 id=run.id,
                 runner=run.runner,
@@ -102,6 +106,9 @@ class Reports:
             todo = await self.todos.get(_agent(run), run.todo_id)
             await self._takes.set_aside(todo, lease_id=run.lease_id, reason=report.note)
             return "stopped", report.note
+        if report.outcome in ("done", "asked") and await self._gates.is_planning(run):
+            plan = await self._gates.add_plan(run, report.note or "The agent has written no plan.")
+            report = report.model_copy(update={"outcome": "asked", "note": plan.question})
         outcome = await self._outcome(run, report)
         [refusal] = await self.todos.leases.finish(_agent(run), [outcome])
         if refusal is not None:

@@ -146,6 +146,10 @@ select * from program_costs
 where day > {now} / 86400000 - :days
 order by day desc, runner, program;
 
+-- name: spent_today
+select coalesce(sum(cost_usd), 0), ({now} / 86400000 + 1) * 86400000 from program_costs
+where runner {in runners} and day = {now} / 86400000;
+
 -- name: total_costs
 select runner, cast(sum(runs) as bigint), cast(sum(input_tokens) as bigint), cast(sum(cached_tokens) as bigint),
        cast(sum(output_tokens) as bigint), coalesce(sum(cost_usd), 0)

@@ -2,8 +2,8 @@
 
 import asyncio
 import logging
+import math
 import time
-from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import replace
@@ -20,8 +20,11 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.runners import launch
+from postroom.runners.backlog import Backlog, Candidate
 from postroom.runners.environment import Secrets
 from postroom.runners.fleet import Fleet, Member, RunnerProgram
+from postroom.runners.gates.model import Gate
+from postroom.runners.gates.service import Gates
 from postroom.runners.job import Job, RunFiles, Take
 from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.service import Machines
@@ -71,7 +74,8 @@ class Scheduler:
         self.pauses: dict[str, Pause] = {}
         self._machines = machines
         self._lost_mail = lost_mail
-        self._list_reserved = list_reserved
+        self._backlog = Backlog(todos.db, machines, list_reserved)
+        self._gates = Gates(todos.db)
         self._decide = decide
         self._launcher = launcher
         self.claim_key = f"{local_reach()}:{data}"[:256]
@@ -79,8 +83,6 @@ class Scheduler:
         """By runner. Each starts one run at a time, so that its limits hold."""
         self._launching: set[str] = set()
         """The runs whose first supervisor is about to start, with credentials that a later one lacks."""
-        self._skipped_repositories: defaultdict[str, set[str]] = defaultdict(set)
-        """By queue, the repositories that some runner has passed over."""
         self._inspect_at = 0.0
 
     async def run(self) -> None:
@@ -100,7 +102,7 @@ class Scheduler:
         """Read the runs, then the pauses: a run's pause is stored before its end."""
         runners = [member.settings for member in self.fleet.members.values()]
         running = {run.agent: run for run in await self.store.find("unfinished")}
-        pauses = await self.store.pauses(runners) if runners else {}
+        pauses = await self.store.pauses(runners, self.fleet.limits.daily_budget_usd) if runners else {}
         self.running = running  # only now, so that no other task sees the new runs with the old pauses
         self.pauses = pauses
 
@@ -134,25 +136,41 @@ class Scheduler:
         await self.refresh()
         await self._ensure_supervisors()
         idle = self._find_idle(fleet)
-        if not idle:
+        free = await self._count_free_slots() if idle else 0
+        if free <= 0:
             return
         claimed: dict[str, str] = dict(
             await self.db.run("runners.unstarted", agents=list(idle), claim_key=self.claim_key)
         )
-        queues = {name for (name,) in await self.db.run("runners.queues_with_work", queues=fleet.queues)}
-        self._skipped_repositories = defaultdict(set, {queue: self._skipped_repositories[queue] for queue in queues})
-        for agent, member in idle.items():
-            runner = member.settings
-            caller = Caller(agent, "agent")
-            if runner.name in self._starting:
-                continue
-            todo: Todo | None
-            if agent in claimed:
-                todo = await self.todos.get(caller, claimed[agent])
-            else:
-                todo = await self._claim(caller, member, queues)
-            if todo and todo.lease_id:
-                self._starting[runner.name] = tasks.create_task(_log_errors(self._start(caller, member, todo)))
+        for agent, todo_id in claimed.items():
+            if free > 0 and idle[agent].settings.name not in self._starting:
+                self._begin(tasks, agent, idle[agent], await self.todos.get(Caller(agent, "agent"), todo_id))
+                free -= 1
+        unclaimed = {agent: member for agent, member in idle.items() if agent not in claimed}
+        for candidate in await self._backlog.list_next(fleet, unclaimed, self.pauses):
+            if free <= 0:
+                return
+            member = idle[candidate.agent]
+            if member.settings.name in self._starting:
+                free -= 1  # keeps the slot from less urgent work
+            elif todo := await self._claim(candidate):
+                self._begin(tasks, candidate.agent, member, todo)
+                if fleet.limits.at_once:  # the next of its queue may be more urgent than the other candidates
+                    return
+
+    def _begin(self, tasks: asyncio.TaskGroup, agent: str, member: Member, todo: Todo) -> None:
+        if todo.lease_id:
+            start = self._start(Caller(agent, "agent"), member, todo)
+            self._starting[member.settings.name] = tasks.create_task(_log_errors(start))
+
+    async def _count_free_slots(self) -> float:
+        """Return how many more runs the machine may have. `running` is not used, since any task may refresh it."""
+        at_once = self.fleet.limits.at_once
+        if not at_once:
+            return math.inf
+        runs = await self.store.find("unfinished")
+        here = [run for run in runs if run.daemon in (None, self._machines.daemon) and not run.taken_by]
+        return at_once - len(here) - len(self._starting)
 
     async def _ensure_supervisors(self) -> None:
         for run in self.running.values():
@@ -169,35 +187,13 @@ class Scheduler:
                 idle |= {agent: member for agent in member.agents if agent not in self.running}
         return idle
 
-    async def _claim(self, agent: Caller, member: Member, queues: set[str]) -> Todo | None:
-        """Claim the most urgent todo that a runner may take."""
-        takes_all = not member.base_pause(self.pauses)
-        exempt = [] if takes_all else await self.store.exemptions(member.settings.name)
-        if not (takes_all or exempt):
-            return None
-        find_next = partial(self.db.run, "runners.next", agent=agent.name, takes_all=takes_all, exempt=exempt)
-        candidates = []
-        for queue in queues.intersection(member.settings.queues):
-            skipped = {
-                name
-                for name in self._skipped_repositories[queue]
-                if not self.fleet.takes(member, queue=queue, repository=name)
-            }
-            reserved = await self._list_reserved()
-            other_daemons = await self._machines.list_available_elsewhere(queue)
-            while rows := await find_next(queue=queue, skipped=skipped, reserved=reserved, other_daemons=other_daemons):
-                [(priority, id, repository)] = rows
-                if self.fleet.takes(member, queue=queue, repository=repository):
-                    candidates.append((-priority, id, queue))
-                    break
-                skipped.add(repository)
-                self._skipped_repositories[queue].add(repository)
-        for _, id, queue in sorted(candidates):
-            lease_s = (await self.todos.queues.get(queue)).lease_s or LEASE_S
-            with suppress(Conflict, NotFound):  # somebody was faster, or the queue is at its limit
-                todo = await self.todos.claim(agent, id, lease_s, claim_key=self.claim_key)
-                if todo.claim_key == self.claim_key:  # another daemon may have an agent of the same name
-                    return todo
+    async def _claim(self, candidate: Candidate) -> Todo | None:
+        agent = Caller(candidate.agent, "agent")
+        lease_s = (await self.todos.queues.get(candidate.queue)).lease_s or LEASE_S
+        with suppress(Conflict, NotFound):  # somebody was faster, or the queue is at its limit
+            todo = await self.todos.claim(agent, candidate.todo_id, lease_s, claim_key=self.claim_key)
+            if todo.claim_key == self.claim_key:  # another daemon may have an agent of the same name
+                return todo
         return None
 
     async def _start(self, agent: Caller, member: Member, todo: Todo) -> None:
@@ -205,14 +201,29 @@ class Scheduler:
         runner = program.settings
         decision = await self.ask_hook(runner, todo)
         if decision.veto is None:
-            if refusal := await self.launch(agent, program, todo, decision):
-                await self._release(agent, todo, note=refusal, delay_s=0)
+            await self._start_within_budget(agent, program, todo, decision)
         elif decision.retry_in_s is None:
             with suppress(Conflict):
                 await self.todos.cancel(Caller(agent.name, "admin"), todo.id, decision.veto)
         else:
             await self._release(agent, todo, note=decision.veto, delay_s=decision.retry_in_s)
         self.announce(runner.name)
+
+    async def _start_within_budget(
+        self, agent: Caller, program: RunnerProgram, todo: Todo, decision: StartDecision
+    ) -> None:
+        limits = self.fleet.limits
+        admitted = await self._gates.admit(todo, decision, budget_usd=limits.issue_budget_usd)
+        if isinstance(admitted, Gate):
+            outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="asked", note=admitted.question)
+            await self.todos.leases.finish(agent, [outcome])
+            return
+        if limits.daily_budget_usd:
+            spent_usd, _ = await self.store.spent_today(self.fleet.members)
+            left_usd = limits.daily_budget_usd - spent_usd
+            admitted = replace(admitted, budget_usd=min(left_usd, admitted.budget_usd or math.inf))
+        if refusal := await self.launch(agent, program, todo, admitted):
+            await self._release(agent, todo, note=refusal, delay_s=0)
 
     async def ask_hook(self, runner: Runner, todo: Todo) -> StartDecision:
         """Ask whether and how a todo's run starts. An error or a timeout postpones it."""

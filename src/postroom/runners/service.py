@@ -20,6 +20,7 @@ from postroom.runners.base_pauses import BasePauses
 from postroom.runners.fleet import Fleet
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
+from postroom.runners.limits import NO_LIMITS, MachineLimits
 from postroom.runners.logs import RunLog, missing_log
 from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.logs import SharedLogs
@@ -68,7 +69,7 @@ class Runners:
         """Asked with each claimed todo. If it raises or times out, the todo is released for a minute."""
         self._scheduler = Scheduler(
             todos=blocking.todos,
-            fleet=Fleet(settings.runner),
+            fleet=Fleet(settings.runner, MachineLimits.of(settings)),
             data=self.data,
             decide=self._decide,
             launcher=launcher,
@@ -77,6 +78,7 @@ class Runners:
             list_reserved=list_reserved,
         )
         self.machines = machines
+        self._overridden_limits = settings.model_dump(include=settings.origin.keys() & MachineLimits._fields)
         self._team_settings = settings.model_dump(include={"pages_url", "lost_after_s"}, exclude_unset=True)
         self.shared_logs = SharedLogs(self.db, data=self.data, daemon=machines.daemon)
         self._scheduler.secrets.learn({"database": settings.database, "token": settings.token_file.read_text()})
@@ -315,10 +317,10 @@ class Runners:
         """Redact the secrets among these unvalidated settings from what runs report."""
         self._scheduler.secrets.learn(values)
 
-    async def configure(self, runners: list[Runner]) -> None:
+    async def configure(self, runners: list[Runner], limits: MachineLimits = NO_LIMITS) -> None:
         """Use these settings for the next runs. A changed runner gets a new chance at once, unless at a limit."""
         scheduler = self._scheduler
-        fleet = Fleet(runners)
+        fleet = Fleet(runners, limits._replace(**self._overridden_limits))
         await asyncio.to_thread(fleet.inspect, self.data, scheduler.secrets)
         before = scheduler.fleet.members
         scheduler.fleet = fleet

@@ -162,13 +162,25 @@ class RunStore:
                     )
         return work
 
-    async def pauses(self, runners: Collection[Runner]) -> dict[str, Pause]:
-        """Return the pauses by their holders."""
+    async def pauses(self, runners: Collection[Runner], daily_budget_usd: float | None = None) -> dict[str, Pause]:
+        """Return the pauses by their holders. The budget is for all these runners together."""
         limits = [runner.model_dump(include=_LIMITS) for runner in runners]
-        return {
+        pauses = {
             runner: Pause(cause=cause, reason=reason, started_at=started_at, ends_at=ends_at)
             for runner, cause, reason, started_at, ends_at in await self.db.run("runners.pauses", rows=limits)
         }
+        if daily_budget_usd:
+            names = [runner.name for runner in runners]
+            spent_usd, midnight = await self.spent_today(names)
+            if spent_usd >= daily_budget_usd:
+                reason = "the daily budget of all runners is used up"
+                pauses |= dict.fromkeys(names, Pause(cause="budget", reason=reason, started_at=None, ends_at=midnight))
+        return pauses
+
+    async def spent_today(self, runners: Collection[str]) -> tuple[float, int]:
+        """Return what runners have cost in this UTC day, and when it ends."""
+        [(spent_usd, midnight)] = await self.db.run("runners.spent_today", runners=list(runners))
+        return spent_usd, midnight
 
     async def costs(self, days: int) -> list[DailyCost]:
         """Return the totals of the last days by runner, each with its programs' shares."""

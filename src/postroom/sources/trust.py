@@ -52,3 +52,7 @@ class TrustPolicy:
 def has_name(names: Sequence[str], name: str) -> bool:
     """Compare whole names, ignoring case. Unlike in rules, `ann` is not `ann[bot]`, which is another account."""
     return bool(name) and name.lower() in (each.lower() for each in names)
+
+
+def plan_label_for(trigger_label: str) -> str:
+    return f"{trigger_label or 'postroom'}-plan"

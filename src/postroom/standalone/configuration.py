@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from postroom.core.address import data_folder
 from postroom.git.repository import GitError, Repository
 from postroom.runners.environment import Secrets
+from postroom.runners.limits import MachineLimits
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.verify.project import RUNNER_SETTINGS
 
@@ -34,7 +35,8 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
     if settings:
         secrets = Secrets.of(settings)
         data = settings.data
-        runner = next((runner for runner in settings.runner if _is_same_clone(git, runner.repository)), None)
+        runners = map(MachineLimits.of(settings).apply_to, settings.runner)
+        runner = next((runner for runner in runners if _is_same_clone(git, runner.repository)), None)
     sandbox = SandboxConfig(data=str(data.resolve()), repository=str(git.folder), private=sorted(secrets.files))
     if not runner:
         return Configuration(sandbox=sandbox, environment=secrets.environment({}))

@@ -44,7 +44,7 @@ def test_a_fork_without_issues_takes_those_of_its_parent(hosted, init, tmp_path)
     assert code == 0, said
     assert f"pull requests are in {hosted.name}, and branches go to {fork.name}" in said
     assert written(tmp_path) == (hosted.name, fork.name, "upstream/main")
-    assert hosted.labels() == ["postroom"]
+    assert hosted.labels() == ["postroom", "postroom-plan"]
 
 
 @pytest.mark.matrix

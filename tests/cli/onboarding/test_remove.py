@@ -5,6 +5,7 @@ import tomllib
 
 import pytest
 
+from postroom.onboarding.limits import PROPOSED
 from processes import serve, wait_until
 from standins.forges.driver import git
 
@@ -28,7 +29,8 @@ def test_a_shared_token_goes_with_its_last_source(github, init, daemon, tmp_path
     assert "which another source uses" in said
     assert token.exists()
     assert not login.exists()
-    assert tomllib.loads(file.read_text()) == {kind: before[kind][1:] for kind in ("source", "runner")}
+    others = {kind: before[kind][1:] for kind in ("source", "runner")}
+    assert tomllib.loads(file.read_text()) == PROPOSED._asdict() | others
     assert "nothing to remove" in init(shop, "--remove", "--yes")[1]
     assert len(github.server.requests) == requests
 
@@ -36,7 +38,7 @@ def test_a_shared_token_goes_with_its_last_source(github, init, daemon, tmp_path
         assert init(blog, "remove", before["source"][1]["name"], name="source")[0] == 0
         assert not token.exists()
         assert init(blog, "--remove", "--yes")[0] == 0
-        assert file.read_text().strip() == ""
+        assert tomllib.loads(file.read_text()) == PROPOSED._asdict()
 
 
 @pytest.mark.journey

@@ -3,6 +3,7 @@
 import tomllib
 
 from cli.in_process import Keyboard
+from postroom.onboarding.limits import PROPOSED
 from postroom.onboarding.trackers import TOKEN_PARTS
 from processes import wait_until
 
@@ -52,7 +53,7 @@ def test_a_label_in_the_tracker_leads_to_a_pull_request_and_remove_undoes_it(
     [pull] = github.pulls()
     assert f"{standalone.name}-1".lower() in pull.head.lower()
     assert init(shop, "--remove", "--yes")[0] == 0
-    assert tomllib.loads(file.read_text()) == {}
+    assert tomllib.loads(file.read_text()) == PROPOSED._asdict()
     assert list(tmp_path.glob("d/tokens/*")) == []
 
 
@@ -69,7 +70,7 @@ def test_a_terminal_is_asked_and_an_older_setup_with_a_webhook_source_stays(gith
     *others, added = after["source"]
     assert others == before["source"]
     assert added["queue"] == others[0]["queue"]
-    assert linear.labels() == ["postroom"]
+    assert linear.labels() == ["postroom", "postroom-plan"]
     assert after["runner"] == [before["runner"][0] | {"publish_to": others[0]["name"]}]
 
     other = github.another().clone(tmp_path / "blog")

@@ -28,9 +28,10 @@ def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     assert runner["check"] == "make test"
     assert runner["reuse_workspace"]
     assert runner["pause_on_broken_base"]
-    assert runner.items() >= suggest_limits(Capacity.read()).items()
+    assert runner["process_limit"] == suggest_limits(Capacity.read())["process_limit"]
+    assert "memory_limit_gb" not in runner
     text = (tmp_path / "d/postroom.toml").read_text()
-    assert all(each in text for each in ("\n\n[[source]]\n", "# at_once = ", "# daily_budget_usd = ")), text
+    assert all(each in text for each in ("\n\n[[source]]\n", "at_once = 1", "issue_budget_usd = 10")), text
     assert "[[runner]]" not in said
     assert "Add the label" in said
 
@@ -82,7 +83,9 @@ def test_update_replaces_a_check_that_fails_its_trial_and_keeps_the_users_settin
     file = tmp_path / "d/postroom.toml"
     newer = ("reuse_workspace", "pause_on_broken_base", "respond_to", "poll_interval_s", "accounts", "memory_limit")
     lines = [line for line in file.read_text().splitlines() if not line.startswith(newer)]
-    file.write_text("\n".join(lines).replace("# at_once = 2", "at_once = 3  # mine"))
+    file.write_text(
+        "\n".join(lines).replace("at_once = 1", "").replace("[[runner]]", "[[runner]]\nat_once = 3  # mine")
+    )
     _, runner = begin({}, "--update")
     [source] = tomllib.loads(file.read_text())["source"]
     assert runner["check"] == "make test"

@@ -13,6 +13,7 @@ from postroom.issues.effects import DAEMON, Message, NewComment, Publication, Su
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record
 from postroom.issues.origin import Origin, open_forge
+from postroom.issues.plan_first import lacks_plan
 from postroom.issues.publishing import evidence, reviewing, wording
 from postroom.issues.publishing.description import Ending
 from postroom.issues.publishing.proposing import PullRequestWriter
@@ -35,6 +36,7 @@ from postroom.sources.settings import Source
 
 ABOUT_ALL = "The evidence is about the whole pull request."
 REDONE = "The machine that did this work went offline before it was published, so Postroom is doing it again."
+LATE_PLAN = "A plan was asked for after the work had begun. The work stays unpublished, and a plan follows."
 
 
 class Publisher:
@@ -95,11 +97,13 @@ class Publisher:
             notice = await _unpushed_notice(work, record) if is_here else None
             return Publication(outcome="withdrawn", reason=reason, comment=notice)
         if not is_here:
-            return await self._redo(work)
+            return await self._redo(work, REDONE)
+        if work.run.branch and not work.run.taken_by and await lacks_plan(self._todos.db, record, todo):
+            return await self._redo(work, LATE_PLAN)
         return await self._publish(work, record)
 
-    async def _redo(self, work: DoneWork) -> Publication:
-        """Have work done again whose commits are on a lost machine."""
+    async def _redo(self, work: DoneWork, notice: str) -> Publication:
+        """Have work done again whose commits cannot be published."""
         if work.run.taken_by:
             raise PermanentFailure(
                 f"the commits of {work.run.taken_by} are on {work.run.place}, which was lost. "
@@ -108,7 +112,7 @@ class Publisher:
         await work.attempt.confirm()
         todo_id = await redoing.redo(self._todos, work.todo.id, cause=work.effect_id)
         target = await reply_target(self._pulls, work.origin, work.todo)
-        comment = NewComment(origin=target, message=Message(text=REDONE))
+        comment = NewComment(origin=target, message=Message(text=notice))
         return Publication(outcome="redone", reason=f"{todo_id} does the work again", comment=comment)
 
     async def _load(

@@ -9,6 +9,7 @@ from postroom.issues.model import REVIEW
 from postroom.issues.publishing import evidence
 from postroom.issues.results import MAX_REASON, clip, summary_of
 from postroom.queue.todos.model import Todo
+from postroom.runners.gates.model import Gate
 from postroom.runners.model import TAKE, Run
 from postroom.verify.markdown import fold
 
@@ -72,6 +73,12 @@ def question(todo: Todo, *, on_forge: bool) -> Message:
     if on_forge:
         text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
     return Message(text=text, quote=todo.note or "")
+
+
+def gate(gate: Gate) -> Message:
+    if gate.kind == "budget":
+        return Message(text=gate.question)
+    return Message(text=f"{gate.instructions} Editing this comment does not change it.", quote=gate.text)
 
 
 def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:

@@ -6,10 +6,11 @@ from dataclasses import replace
 
 from postroom.git.files import delete
 from postroom.runners.job import Job
+from postroom.runners.supervision.feedback import FAILED_EARLY
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
-from postroom.runners.supervision.state_machine import FAILED_EARLY, Verified
+from postroom.runners.supervision.state_machine import Verified
 from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts

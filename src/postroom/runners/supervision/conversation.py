@@ -57,8 +57,18 @@ class AgentConversation:
         self._session_usage = Usage()
         return self._invoke(shell, recipe, workspace, fresh)
 
+    @property
+    def remaining_usd(self) -> float:
+        """What the run may still spend."""
+        budgets = [self._job.start.budget_usd]
+        if self._job.start.is_review:
+            budgets.append(self._job.policy.review_budget_usd)
+        return min((usd for usd in budgets if usd is not None), default=math.inf) - (self._usage.cost_usd or 0)
+
     def add_usage(self, usage: Usage) -> None:
-        """Count what a reviewer has used towards the run."""
+        """Count a turn towards the run, also that of a reviewer."""
+        if self._job.start.budget_usd and usage.input_tokens and not usage.cost_usd:
+            self._journal.warn(["A turn has reported no cost, so the budgets in dollars do not count it."])
         self._usage += usage
         self._record(self._session, self._usage)
 
@@ -76,7 +86,7 @@ class AgentConversation:
             time_limit_s=policy.time_limit_s,
             elapsed_s=self._elapsed_s,
             silence_limit_s=policy.silence_limit_s or default_silence_limit_s,
-            budget_usd=(policy.review_budget_usd or math.inf) - (self._usage.cost_usd or 0) if is_review else math.inf,
+            budget_usd=self.remaining_usd,
             session=self._session,
             spent=self._session_usage,
             variables={
@@ -94,10 +104,9 @@ class AgentConversation:
         result = self._with_login_advice(result, shell.isolation)
         self._journal.note_refusals(map(str, result.denials))
         self._elapsed_s += time.monotonic() - started_at
-        self._usage += result.usage
         self._session = result.session
         self._session_usage += result.usage
-        self._record(result.session, self._usage)
+        self.add_usage(result.usage)
         return turn._replace(result=result)
 
     def _watch_exit(self, proposals: int) -> Callable[[], bool]:

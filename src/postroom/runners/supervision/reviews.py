@@ -1,19 +1,19 @@
 """The reviews in a run: of its own work by the runner's `reviewer`, or of a pull request by the run's agent."""
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import replace
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.detect.model import Budget
-from postroom.programs import Usage
 from postroom.review import findings, handover, task
 from postroom.review.answer import Remark
 from postroom.review.reproduction import Reproducer
 from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
 from postroom.review.session import ReviewSession
 from postroom.runners.job import TASK_FOLLOWS, Directive, Job
+from postroom.runners.supervision.conversation import AgentConversation
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.preparation import PreparedRun, insert_rules
 from postroom.runners.workspaces.workspace import Workspace
@@ -52,12 +52,12 @@ class PullRequestReview:
 class WorkReview:
     """A run whose agent is the author. It gets the findings of earlier reviews, and one review of its own work."""
 
-    def __init__(self, job: Job, workspace: Workspace, journal: Journal, add_usage: Callable[[Usage], None]) -> None:
+    def __init__(self, job: Job, workspace: Workspace, journal: Journal, conversation: AgentConversation) -> None:
         self._job = job
         self._workspace = workspace
         self._journal = journal
         self._observations = journal.observations
-        self._add_usage = add_usage
+        self._conversation = conversation
         self._findings = job.task.open_findings
         self._reviewed_commit = ""
 
@@ -129,13 +129,14 @@ class WorkReview:
         if policy.reviewer != job.config.program:
             shell = replace(shell, log=Log())  # a transcript has one format
         program = reviewing_program(policy.reviewer, policy.reviewer_arguments, job.config.sandbox_config)
-        reviewer = Reviewer(program, Budget(policy.review_budget_usd or math.inf, policy.time_limit_s / 60))
+        budget_usd = min(policy.review_budget_usd or math.inf, self._conversation.remaining_usd)
+        reviewer = Reviewer(program, Budget(budget_usd, policy.time_limit_s / 60))
         guard = nullcontext() if job.config.sandbox else discarding_edits(self._workspace, commit)
         try:
             with guard, self._journal.timeline.step("the reviewer's turn"):
                 return reviewer.review(reproducer, shell, material, earlier=self._findings)
         finally:
-            self._add_usage(reviewer.usage)
+            self._conversation.add_usage(reviewer.usage)
 
 
 @contextmanager

@@ -107,7 +107,7 @@ class Steps:
         )
         self._run: PreparedRun
         self._resources = ExitStack()
-        self._work_review = WorkReview(job, self.workspace, journal, self._conversation.add_usage)
+        self._work_review = WorkReview(job, self.workspace, journal, self._conversation)
         self._pull_review: PullRequestReview | None = None
         self._interim: InterimReports
         self._screenshots: list[str] | None = None

@@ -1,0 +1,83 @@
+"""Decide from a subject's gates how its next run starts, or that a person is asked instead."""
+
+from dataclasses import replace
+
+from postroom.core.db import Database, Transaction
+from postroom.core.task_text import PLAN_FIRST
+from postroom.programs.markdown import quoted
+from postroom.queue.todos.model import Todo
+from postroom.runners.gates.model import Gate, last_plan, read_approval
+from postroom.runners.model import Run, Section, StartDecision
+
+MIN_BUDGET_USD = 0.001
+"""A smaller remainder is an error of rounding."""
+_FOR_PLAN = """\
+In this run, write only a plan. Read the code and run what you need, but change no file: Postroom publishes nothing \
+before a person has approved the plan, and tells you when that has happened.
+Call `complete` with the plan as the result, in short Markdown: what you would change and where, how you would test \
+it, and any open decisions, each with your recommendation. If an earlier plan was answered, give the whole revised \
+plan. Postroom adds how to approve it."""
+_APPROVED = """\
+## The approved plan
+
+The planning is over. Carry out this plan, and remove any earlier work on the branch that contradicts it. If you have \
+to depart from it, say so in your result.
+
+{plan}"""
+
+
+class Gates:
+    """Stores gates. Their questions and answers are ordinary ones, so they work wherever a todo can be answered."""
+
+    def __init__(self, db: Database | Transaction) -> None:
+        self._db = db
+
+    async def list_for(self, subject: str) -> list[Gate]:
+        """Return a subject's gates in the order in which they were asked."""
+        return [Gate(*row) for row in await self._db.run("gates.of_subject", subject=subject)]
+
+    async def find_open(self, todo: Todo) -> Gate | None:
+        """Return the gate of a todo's latest question, if that has one."""
+        rows = await self._db.run("gates.of_last_question", todo_id=todo.id)
+        return Gate(*rows[0]) if rows else None
+
+    async def admit(self, todo: Todo, start: StartDecision, *, budget_usd: float | None) -> StartDecision | Gate:
+        """Return the start of a claimed todo with its plan and budget, or the gate to ask about."""
+        gates = await self.list_for(todo.thread)
+        plan = None if start.is_review else last_plan(gates)
+        if plan and not plan.is_passed and read_approval(plan.answer or "") is not None:
+            return await self._add(todo, plan)  # the reply names another version, which needs no revision
+        if budget_usd:
+            renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
+            since = max(renewals, default=0)
+            [(spent_usd,)] = await self._db.run("gates.spent_since", subject=todo.thread, since=since)
+            if budget_usd - spent_usd < MIN_BUDGET_USD:
+                text = f"This has used ${spent_usd:.2f} of its budget of ${budget_usd:.2f}. The work so far is saved."
+                return await self._add(todo, Gate("budget", text=text))
+            start = replace(start, budget_usd=budget_usd - spent_usd)
+        if plan and plan.is_passed and not start.is_planning:
+            if not plan.belongs_to(todo):  # a follow-up may ask for something else
+                return start
+            return replace(start, approved_plan=Section(_APPROVED.format(plan=quoted(plan.text))))
+        if plan or start.is_planning or todo.kind == PLAN_FIRST:
+            await self._add(todo, Gate("plan", number=0))
+            return replace(start, is_planning=True, may_decline=True, guidance=_FOR_PLAN)
+        return start
+
+    async def is_planning(self, run: Run) -> bool:
+        return any(gate.lease_id == run.lease_id for gate in await self.list_for(run.subject or ""))
+
+    async def add_plan(self, run: Run, text: str) -> Gate:
+        """Store the plan of a run, before its todo asks about it. Idempotent."""
+        subject = run.subject or ""
+        earlier = last_plan([gate for gate in await self.list_for(subject) if gate.lease_id != run.lease_id])
+        plan = Gate("plan", earlier.number + 1 if earlier else 1, text)
+        await self._put(plan, lease_id=run.lease_id, todo_id=run.todo_id, subject=subject)
+        return plan
+
+    async def _add(self, todo: Todo, gate: Gate) -> Gate:
+        await self._put(gate, lease_id=todo.lease_id or "", todo_id=todo.id, subject=todo.thread)
+        return gate
+
+    async def _put(self, gate: Gate, **keys: str) -> None:
+        await self._db.run("gates.put", kind=gate.kind, number=gate.number, text=gate.text, **keys)

@@ -1,0 +1,43 @@
+"""Only an explicit approval of the present plan lets the work go on."""
+
+import pytest
+
+from postroom.core.task_text import PLAN_FIRST
+from postroom.runners.gates.model import read_approval
+
+
+@pytest.mark.parametrize(
+    ("reply", "number"),
+    [
+        ("Approved!\r\n", 1),
+        ("@shop-bot `approve`", 1),
+        ("approve\u00a0plan 2.", 2),
+        ("> Round the total.\r\n\r\napprove 3", 3),
+        ("Not approved yet", None),
+        ("approve?", None),
+        ("approve\n\nBut use cents.", None),
+        ("> approve", None),
+        ("> Eve wrote:\napprove", None),
+        ("```\napprove\n```", None),
+    ],
+)
+def test_what_a_reply_approves(reply, number):
+    assert read_approval(reply) == number
+
+
+async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
+    reviewer = {"reviewer": "sh", "reviewer_arguments": ["-c", "cat > $RIG/review; echo NO REMARKS"]}
+    await rig.configure("echo $POSTROOM_RUN >> cart; propose complete result 'Use cents.'", **reviewer)
+    todo, _ = await rig.finish(await rig.create(kind=PLAN_FIRST))
+    assert todo.blocked == "answer"
+    assert todo.note.startswith("Use cents.")
+
+    await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "approve"})
+    todo, _ = await rig.finish(todo.id, 2)
+    assert todo.state == "done"
+    for task in (rig.prompts[-1], (rig.folder / "review").read_text()):
+        assert "> Use cents." in task.partition("## The approved plan")[2]
+
+    todo, _ = await rig.finish(await rig.create("Use euros", subject=f"todo:{todo.id}"))
+    assert todo.state == "done"
+    assert "## The approved plan" not in rig.prompts[-1]
