@@ -227,6 +227,12 @@ class Runner(Table):
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
     allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`."""
+    registry_logins: list[Annotated[str, AfterValidator(_check_host)]] = []
+    """Hosts of package registries to which Postroom adds your login, outside the sandbox and for downloads only."""
+    personal_files: bool = False
+    """Whether the agent gets your instructions, skills and subagents, from your home and ignored files of the clone."""
+    mcp_servers: list[str] = []
+    """Your MCP servers that the agent in the sandbox may call. They run outside it, with your rights."""
     install_tools: bool = False
     """Whether the `tools` and `services` that this machine lacks are downloaded from conda-forge."""
     wrapper: list[str] = []

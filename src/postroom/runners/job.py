@@ -50,6 +50,7 @@ class RunnerConfig:
     wrapper: list[str] = field(default_factory=list)
     sandbox: bool = False
     allow_hosts: list[str] = field(default_factory=list)
+    registry_logins: list[str] = field(default_factory=list)
     install_tools: bool = False
     private: list[str] = field(default_factory=list)
     """Files with the daemon's secrets, which the sandbox must not show."""
@@ -71,6 +72,7 @@ class RunnerConfig:
             sandbox=self.sandbox,
             wrapper=self.wrapper,
             allow_hosts=self.allow_hosts,
+            registry_logins=self.registry_logins,
             install_tools=self.install_tools,
             private=self.private,
         )
@@ -91,6 +93,8 @@ class Policy:
     reviewer: str = ""
     reviewer_arguments: list[str] = field(default_factory=list)
     review_budget_usd: float | None = None
+    personal_files: bool = False
+    mcp_servers: list[str] = field(default_factory=list)
     time_limit_s: int = 0
     silence_limit_s: int | None = None
 

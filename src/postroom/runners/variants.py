@@ -67,6 +67,7 @@ def config_of(variant: Runner, data: Path, *, private: Collection[str]) -> Runne
         wrapper=variant.wrapper,
         sandbox=variant.sandbox,
         allow_hosts=variant.allow_hosts,
+        registry_logins=variant.registry_logins,
         install_tools=variant.install_tools,
         private=sorted(private),
     )

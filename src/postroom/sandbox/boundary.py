@@ -124,6 +124,9 @@ class Sandbox(Isolation):
             writable=[*writable, *area.writable],
             hidden=self.private,
         )
+        for inside, outside in profile.mounts.items():
+            prefix += ["--ro-bind", str(outside), inside]
+        links.update(profile.links)
         tools = [tool for wanted in needs.with_prepare for tool in self.tools.find_all(wanted)]
         prefix += loader_options([tool.prefix for tool in tools if tool.prefix and tool.name not in TOOLS])
         with self._start_proxy(profile, needs, links) as control, ExitStack() as stack:

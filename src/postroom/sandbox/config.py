@@ -47,6 +47,7 @@ class SandboxConfig:
     sandbox: bool = False
     wrapper: list[str] = field(default_factory=list)
     allow_hosts: list[str] = field(default_factory=list)
+    registry_logins: list[str] = field(default_factory=list)
     install_tools: bool = False
     """Whether tools and servers that the machine lacks may be downloaded from conda-forge."""
     private: list[str] = field(default_factory=list)

@@ -52,6 +52,10 @@ class SandboxProfile:
     files: Mapping[str, str] = field(default_factory=dict)
     """Contents by their paths in the sandbox's home."""
     read_only: Sequence[Path] = ()
+    mounts: Mapping[str, Path] = field(default_factory=dict)
+    """Read-only folders that have another path inside, by that path."""
+    links: Mapping[str, str] = field(default_factory=dict)
+    """Targets by their paths in the sandbox's home. They stay there, and dangle for commands without the mounts."""
     urls: Sequence[str] = ()
     """Their hosts are reached through the proxy, which adds nothing."""
     relays: Mapping[str, Relay] = field(default_factory=dict)
