@@ -173,6 +173,6 @@ async def test_the_run_of_a_removed_runner_cannot_be_taken(rig, seat):
 def test_no_session_opens_after_the_terminal_has_hung_up(tmp_path):
     shell = Mock()
     with closing(Terminal(Take(person="ann", socket=str(tmp_path / "gone")))) as terminal:
-        session = InteractiveSession(terminal, program_for("claude"), "s1")
+        session = InteractiveSession(terminal, program_for("claude"), "s1", Mock())
         session.work(shell, recipe=Mock(), workspace=Mock(), wants_shell=False)
     shell.execute.assert_not_called()

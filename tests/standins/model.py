@@ -60,6 +60,8 @@ class Model:
         """The whole conversation, each time that an answer was wanted."""
         self.tools: list[str] = []
         """The tools that the last request offered."""
+        self.bodies: list[str] = []
+        """Each request for an answer, with its system prompt and its descriptions of tools."""
         self.refusal: Refusal | None = None
         """While set, every request gets this error."""
         self.refusals: dict[str, Refusal] = {}
@@ -101,6 +103,7 @@ class Model:
                     return self.answer(b'{"input_tokens": 1, "totalTokens": 1}', "application/json")
                 headers = {name.lower(): value for name, value in self.headers.items()}
                 model.requests.append((headers["host"] + path, headers | {"model": wanted.get("model")}))
+                model.bodies.append(json.dumps(wanted))
                 if refusal := model.refusals.get(path, model.refusal):
                     error = refusal.error | ({"code": refusal.status} if speak is _contents else {})
                     body = json.dumps({"type": "error", "error": error}).encode()

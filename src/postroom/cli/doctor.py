@@ -130,6 +130,15 @@ def programs() -> Iterator[Finding]:
             yield Finding("programs", False, f"{runner.name}: {obstacle}", "postroom doctor # once that is fixed")
 
 
+def personal() -> Iterator[Finding]:
+    """Name the user's instructions, skills and MCP servers that reach each runner's agent, and those that do not."""
+    for runner in _configured_runners():
+        from postroom.onboarding.personal import examine
+
+        for remark in examine(runner):
+            yield Finding("personal", True, f"{runner.name}: {remark.text}", remark.fix, warns=bool(remark.fix))
+
+
 def _judge_account(runner: str, label: str, account: str, unasked_key: str | None) -> Finding:
     what = f"{runner}: {label} uses {account}" + ", although there is a subscription" * bool(unasked_key)
     fix = f'postroom init --update # or set environment = {{ {unasked_key} = "" }}; "env:{unasked_key}" keeps it'
@@ -358,7 +367,7 @@ def diagnose() -> tuple[list[Finding], int]:
     is_up = findings[0].ok
     chosen = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
     chosen += [disk, privacy] * data_folder().exists()
-    findings += examine(*chosen, programs, agents, tmux, sandbox, limits, checks)
+    findings += examine(*chosen, programs, personal, agents, tmux, sandbox, limits, checks)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
     wrong = sum(not finding.ok for finding in findings)

@@ -27,6 +27,10 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("--program", help="Agent program. By default the first installed of claude, codex, opencode and others.")
 @click.option("--fallback", metavar="PROGRAM", multiple=True, help="Switch to this program at a usage limit.")
 @click.option("--reviewer", metavar="PROGRAM", help='Review each change with this program, at a cost; "" for none.')
+@click.option("--personal-files/--no-personal-files", default=None, help="Give the agent your instructions and skills.")
+@click.option(
+    "--mcp-server", metavar="NAME", multiple=True, help="Let the sandboxed agent use this MCP server of yours."
+)
 @click.option("--setup", metavar="COMMAND", help='Shell command that prepares a workspace; "" for none.')
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
 @click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
@@ -188,6 +192,8 @@ def _ensure_daemon(
     settings: Settings, terminal: Terminal, env: tuple[str, ...], *, no_service: bool, needs_restart: bool
 ) -> tuple[bool, str]:
     """Return whether a daemon runs with the new settings, and the words for that."""
+    if not no_service:
+        service.warn_of_protected_clones(settings)
     if not _is_running():
         return _start(settings, terminal, env, no_service=no_service)
     if not needs_restart:

@@ -55,7 +55,7 @@ def select(settings: "Settings", extra: Collection[str]) -> Environment:
         if not any(fnmatchcase(name, pattern) for name in os.environ):
             name = pattern.partition("=")[0]
             raise Invalid(f"--env {name}: give the name of an exported variable", hint=f"export {name}=…")
-    patterns = [*CARRIED, *extra, *_list_cloud_variables(settings)]
+    patterns = [*CARRIED, *extra, *_list_cloud_variables(settings), *_list_server_variables(settings)]
     carried = {name: value for name, value in os.environ.items() if _matches(name, patterns)}
     carried |= settings.environment()
     dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
@@ -72,6 +72,12 @@ def _list_cloud_variables(settings: "Settings") -> list[str]:
     places += [each.environment for runner in settings.runner for each in variants(runner)]
     switches = {name for place in places for name in CLOUDS if place.get(name, "") not in ("", "0", "false")}
     return [pattern for name in switches for pattern in CLOUDS[name]]
+
+
+def _list_server_variables(settings: "Settings") -> list[str]:
+    from postroom.runners.environment import find_server_variables
+
+    return [name for runner in settings.runner for name in find_server_variables(runner)]
 
 
 def _matches(name: str, patterns: Iterable[str]) -> bool:

@@ -230,7 +230,7 @@ class Runner(Table):
     registry_logins: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts of package registries to which Postroom adds your login, outside the sandbox and for downloads only."""
     personal_files: bool = False
-    """Whether the agent gets your instructions, skills and subagents, from your home and ignored files of the clone."""
+    """Whether the agent gets your instructions, skills and subagents, from your home and untracked in your clone."""
     mcp_servers: list[str] = []
     """Your MCP servers that the agent in the sandbox may call. They run outside it, with your rights."""
     install_tools: bool = False

@@ -12,6 +12,8 @@ class Options:
     program: str | None = None
     fallback: tuple[str, ...] = ()
     reviewer: str | None = None
+    personal_files: bool | None = None
+    mcp_server: tuple[str, ...] = ()
     setup: str | None = None
     check: str | None = None
     no_trial: bool = False

@@ -16,7 +16,7 @@ from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.limits import choose_limits
 from postroom.onboarding.trial_agent import TrialAgent
 from postroom.onboarding.trial_process import run_trial
-from postroom.runners.environment import Secrets
+from postroom.runners.environment import Secrets, reserve_for_servers
 from postroom.runners.variants import config_of, tried_commands, variants
 from postroom.verify.project import FILE
 from postroom.verify.project_file import render
@@ -69,7 +69,8 @@ def prove(
         repository=config.repository,
         is_sandboxed=config.sandbox,
     )
-    environment = replace(secrets.environment(runner.environment), fetch_variables=dict(fetch_variables))
+    environment = reserve_for_servers(secrets.environment(runner.environment), runner)
+    environment = replace(environment, fetch_variables=dict(fetch_variables))
     place = f"in a fresh checkout of {runner.base}"
     if runner.sandbox:
         place += ", inside the sandbox"

@@ -7,7 +7,7 @@ from functools import cached_property
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.errors import Conflict
-from postroom.onboarding import accounts, document, programs, proof, sandboxing, summary, tools
+from postroom.onboarding import accounts, document, personal, programs, proof, sandboxing, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.limits import describe_limits
@@ -83,6 +83,8 @@ class RunnerSteps:
         programs.offer_fallbacks(plan, options.fallback, data=self.settings.data, dialog=self.dialog)
         programs.protect_subscriptions(plan, data=self.settings.data, dialog=self.dialog)
         self._plan_sandbox()
+        personal.offer_files(plan, options.personal_files, dialog=self.dialog)
+        personal.offer_servers(plan, options.mcp_server, dialog=self.dialog)
         programs.offer_reviewer(plan, options.reviewer, dialog=self.dialog)
         self._recipe_planner.propose()
         if options.install_tools is not None:
@@ -218,6 +220,7 @@ class RunnerSteps:
         if self.plan.has_team_recipe:
             rows.append(("checks", f"The team's checks are used: {recipe_of(runner).summary}"))
         rows += _describe_rights(runner, runs_trial=self.runs_trial)
+        rows += personal.describe_consent(runner)
         if runner.reviewer:
             rows.append(("reviewer", f"{name_of(runner.reviewer)} reviews each change before it is pushed."))
         if limits := describe_limits(self.plan.limits):

@@ -10,6 +10,7 @@ from typing import ClassVar
 
 from postroom.core.caller import REPEAT_VARIABLE
 from postroom.core.untrusted import UntrustedFolder
+from postroom.programs.delivery import Delivery
 from postroom.programs.events import Event
 from postroom.programs.model import NO_USAGE, Account, Denial, EntryKind, Login, TranscriptEntry, Usage
 from postroom.programs.parser import COLOR, Parser
@@ -71,6 +72,7 @@ class Program(ABC):
         self.is_sandboxed = is_sandboxed
         """Whether it runs in Postroom's sandbox, where it may do everything."""
         self.allow_tools = list(allow_tools)
+        self.delivery = Delivery()
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -118,9 +120,10 @@ class Program(ABC):
         """
         builder = ProfileBuilder(HostEnvironment(variables), is_logged_in=self._is_logged_in(logins))
         self._configure_sandbox(builder)
-        return builder.build(
+        profile = builder.build(
             command=[self.executable, *self.arguments], state_folder=self._state_folder(), is_script=not self.is_known
         )
+        return replace(profile, mounts=self.delivery.mounts, links=self.delivery.links)
 
     def model_keys(self, variables: Mapping[str, str], logins: Path) -> set[str]:
         """Return the secrets that the sandbox withholds from setup and checks."""

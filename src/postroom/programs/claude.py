@@ -12,6 +12,7 @@ from postroom.programs import claude_settings, mail
 from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, Program
 from postroom.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
+from postroom.programs.delivery import CALL_TIMEOUT_S
 from postroom.programs.events import Event, describe_call, describe_content
 from postroom.programs.model import (
     NO_USAGE,
@@ -158,9 +159,13 @@ class ClaudeCode(Program):
             "alwaysLoad": True,
             "timeout": 1000 * self.tool_timeout_s,
         }
+        servers = {"postroom": server}
+        for bridged in self.delivery.servers:
+            executable, *words = bridged.command
+            servers[bridged.name] = {"command": executable, "args": words, "timeout": 1000 * CALL_TIMEOUT_S}
         arguments, variables = self._with_permissions(environment)
         command = [self.executable, "-p"]
-        command += ["--mcp-config", json.dumps({"mcpServers": {"postroom": server}})]
+        command += ["--mcp-config", json.dumps({"mcpServers": servers})]
         command += ["--plugin-dir", str(mail.CLAUDE_PLUGIN)]
         if self.attachments:
             command += ["--add-dir", self.attachments]

@@ -14,6 +14,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.programs import codex_settings, mail
 from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABLES, Program
+from postroom.programs.delivery import CALL_TIMEOUT_S, START_TIMEOUT_S
 from postroom.programs.events import Event, describe_arguments, describe_content
 from postroom.programs.model import Account, EntryKind, Login, TranscriptEntry, Usage
 from postroom.programs.parser import Parser
@@ -115,6 +116,15 @@ class Codex(Program):
             "mcp_servers.postroom.command": MCP_COMMAND[0],  # even a disabled entry needs a command
             "plugins.postroom@postroom.enabled": False,
         }
+        for bridged in self.delivery.servers:
+            entry = {
+                "command": bridged.command[0],
+                "args": bridged.command[1:],
+                "startup_timeout_sec": START_TIMEOUT_S,
+                "tool_timeout_sec": CALL_TIMEOUT_S,
+                **bridged.options,
+            }
+            overrides |= {f"mcp_servers.{bridged.name}.{key}": value for key, value in entry.items()}
         command = [self.executable, "exec", *self._with_permissions(Path(environment.get("PWD", ""))), "--json"]
         for key, value in overrides.items():
             command += ["-c", f"{key}={json.dumps(value, ensure_ascii=False)}"]  # this JSON is also valid TOML

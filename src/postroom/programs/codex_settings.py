@@ -52,17 +52,17 @@ FIXED = {
 KEY = "POSTROOM_MODEL_KEY"
 
 
-def _read_settings(home: Path, arguments: Sequence[str]) -> Event:
-    layers = [] if "--ignore-user-config" in arguments else [_read(home / "config.toml")]
+def read_settings(home: Path, arguments: Sequence[str]) -> Event:
+    layers = [] if "--ignore-user-config" in arguments else [read_file(home / "config.toml")]
     if profile := option_value(arguments, "--profile", "-p"):
-        layers.append(_read(home / f"{profile}.config.toml"))
+        layers.append(read_file(home / f"{profile}.config.toml"))
     return merged(*layers, *map(_read_override, option_values(arguments, "-c", "--config")))
 
 
 def find_accounts(host: HostEnvironment, arguments: Sequence[str]) -> Iterator[Account]:
     """Yield the accounts in the order of `codex exec`: CODEX_API_KEY beats the login, and OPENAI_API_KEY is ignored."""
     home = host.path("CODEX_HOME", ".codex")
-    user = _read_settings(home, arguments)
+    user = read_settings(home, arguments)
     name = user["model_provider"].text or "openai"
     if "--oss" in arguments:
         name = "oss"
@@ -93,7 +93,7 @@ def _name_user(tokens: Event) -> str:
 def configure_sandbox(builder: ProfileBuilder, arguments: Sequence[str]) -> None:
     """Pass on the model and the provider."""
     home = builder.host.path("CODEX_HOME", ".codex")
-    user = _read_settings(home, arguments)
+    user = read_settings(home, arguments)
     if profile := option_value(arguments, "--profile", "-p"):
         builder.files[f".codex/{profile}.config.toml"] = ""
     settings = user.pick(*PREFERENCES) | FIXED
@@ -149,7 +149,7 @@ def _find_openai_key(builder: ProfileBuilder, home: Path) -> str:
     return login["OPENAI_API_KEY"].text or builder.host.variables.get("OPENAI_API_KEY", "")
 
 
-def _read(file: Path) -> Event:
+def read_file(file: Path) -> Event:
     try:
         return Event(tomllib.loads(file.read_text("utf-8-sig")) if file.exists() else None)
     except (OSError, ValueError) as error:

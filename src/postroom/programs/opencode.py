@@ -133,6 +133,8 @@ class Opencode(Program):
         try:
             config = json.loads(environment.get(CONFIG) or "{}")
             config.setdefault("mcp", {})["postroom"] = server
+            for bridged in self.delivery.servers:  # opencode has one timeout, for the start and for calls
+                config["mcp"][bridged.name] = {"type": "local", "command": bridged.command, **bridged.options}
             config.setdefault("plugin", []).append(mail.OPENCODE_PLUGIN.as_uri())
             if self.attachments:
                 self._allow_attachments(config)

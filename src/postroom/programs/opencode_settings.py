@@ -66,11 +66,11 @@ class _Provider:
 
 def find_accounts(host: HostEnvironment, repository: str | None, model: str | None) -> Iterator[Account]:
     """Yield the accounts of the model's provider. A stored login beats the provider's variable."""
-    settings = merged(_read_user_settings(host), *_read_project_settings(repository))
+    settings = merged(read_user_settings(host), *_read_project_settings(repository))
     name = _provider_of(model or settings["model"].text)
     options = settings["provider"][name]["options"]
-    url = _expand(options["baseURL"].text, host)
-    if key := _expand(options["apiKey"].text, host):
+    url = expand(options["baseURL"].text, host)
+    if key := expand(options["apiKey"].text, host):
         yield Account.of_key(f"its settings for {name}", key, url, is_exported=False)
     file = _logins_file(host)
     logins = read_json(file)
@@ -89,12 +89,12 @@ def find_accounts(host: HostEnvironment, repository: str | None, model: str | No
 
 def configure_sandbox(builder: ProfileBuilder, repository: str | None, model: str | None) -> None:
     """Pass on the models, agents and providers. `model` is the one in the runner's arguments."""
-    user = _read_user_settings(builder.host)
+    user = read_user_settings(builder.host)
     settings = user.pick(*PREFERENCES)
     for name, agent in user["agent"].members.items():
         table = agent.pick(*AGENT_PREFERENCES)
         if agent["prompt"]:
-            table["prompt"] = _expand(agent["prompt"].text, builder.host)
+            table["prompt"] = expand(agent["prompt"].text, builder.host)
         settings.setdefault("agent", {})[name] = table
     chosen = _find_chosen_providers(model, [Event(settings), *_read_project_settings(repository)])
     settings["provider"] = _configure_providers(builder, user["provider"], chosen)
@@ -108,7 +108,7 @@ def configure_sandbox(builder: ProfileBuilder, repository: str | None, model: st
     builder.variables[CONFIG] = json.dumps(inline)
 
 
-def _settings_folder(host: HostEnvironment) -> Path:
+def settings_folder(host: HostEnvironment) -> Path:
     return host.path("XDG_CONFIG_HOME", ".config") / "opencode"
 
 
@@ -120,10 +120,10 @@ def _read_inline_settings(host: HostEnvironment) -> Event:
     return parse_jsonc(host.variables.get(CONFIG) or "{}", CONFIG)
 
 
-def _read_user_settings(host: HostEnvironment) -> Event:
+def read_user_settings(host: HostEnvironment) -> Event:
     """Merge the model that the user has last used, their files, and the settings in the variable."""
     inline = _read_inline_settings(host)
-    files = [_settings_folder(host) / name for name in ("config.json", "opencode.json", "opencode.jsonc")]
+    files = [settings_folder(host) / name for name in ("config.json", "opencode.json", "opencode.jsonc")]
     if path := host.variables.get("OPENCODE_CONFIG"):
         files.append(Path(path))
     defaults = {}
@@ -194,7 +194,7 @@ def _connect(builder: ProfileBuilder, provider: _Provider) -> dict[str, str]:
     if not url or "${" in url or not is_used:
         return {}
     options = provider.settings["options"]
-    headers = {name: _expand(value.text, builder.host) for name, value in options["headers"].members.items()}
+    headers = {name: expand(value.text, builder.host) for name, value in options["headers"].members.items()}
     relay_name = re.sub(r"[^\w-]", "-", provider.name)
     if key:
         return {"baseURL": builder.relay(relay_name, url, [key], headers), "apiKey": placeholder()}
@@ -207,7 +207,7 @@ def _connect(builder: ProfileBuilder, provider: _Provider) -> dict[str, str]:
 
 
 def _find_url(host: HostEnvironment, provider: _Provider) -> str:
-    url = _expand(provider.settings["options"]["baseURL"].text, host)
+    url = expand(provider.settings["options"]["baseURL"].text, host)
     if not url and provider.name in PROVIDERS:
         url = host.variables.get(f"{provider.name.upper()}_BASE_URL", "")
     return url or provider.default_url
@@ -215,7 +215,7 @@ def _find_url(host: HostEnvironment, provider: _Provider) -> str:
 
 def _find_key(builder: ProfileBuilder, provider: _Provider) -> str:
     """Return the API key to relay. Only a key in the settings replaces a subscription or the sandbox's login."""
-    if key := _expand(provider.settings["options"]["apiKey"].text, builder.host):
+    if key := expand(provider.settings["options"]["apiKey"].text, builder.host):
         return key
     if builder.is_logged_in or provider.login["type"].text == "oauth":
         return ""
@@ -238,14 +238,14 @@ def _without_secrets(value: Any) -> Any:
     return kept
 
 
-def _expand(text: str, host: HostEnvironment) -> str:
+def expand(text: str, host: HostEnvironment) -> str:
     """Fill in `{env:NAME}` and `{file:PATH}`, which refer to what is outside the sandbox."""
 
     def read(match: re.Match[str]) -> str:
         kind, name = match.groups()
         if kind == "env":
             return host.variables.get(name, "")
-        folder = host.path("HOME", "") if name.startswith("~/") else _settings_folder(host)
+        folder = host.path("HOME", "") if name.startswith("~/") else settings_folder(host)
         file: Path = folder / name.removeprefix("~/")
         try:
             return file.read_text().strip()

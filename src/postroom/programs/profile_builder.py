@@ -23,7 +23,11 @@ class HostEnvironment:
         """Return the path that a variable names, or else `default` in the user's home."""
         if value := self.variables.get(variable):
             return Path(value)
-        return Path(self.variables.get("HOME") or Path.home(), default)
+        return self.home / default
+
+    @property
+    def home(self) -> Path:
+        return Path(self.variables.get("HOME") or Path.home())
 
     def pick(self, names: Iterable[str]) -> dict[str, str]:
         """Return those of these variables that are set and not empty."""

@@ -48,6 +48,7 @@ class SandboxConfig:
     wrapper: list[str] = field(default_factory=list)
     allow_hosts: list[str] = field(default_factory=list)
     registry_logins: list[str] = field(default_factory=list)
+    """The hosts to whose downloads the proxy may add the user's login."""
     install_tools: bool = False
     """Whether tools and servers that the machine lacks may be downloaded from conda-forge."""
     private: list[str] = field(default_factory=list)
@@ -72,5 +73,7 @@ class Environment:
     """Each value with its source."""
     fetch_variables: dict[str, str] = field(default_factory=dict)
     """For Postroom's own `git fetch` only."""
+    server_variables: dict[str, str] = field(default_factory=dict)
+    """For the user's MCP servers only."""
     configured: list[str] = field(default_factory=list)
     """The variables that the user has named in the settings."""

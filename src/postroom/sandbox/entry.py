@@ -33,7 +33,10 @@ def main() -> None:
 def _provision_home(files: dict[str, bytes], links: dict[str, str]) -> None:
     for name, target in links.items():
         path = os.path.expanduser(f"~/{name}")
-        if os.path.isdir(path) and not os.path.islink(path):
+        if os.path.islink(path):
+            if os.readlink(path) == target:
+                continue
+        elif os.path.exists(path):
             os.rename(path, _unused_path(name))
         draft = _unused_path(name)
         os.symlink(target, draft)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from postroom.core.address import data_folder
 from postroom.git.repository import GitError, Repository
-from postroom.runners.environment import Secrets
+from postroom.runners.environment import Secrets, reserve_for_servers
 from postroom.runners.limits import MachineLimits
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.verify.project import RUNNER_SETTINGS
@@ -46,12 +46,13 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
             sandbox=runner.sandbox,
             wrapper=runner.wrapper,
             allow_hosts=runner.allow_hosts,
+            registry_logins=runner.registry_logins,
             install_tools=runner.install_tools,
             command_limit_s=runner.command_limit_s,
             memory_limit_gb=runner.memory_limit_gb,
             process_limit=runner.process_limit,
         ),
-        environment=secrets.environment(runner.environment),
+        environment=reserve_for_servers(secrets.environment(runner.environment), runner),
         commands=runner.model_dump(include=RUNNER_SETTINGS, exclude_unset=True),
         base=None if runner.base == "HEAD" else runner.base,
         withheld=runner.copy_paths,

@@ -14,6 +14,7 @@ from postroom.runners.job import Job
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
+from postroom.runners.supervision.personal import PersonalSupply
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.shell import Shell
 from postroom.verify.recipe import Recipe
@@ -30,12 +31,20 @@ class AgentConversation:
     """Gives the agent its turns, and keeps the session, the time and the usage from one to the next."""
 
     def __init__(
-        self, job: Job, program: Program, *, journal: Journal, heartbeat: Heartbeat, is_futile: Callable[[], bool]
+        self,
+        job: Job,
+        program: Program,
+        *,
+        personal: PersonalSupply,
+        journal: Journal,
+        heartbeat: Heartbeat,
+        is_futile: Callable[[], bool],
     ) -> None:
         """The agent's turn is ended as soon as `is_futile` returns True."""
         self._is_futile = is_futile
         self._job = job
         self._program = program
+        self._personal = personal
         self._journal = journal
         self._heartbeat = heartbeat
         self._session = job.task.session
@@ -63,11 +72,26 @@ class AgentConversation:
         budgets = [self._job.start.budget_usd]
         if self._job.start.is_review:
             budgets.append(self._job.policy.review_budget_usd)
-        return min((usd for usd in budgets if usd is not None), default=math.inf) - (self._usage.cost_usd or 0)
+        spent_usd = (self._usage.cost_usd or 0) + (self._journal.observations.unreported_usd or 0)
+        return min((usd for usd in budgets if usd is not None), default=math.inf) - spent_usd
+
+    def add_unreported(self, usd: float) -> None:
+        """Change what the budgets count besides the reported cost. The daemon hears of more before it is spent."""
+        if not (usd and self._job.start.budget_usd):
+            return
+        observations = self._journal.observations
+        observations.unreported_usd = max(0, round((observations.unreported_usd or 0) + usd, 6))
+        if usd > 0:
+            self._heartbeat.synchronize()
+
+    def note_usage(self, usage: Usage) -> None:
+        """Report what a reviewer has used so far, in case it never gets to `add_usage`."""
+        self._record(self._session, self._usage + usage)
 
     def add_usage(self, usage: Usage) -> None:
         """Count a turn towards the run, also that of a reviewer."""
-        if self._job.start.budget_usd and usage.input_tokens and not usage.cost_usd:
+        is_counted = usage.cost_usd or self._journal.observations.unreported_usd
+        if self._job.start.budget_usd and usage.input_tokens and not is_counted:
             self._journal.warn(["A turn has reported no cost, so the budgets in dollars do not count it."])
         self._usage += usage
         self._record(self._session, self._usage)
@@ -95,10 +119,14 @@ class AgentConversation:
                 **(self._program.long_command_variables if is_review else {}),
             },
             begin_prepare=workspace.begin_prepare,
+            add_unreported=self.add_unreported,
         )
-        with self._journal.timeline.step(f"the agent's turn {self._journal.observations.rounds}"):
+        with (
+            self._journal.timeline.step(f"the agent's turn {self._journal.observations.rounds}"),
+            self._personal.equip() as program,
+        ):
             turn = take_turn(
-                shell, self._program, request, on_output=self._record_progress, must_end=self._watch_exit(proposals)
+                shell, program, request, on_output=self._record_progress, must_end=self._watch_exit(proposals)
             )
         result = self._with_permission_advice(turn.result)
         result = self._with_login_advice(result, shell.isolation)

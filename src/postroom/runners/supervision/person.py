@@ -25,6 +25,7 @@ from postroom.programs import Invocation, Program
 from postroom.programs.turn import profile_for
 from postroom.runners.job import Take
 from postroom.runners.supervision.in_place import InPlaceWorkspace
+from postroom.runners.supervision.personal import PersonalSupply
 from postroom.sandbox.model import ExecuteRequest, Interrupted, Limits, Log, Observer
 from postroom.sandbox.shell import MAX_COMMAND_OUTPUT, Shell, describe_refusal
 from postroom.verify.recipe import Recipe
@@ -102,9 +103,10 @@ class Terminal:
 class InteractiveSession:
     """Gives a person the agent's program, conversation and isolation, but not Postroom's tools."""
 
-    def __init__(self, terminal: Terminal, program: Program, session: str | None) -> None:
+    def __init__(self, terminal: Terminal, program: Program, session: str | None, personal: PersonalSupply) -> None:
         self._terminal = terminal
         self._program = program
+        self._personal = personal
         self._session = session
 
     def decide(self, shell: Shell, problem: str) -> Decision:
@@ -133,17 +135,18 @@ class InteractiveSession:
 
         observer = _SessionObserver(terminal)
         try:
-            request = ExecuteRequest(
-                build=build,
-                directory=recipe.directory,
-                limits=Limits(time_s=LIMIT_S, output_bytes=MAX_COMMAND_OUTPUT),
-                stdin=descriptors[0],
-                profile=profile_for(program, shell.isolation),
-                needs=recipe.needs,
-                begin_prepare=workspace.begin_prepare,
-            )
-            unlogged = replace(shell, log=Log())  # a pull request would name what is refused
-            exit, refused, obstacle = unlogged.execute(request, observer)
+            with self._personal.equip() as equipped:
+                request = ExecuteRequest(
+                    build=build,
+                    directory=recipe.directory,
+                    limits=Limits(time_s=LIMIT_S, output_bytes=MAX_COMMAND_OUTPUT),
+                    stdin=descriptors[0],
+                    profile=profile_for(equipped, shell.isolation),
+                    needs=recipe.needs,
+                    begin_prepare=workspace.begin_prepare,
+                )
+                unlogged = replace(shell, log=Log())  # a pull request would name what is refused
+                exit, refused, obstacle = unlogged.execute(request, observer)
         finally:
             os.close(descriptors[0])
             terminal.send(close=True)

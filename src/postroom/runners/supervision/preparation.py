@@ -16,6 +16,7 @@ from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.lookahead import Lookahead
+from postroom.runners.supervision.personal import PersonalSupply
 from postroom.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.runners.supervision.recipe_rules import describe_recipe
 from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed
@@ -74,6 +75,7 @@ class Preparation:
         environment: Environment,
         workspace: Workspace,
         program: Program,
+        personal: PersonalSupply,
         journal: Journal,
         heartbeat: Heartbeat,
     ) -> None:
@@ -81,6 +83,7 @@ class Preparation:
         self._environment = environment
         self._workspace = workspace
         self._program = program
+        self._personal = personal
         self._journal = journal
         self._observations = journal.observations
         self._heartbeat = heartbeat
@@ -191,6 +194,7 @@ class Preparation:
             run_id=self._job.id,
             superseded_runs=start.superseded_runs,
             only_commit=start.their_commit if start.is_review else "",
+            personal=self._personal.list_clone_paths(),
         )
         if replaced:
             prepared = prepared._replace(notice=replaced.notice or prepared.notice)

@@ -16,6 +16,7 @@ from postroom.runners.supervision.inspection import Inspector
 from postroom.runners.supervision.interim import InterimReports
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Decision, InteractiveSession, Terminal
+from postroom.runners.supervision.personal import PersonalSupply
 from postroom.runners.supervision.preparation import Preparation, PreparedRun
 from postroom.runners.supervision.reviews import PullRequestReview, WorkReview, discarding_edits
 from postroom.runners.supervision.state_machine import (
@@ -80,10 +81,6 @@ class Steps:
             attachments=attachments,
             is_sandboxed=config.sandbox,
         )
-        self._conversation = AgentConversation(
-            job, self._program, journal=journal, heartbeat=heartbeat, is_futile=self._is_base_broken
-        )
-        self._person = InteractiveSession(terminal, self._program, job.task.session) if terminal else None
         self.workspace = Workspace(
             repository=config.repository,
             folder=job.workspace,
@@ -97,11 +94,19 @@ class Steps:
             committer=job.agent if job.start.publishes else "",
             counterpart=job.start.counterpart,
         )
+        personal = PersonalSupply(
+            job, self._program, environment, folder=self.workspace.personal_folder, journal=journal
+        )
+        self._conversation = AgentConversation(
+            job, self._program, personal=personal, journal=journal, heartbeat=heartbeat, is_futile=self._is_base_broken
+        )
+        self._person = InteractiveSession(terminal, self._program, job.task.session, personal) if terminal else None
         self._preparation = Preparation(
             job,
             environment=environment,
             workspace=self.workspace,
             program=self._program,
+            personal=personal,
             journal=journal,
             heartbeat=heartbeat,
         )

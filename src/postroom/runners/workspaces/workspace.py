@@ -93,11 +93,14 @@ class Workspace:
         self._credentials = fetch_variables
         self._base = base
         self._copy = copy
+        self._personal: list[str] = []
         self._required: dict[str, str] = {}
         self._metadata = self.folder.with_name(f"{self.folder.name}{METADATA}")
         self.git_dir = self._metadata / "git"
         self.quarantine = self._metadata / "quarantine"
         """Exists if the workspace has a fork's code, and holds what stands in for the runner's home."""
+        self.personal_folder = self._metadata / "personal"
+        """For what the sandbox shows of the user's own set-up during a turn."""
         self._reuse = reuse
         self._committer = committer
         self._settings: Settings = settings
@@ -159,6 +162,7 @@ class Workspace:
         run_id: str = "",
         superseded_runs: Sequence[str] = (),
         only_commit: str = "",
+        personal: Sequence[str] = (),
     ) -> Prepared:
         """Check the branch out, after saving what an earlier run left behind. With `reuse`, its ignored files stay.
 
@@ -171,8 +175,11 @@ class Workspace:
         If the branch's last run in this clone is among the `superseded_runs`, its unpublished work is set aside.
         A workspace that `is_quarantined` gets neither decrypted files nor the files of a trusted run.
         With `only_commit`, the folder gets exactly that, whatever the branch has.
+        `personal` are further paths to copy: the user's instructions and skills, which are not searched for secrets.
         """
         copy = check_copy_paths(self.source.folder, self._copy)
+        self._personal = [path for path in personal if not any(map(Path(path).is_relative_to, copy))]
+        copy += self._personal
         self.folder.parent.mkdir(parents=True, exist_ok=True)
         with locked(self.folder.parent):
             self.idle_file.unlink(missing_ok=True)
@@ -251,8 +258,9 @@ class Workspace:
     def secrets(self, warnings: list[str]) -> dict[str, str]:
         """Return the secrets in the copied and decrypted files, each with its source. Call this after `prepare`."""
         state = WorkspaceState.read(self._state_file)
+        copied = [path for path in state.copied if path not in self._personal]
         return secret_files.read(
-            self._clone.source, copied=state.copied, commits=[state.start, *state.merged], warnings=warnings
+            self._clone.source, copied=copied, commits=[state.start, *state.merged], warnings=warnings
         )
 
     def save(self, message: str, author: str) -> Saved:

@@ -1,0 +1,140 @@
+"""Where Claude Code, Codex and opencode keep a user's files and MCP servers."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+from pathlib import Path
+
+from postroom.git.repository import Repository
+from postroom.programs import claude_settings, codex_settings, opencode_settings
+from postroom.programs.base import Program
+from postroom.programs.claude import ClaudeCode
+from postroom.programs.codex import Codex
+from postroom.programs.events import Event, merged, read_json, read_jsonc
+from postroom.programs.opencode import Opencode
+from postroom.programs.personal.model import OWN_NAME, Kind, Location, PersonalSetup
+from postroom.programs.personal.server_entries import ServerReader
+from postroom.programs.profile_builder import HostEnvironment
+
+_CLAUDE_FILES: dict[str, Kind] = {
+    "CLAUDE.md": "instructions",
+    "rules": "rules",
+    "skills": "skills",
+    "commands": "commands",
+    "agents": "subagents",
+}
+_CODEX_INSTRUCTIONS = ("AGENTS.md", "AGENTS.override.md")
+_OPENCODE_FILES: dict[str, Kind] = {"skill": "skills", "skills": "skills", "agent": "subagents", "agents": "subagents"}
+
+
+class UserClone:
+    """The user's clone. Its untracked files are their own, whereas anybody may have written a tracked one."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder.resolve()
+
+    def is_untracked(self, path: str) -> bool:
+        """Return whether a path exists, and git tracks nothing at it, inside it or on the way to it."""
+        if not (self.folder / path).exists():
+            return False
+        if f"\0{path}/" in self._tracked:
+            return False
+        return not any(f"\0{name}\0" in self._tracked for name in (path, *Path(path).parents))
+
+    def untracked(self, *paths: str) -> list[Path]:
+        return [self.folder / path for path in paths if self.is_untracked(path)]
+
+    def location(self, kind: Kind, path: str, suffix: str = ".md") -> Location:
+        return Location(kind, self.folder / path, path, suffix)
+
+    @cached_property
+    def _tracked(self) -> str:
+        """All tracked paths, each between two NUL characters."""
+        return "\0" + Repository(self.folder)("ls-files", "-z")
+
+
+def read_setup(program: Program, host: HostEnvironment, clone: UserClone) -> PersonalSetup | None:
+    """Return None for a program whose files Postroom does not know; raise ValueError for broken settings."""
+    match program:
+        case ClaudeCode():
+            setup = _read_claude(host, clone)
+        case Codex():
+            setup = _read_codex(host, clone, program.arguments)
+        case Opencode():
+            setup = _read_opencode(host, clone)
+        case _:
+            return None
+    return replace(setup, servers={name: server for name, server in setup.servers.items() if name != OWN_NAME})
+
+
+def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
+    folder = host.path("CLAUDE_CONFIG_DIR", ".claude")
+    user, from_settings = claude_settings.read_user_settings(host)
+    host = HostEnvironment({**host.variables, **from_settings})
+    state = read_json(host.path("CLAUDE_CONFIG_DIR", "") / ".claude.json")
+    local: dict[str, Event] = {}
+    for layer in (*map(read_json, clone.untracked(".mcp.json")), state["projects"][str(clone.folder)]):
+        local |= layer["mcpServers"].members
+    servers = {}
+    for name, entry in (state["mcpServers"].members | local).items():
+        servers[name] = ServerReader(name, host, clone.folder if name in local else None).read_claude(entry)
+    in_clone = [clone.location(kind, f".claude/{name}") for name, kind in _CLAUDE_FILES.items()]
+    return PersonalSetup(
+        in_home=[Location(kind, folder / name, f".claude/{name}") for name, kind in _CLAUDE_FILES.items()],
+        in_clone=[clone.location("instructions", "CLAUDE.md"), *in_clone],
+        servers=servers,
+        other_settings=list(user.pick("hooks", "enabledPlugins", "outputStyle")),
+    )
+
+
+def _read_codex(host: HostEnvironment, clone: UserClone, arguments: Sequence[str]) -> PersonalSetup:
+    folder = host.path("CODEX_HOME", ".codex")
+    user = codex_settings.read_settings(folder, arguments)
+    local = merged(*map(codex_settings.read_file, clone.untracked(".codex/config.toml")))["mcp_servers"]
+    servers = {}
+    for name, entry in merged(user["mcp_servers"], local).members.items():
+        if entry["enabled"].value is not False:
+            servers[name] = ServerReader(name, host, clone.folder if local[name] else None).read_codex(entry)
+    return PersonalSetup(
+        in_home=[
+            *(Location("instructions", folder / name, f".codex/{name}") for name in _CODEX_INSTRUCTIONS),
+            Location("skills", folder / "skills", ".codex/skills"),
+            Location("skills", host.home / ".agents/skills", ".agents/skills"),
+            Location("subagents", folder / "agents", ".codex/agents", ".toml"),
+        ],
+        in_clone=[
+            *(clone.location("instructions", name) for name in _CODEX_INSTRUCTIONS),
+            clone.location("skills", ".codex/skills"),
+            clone.location("skills", ".agents/skills"),
+            clone.location("subagents", ".codex/agents", ".toml"),
+        ],
+        servers=servers,
+        other_settings=list(user.pick("hooks", "plugins", "model_instructions_file", "agents", "skills")),
+    )
+
+
+def _read_opencode(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
+    folder = opencode_settings.settings_folder(host)
+    user = opencode_settings.read_user_settings(host)
+    local = merged(*map(read_jsonc, clone.untracked("opencode.json", "opencode.jsonc")))["mcp"]
+    servers = {}
+    for name, entry in merged(user["mcp"], local).members.items():
+        if entry["enabled"].value is not False:
+            servers[name] = ServerReader(name, host, clone.folder if local[name] else None).read_opencode(entry)
+    shared_skills = (".claude/skills", ".agents/skills")
+    return PersonalSetup(
+        in_home=[
+            Location("instructions", folder / "AGENTS.md", ".config/opencode/AGENTS.md"),
+            Location("instructions", host.home / ".claude/CLAUDE.md", ".claude/CLAUDE.md"),
+            *(Location("skills", host.home / path, path) for path in shared_skills),
+            *(Location(kind, folder / name, f".config/opencode/{name}") for name, kind in _OPENCODE_FILES.items()),
+        ],
+        in_clone=[
+            clone.location("instructions", "AGENTS.md"),
+            clone.location("instructions", "CLAUDE.md"),
+            *(clone.location("skills", path) for path in shared_skills),
+            *(clone.location(kind, f".opencode/{name}") for name, kind in _OPENCODE_FILES.items()),
+        ],
+        servers=servers,
+        other_settings=list(user.pick("plugin", "instructions", "skills")),
+    )

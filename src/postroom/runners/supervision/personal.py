@@ -1,0 +1,98 @@
+"""Give a run's agent the user's own files and MCP servers. Reviews and runs with a fork's code get neither."""
+
+import copy
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+from postroom.git.files import delete
+from postroom.programs import Program
+from postroom.programs.delivery import BridgedServer, Delivery
+from postroom.programs.personal.bridge import CLIENT, Bridge
+from postroom.programs.personal.inventory import Inventory
+from postroom.runners.job import Job, marker_of
+from postroom.runners.supervision.journal import Journal
+from postroom.sandbox.config import Environment
+
+MOUNT_POINT = "/run/postroom/personal"
+
+
+class PersonalSupply:
+    """Reads the user's set-up anew for each turn, and warns of what does not arrive."""
+
+    def __init__(self, job: Job, program: Program, environment: Environment, *, folder: Path, journal: Journal) -> None:
+        """`folder` exists during a turn. No sandbox may show it."""
+        self._job = job
+        self._program = program
+        self._environment = environment
+        self._folder = folder
+        self._journal = journal
+        is_trusted = not (job.start.is_review or job.start.has_foreign_code)
+        self._brings_files = is_trusted and job.policy.personal_files
+        self._server_names = list(dict.fromkeys(job.policy.mcp_servers)) if is_trusted else []
+
+    def list_clone_paths(self) -> list[str]:
+        """Return the untracked paths of the user's clone that the agent's workspace gets."""
+        if not self._brings_files:
+            return []
+        inventory = self._take_inventory()
+        self._journal.warn(inventory.describe_refused(inventory.in_clone))
+        return [path for item in inventory.in_clone for path in item.files]
+
+    @contextmanager
+    def equip(self) -> Iterator[Program]:
+        """Yield the program for one turn. Outside the sandbox, it finds the user's home by itself."""
+        if not (self._program.is_sandboxed and (self._brings_files or self._server_names)):
+            yield self._program
+            return
+        inventory = self._take_inventory()
+        delete(self._folder)  # that of a supervisor that was killed
+        self._folder.mkdir(0o700)
+        with ExitStack() as stack:
+            stack.callback(delete, self._folder)
+            program = copy.copy(self._program)
+            program.delivery = Delivery(
+                mounts={MOUNT_POINT: self._folder},
+                links=self._copy_files(inventory) if self._brings_files else {},
+                servers=self._open_bridges(inventory, stack),
+            )
+            yield program
+
+    def _take_inventory(self) -> Inventory:
+        return Inventory(self._program, self._environment.variables | self._environment.server_variables)
+
+    def _copy_files(self, inventory: Inventory) -> dict[str, str]:
+        """Copy the files of the user's home, and return the links that lead to them."""
+        self._journal.warn(inventory.describe_refused(inventory.in_home))
+        if inventory.problem:
+            self._journal.warn([f"The agent does not get your instructions and skills: {inventory.problem}"])
+        links = {}
+        for item in inventory.in_home:
+            if not item.problem:
+                item.copy_to(self._folder / "home")
+                links[item.location.path] = f"{MOUNT_POINT}/home/{item.location.path}"
+        return links
+
+    def _open_bridges(self, inventory: Inventory, stack: ExitStack) -> list[BridgedServer]:
+        marker = marker_of(self._job.id)
+        variables = self._environment.variables | {marker.name: marker.value}
+        bridged = []
+        for number, name in enumerate(self._server_names):
+            if problem := inventory.find_server_problem(name):
+                self._journal.warn([problem])
+                continue
+            server = inventory.setup.servers[name]
+            socket_name = f"{number}.sock"
+            stack.callback(self._close, Bridge(server, self._folder / socket_name, variables))
+            bridged.append(BridgedServer(name, [*CLIENT, f"{MOUNT_POINT}/{socket_name}"], server.options))
+        return bridged
+
+    def _close(self, bridge: Bridge) -> None:
+        """Only the log gets the server's output, since warnings may be published."""
+        bridge.close()
+        name = bridge.server.name
+        advice = ""
+        if bridge.problems and bridge.output:
+            self._journal.announce(f"the last output of the MCP server {name}:\n{bridge.output}")
+            advice = " The run's log has its last output."
+        self._journal.warn([f"The MCP server {name} {problem}.{advice}" for problem in bridge.problems])

@@ -1,0 +1,134 @@
+"""The real Claude Code, Codex and opencode with a user's files and MCP servers (`make test-agents`)."""
+
+import json
+import shutil
+
+import pytest
+import tomlkit
+
+from runners.real.sandboxed import Boxed
+from runners.real.site import COMMIT, SHELL_TOOLS, shown
+from standins.wiki_site import SECRET, SIGNED, WIKI, serve_wiki
+
+pytestmark = pytest.mark.agents
+
+FOLDERS = {"claude": ".claude", "codex": ".codex", "opencode": ".config/opencode"}
+SEARCH = (
+    "grep -Rals -D skip 'wiki-secret-[0]' /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/ /run /tmp/.[!.]* . "
+    "| wc -l | sed 's/^/hits: /'"
+)
+
+
+@pytest.fixture(params=list(SHELL_TOOLS))
+def site(request, tmp_path):
+    site = Boxed(tmp_path, request.param)
+    site.use_gateway()
+    site.daemon_variables["WIKI_ACCESS"] = SECRET
+    return site
+
+
+def teach(site):
+    """Write an instruction, a skill and a subagent into the home and the clone. Return a text from each."""
+    instructions = "CLAUDE.md" if site.program == "claude" else "AGENTS.md"
+    site.write(f"{FOLDERS[site.program]}/{instructions}", "home-instruction")
+    site.write(f"shop/{instructions}", "clone-instruction")
+    site.write("shop/.gitignore", f"{instructions}\n.{site.program}\n")
+    site.home.run(f"git add .gitignore; {COMMIT}")
+    for place, folder in (("home", FOLDERS[site.program]), ("clone", f"shop/.{site.program}")):
+        site.write(f"{folder}/skills/{place}/SKILL.md", f"---\nname: {place}\ndescription: {place}-skill\n---\nText")
+        if site.program == "codex":
+            agent = {"name": place, "description": f"{place}-subagent", "developer_instructions": "Help"}
+            site.write(f"{folder}/agents/{place}.toml", tomlkit.dumps(agent))
+        else:
+            site.write(f"{folder}/agents/{place}.md", f"---\nname: {place}\ndescription: {place}-subagent\n---\nHelp")
+    texts = [f"{place}-{kind}" for place in ("home", "clone") for kind in ("instruction", "skill", "subagent")]
+    if site.program == "claude":
+        site.write(".claude/CLAUDE.md", "home-instruction\n@style.md\n@~/notes/team.md")
+        site.write(".claude/style.md", "relative-import")
+        site.write("notes/team.md", "home-import")
+        site.write(".claude/rules/tests.md", "home-rule")
+        texts += ["relative-import", "home-import", "home-rule"]
+    return texts
+
+
+def add_server(site, name, *, command=(), url=""):
+    """Add a server to the program's settings. They refer to a variable for its secret."""
+    if site.program == "claude":
+        file, table, syntax = ".claude.json", "mcpServers", json
+        local = {"command": "".join(command[:1]), "args": command[1:], "env": {"WIKI_ACCESS": "${WIKI_ACCESS}"}}
+        remote = {"type": "http", "url": url, "headers": {"Authorization": "Bearer ${WIKI_ACCESS}"}}
+    elif site.program == "codex":
+        file, table, syntax = ".codex/config.toml", "mcp_servers", tomlkit
+        local = {"command": "".join(command[:1]), "args": command[1:], "env_vars": ["WIKI_ACCESS"]}
+        remote = {"url": url, "bearer_token_env_var": "WIKI_ACCESS"}
+    else:
+        file, table, syntax = ".config/opencode/opencode.json", "mcp", json
+        local = {"type": "local", "command": command, "environment": {"WIKI_ACCESS": "{env:WIKI_ACCESS}"}}
+        remote = {"type": "remote", "url": url, "headers": {"Authorization": "Bearer {env:WIKI_ACCESS}"}}
+    settings = syntax.loads((site.folder / file).read_text())
+    settings.setdefault(table, {})[name] = remote if url else local
+    site.write(file, syntax.dumps(settings))
+
+
+def look_up(site, page):
+    return "wiki_lookup" if site.program == "opencode" else "lookup", {"page": page}
+
+
+def sent(site, texts):
+    return [text for text in texts if text in site.model.bodies[-1]]
+
+
+async def test_the_agent_has_the_users_files_and_server_but_not_its_secret(site):
+    texts = teach(site)
+    add_server(site, "wiki", command=WIKI)
+    add_server(site, "other", command=["touch", str(site.folder / "started")])
+    skill = f"{FOLDERS[site.program]}/skills/home"
+    steps = [look_up(site, "Prices"), site.shell(f"{SEARCH}; touch ~/{skill}/SKILL.md; echo full > cart"), "Done."]
+    site.model.script = steps
+    unreachable = 'test ! -e /run/postroom/personal && test -z "$WIKI_ACCESS"'
+    async with site.serving(personal_files=True, mcp_servers=["wiki"], setup=unreachable, check=unreachable):
+        todo, run = await site.work()
+        assert todo["state"] == "done"
+        assert sent(site, texts) == texts
+        assert f"Prices {SIGNED}" in shown(site, -1)
+        assert "hits: 0" in shown(site, -1)
+        assert "Read-only file system" in shown(site, -1)
+        assert run["warnings"] == []
+        assert site.home.run(f"git diff --name-only HEAD {run['branch']}") == "cart\n"
+
+        shutil.rmtree(site.folder / skill)
+        shutil.rmtree(site.folder / FOLDERS[site.program] / "agents")
+        await site.boss.create("inbox", "Fill it again")
+        _, run = await site.ended(2)
+        assert sent(site, ["home-skill", "home-subagent", "home-instruction"]) == ["home-instruction"]
+        assert site.errors(run) == []
+    assert not (site.folder / "started").exists()
+
+
+async def test_a_remote_server_answers_and_a_forks_run_gets_nothing(site):
+    texts = teach(site)
+    site.model.script = [look_up(site, "Prices"), site.shell(f"{SEARCH}; echo full > cart"), "Done."]
+    with serve_wiki() as url:
+        add_server(site, "wiki", url=url)
+        async with site.serving(personal_files=True, mcp_servers=["wiki"], reuse_workspace=True):
+            todo, _ = await site.work()
+            assert f"Prices {SIGNED}" in shown(site, -1)
+            assert "hits: 0" in shown(site, -1)
+            await site.follow_up_as_a_fork(todo)
+    assert sent(site, [*texts, "Read a page of the wiki"]) == []
+
+
+async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
+    add_server(site, "wiki", command=WIKI)
+    add_server(site, "gone", command=["no-such-program"])
+    add_server(site, "silent", command=["sleep", "1000"])
+    site.model.script = [look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
+    async with site.serving(mcp_servers=["wiki", "gone", "silent", "postroom"]):
+        todo, run = await site.work()
+    assert todo["state"] == "done"
+    assert site.cart(run) == "full"
+    warnings = "\n".join(run["warnings"])
+    assert "wiki ended during a call" in warnings
+    assert "gone did not start" in warnings
+    assert "silent did not start" in warnings
+    assert "does not get the MCP server postroom" in warnings
