@@ -66,7 +66,13 @@ class Output:
         return self._redactor.text(data.decode(errors="replace"))
 
 
-def run_process(spec: ProcessSpec, output: Output, *, is_interrupted: Callable[[], bool]) -> Exit:
+def run_process(
+    spec: ProcessSpec,
+    output: Output,
+    *,
+    is_interrupted: Callable[[], bool],
+    before_termination: Callable[[int], None] = lambda _: None,
+) -> Exit:
     """Run a process until it exits or reaches a limit, then end all that it started."""
     process = _start(spec)
     assert process.stdout
@@ -74,6 +80,8 @@ def run_process(spec: ProcessSpec, output: Output, *, is_interrupted: Callable[[
     with process.stdout as pipe:
         try:
             cutoff, excess = _follow(process, pipe.fileno(), output, spec, is_interrupted)
+            if cutoff and not excess:
+                before_termination(process.pid)
         finally:
             end_processes(spec.marker, group=process.pid, grace_s=0 if excess else GRACE_S)
         for _ in range(MAX_LINE // _CHUNK):  # the most that a pipe holds
