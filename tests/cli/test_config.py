@@ -121,3 +121,10 @@ def test_no_secret_is_shown(configure, tmp_path):
     assert shown["runner.shop.environment.DEPLOY_KEY"][0] == "env:DEPLOY"
     assert shown["runner.shop.environment.TZ"][0] == "UTC"
     assert shown["runner.shop.checks.1.services.2.user"][0] == "app"
+
+
+def test_the_defaults_that_follow_the_top_level_limit_are_shown(configure, tmp_path):
+    configure(before="at_once = 3")
+    shown = read_config(tmp_path)
+    assert shown["runner.shop.at_once"] == ("3", "the top-level at_once")
+    assert float(shown["runner.shop.memory_limit_gb"][0]) > 0

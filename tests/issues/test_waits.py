@@ -119,3 +119,14 @@ async def test_the_runners_of_other_machines_count(backlog, anna):
     assert await causes(anna) == ["runner_paused"]
     await other.beat([MachineRunner(name="fixer", queues=["inbox"], status="idle")], {})
     assert await causes(anna) == [None]
+
+
+@on_sqlite
+async def test_the_next_issue_names_the_machines_limit(backlog, anna, monkeypatch):
+    monkeypatch.setattr(fleet.MachineLimits, "of", lambda _: fleet.MachineLimits(at_once=1))
+    scheduler = backlog.state.runners._scheduler
+    backlog.add_issues(1)
+    async with scheduler.slots.hold_for_check(scheduler.fleet):
+        await backlog.begin()
+        await until_shown(backlog, "a free slot", BACKLOG)
+        assert await causes(anna) == ["slot", "backlog"]

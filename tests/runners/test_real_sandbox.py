@@ -16,6 +16,7 @@ from postroom.sandbox.boundary import Sandbox
 from postroom.sandbox.config import SandboxConfig, folders_of
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.wrapper import SHARED_SOCKET
+from processes import until
 from runners.real.images import PNG, READ_IMAGE
 from runners.real.sandboxed import KEY, NO_KEY, Boxed
 from runners.real.site import COMMIT, COMPLETE, PROJECT, SHELL_TOOLS, only, play, shown
@@ -169,7 +170,7 @@ def test_an_attached_image_reaches_the_model(site, tmp_path):
     box = Sandbox(config=config, variables=variables, home=Path(tmp_path, "in"))
     with box.enter(
         Area(shop, [shop], [image.parent]), shop, program.sandbox_profile(variables, config.folders.login)
-    ) as (prefix, inside, descriptors):
+    ) as (prefix, inside, descriptors, _):
         start = program.invocation(environment=inside)
         subprocess.run(
             [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=PATIENCE_S
@@ -191,3 +192,23 @@ async def test_an_agent_waits_for_its_report_and_knows_its_base_and_its_owner(si
     assert "Checked by Postroom" in shown(site, 2)
     if site.program == "claude":
         assert "for PRs): master" in shown(site, 0)
+
+
+@only("claude")
+@pytest.mark.parametrize(("ending", "sandbox"), [("failed", True), ("stopped", True), ("stopped", False)])
+async def test_a_turn_that_is_cut_off_still_reports_its_cost(site, ending, sandbox):
+    site.use_gateway()
+    site.model.script = [site.shell("echo half > cart; python3 -c 'import time; time.sleep(300)'")]
+    site.daemon_variables["POSTROOM_ISSUE_BUDGET_USD"] = "9"
+    async with site.serving(sandbox=sandbox, arguments=["--allowedTools", "Bash"], silence_limit_s=8):
+        await site.boss.create("inbox", "Fill the cart")
+        if ending == "stopped":
+            await until(lambda: list(site.data.glob("worktrees/*/*/cart")))
+            [run] = await site.boss.request("GET", "/v1/runs")
+            await site.boss.request("POST", f"/v1/runs/{run['id']}/stop")
+        _, run = await site.ended(1)
+    assert run["outcome"] == ending
+    assert run["cost_usd"] > 0
+    assert run["unreported_usd"] == 0
+    assert not run["refusals"]
+    assert not run["summary"]

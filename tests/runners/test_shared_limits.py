@@ -5,13 +5,21 @@ from itertools import pairwise
 
 import pytest
 
+from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.core.settings import Runner
+from postroom.runners.budget import Balance
 from postroom.runners.limits import Capacity, MachineLimits
+from postroom.runners.store import RunStore
+from postroom.server.app import create_app
+from postroom.server.collaborators import Collaborators
 from processes import until
 from runners.rig import emit, say
+from runners.support import kill_supervisor
 
 WORK = "echo $POSTROOM_RUN >> cart"
+ANSWERED = emit(type="assistant", message={"id": "a", "usage": {"input_tokens": 9}})
+AT_USAGE_LIMIT = emit(type="system", subtype="api_retry", error_status=429, error="rate_limit")
 
 
 def spend(cost_usd):
@@ -56,7 +64,7 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     await rig.configure(WORK + say("Done"), acts_as="claude", check="test $(wc -l < cart) = 3")
     todo, run = await rig.finish()
     assert run.changed
-    assert "$0.50 of its budget of $0.50" in await question_of(rig, todo.id)
+    assert "has spent $0.50" in await question_of(rig, todo.id)
     assert "--max-budget-usd 0.500000" in rig.prompts[0]
     assert "--max-budget-usd 0.250000" in rig.prompts[1]
 
@@ -70,7 +78,7 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
 
 
 async def test_the_daily_budget_interrupts_a_run_and_pauses_all_runners(rig):
-    rig.top_level = {"daily_budget_usd": 1}
+    rig.top_level = {"daily_budget_usd": 1, "at_once": 1}
     await rig.configure(name="writer", queues=["docs"])
     await rig.configure(spend(1.1), acts_as="claude", arguments=["--max-budget-usd=9"])
     _, run = await rig.finish()
@@ -82,13 +90,114 @@ async def test_the_daily_budget_interrupts_a_run_and_pauses_all_runners(rig):
 
 @pytest.mark.parametrize(
     "script",
-    [spend(0.35), WORK + emit(type="assistant", message={"id": "a", "usage": {"input_tokens": 9}})],
-    ids=["its own budget is reached", "its cost is lost"],
+    [spend(0.35), WORK + ANSWERED, AT_USAGE_LIMIT + spend(0.35), "propose complete result Done;" + spend(0.35)],
+    ids=["its own budget is reached", "its cost is lost", "also at a usage limit", "the check fails"],
 )
+@on_sqlite
 async def test_no_retry_gets_around_a_budget(rig, script):
     rig.top_level = {"issue_budget_usd": 10}
-    await rig.configure(script, acts_as="claude", arguments=["--max-budget-usd", "0.30"])
+    await rig.configure(script, acts_as="claude", arguments=["--max-budget-usd", "0.30"], check="test ! -e cart")
     todo, run = await rig.finish()
     assert todo.state == "failed"
     assert todo.reason
     assert run.changed
+    assert len(rig.prompts) == 1
+
+
+async def test_a_turn_without_a_cost_counts_as_all_that_it_was_allowed(rig):
+    rig.top_level = {"issue_budget_usd": 2, "daily_budget_usd": 3}
+    await rig.configure(WORK + ANSWERED, acts_as="claude")
+    todo, _ = await rig.finish()
+    await rig.boss.request("POST", f"/v1/todos/{todo.id}/run-now")
+    assert "counts as the $2.00" in await question_of(rig, todo.id)
+    await rig.finish()
+    assert "--max-budget-usd 1.000000" in rig.prompts[1]
+
+
+@on_sqlite
+@pytest.mark.journey
+async def test_a_killed_supervisor_renews_no_budget(rig):
+    rig.top_level = {"issue_budget_usd": 10}
+    await rig.configure("hold", acts_as="claude", arguments=["--max-budget-usd=3"])
+    id = await rig.create()
+    async with await rig.held():
+        kill_supervisor(rig.folder)
+    todo, run = await rig.finish(id)
+    assert run.unreported_usd == 3
+    assert todo.reason
+
+
+@pytest.mark.parametrize(
+    ("spent", "reserved", "runs", "share"), [(0, 0, 4, 25), (10, 30, 2, 30), (92, 0, 4, 5), (98, 0, 4, 2)]
+)
+def test_a_share_leaves_as_much_for_the_other_runs(spent, reserved, runs, share):
+    assert Balance(100, spent, reserved, 0).share_usd(runs) == share
+
+
+@on_sqlite
+async def test_concurrent_runs_divide_the_daily_budget_and_return_what_is_left(rig):
+    rig.top_level = {"daily_budget_usd": 4, "at_once": 2}
+    await rig.configure(f'case "$task" in *Slow*) hold; esac; {WORK}{say("Done")}', acts_as="claude")
+    slow = await rig.create("Slow")
+    await until((rig.folder / "token").exists)
+    assert (await rig.finish())[1].budget_usd == 2
+    assert (await rig.finish())[1].budget_usd == 1.75
+    rig.let_go()
+    assert (await rig.finish(slow))[1].budget_usd == 2
+
+
+@pytest.mark.parametrize("database_url", ["postgresql"], indirect=True)
+async def test_two_daemons_cannot_reserve_the_same_money(rig, settings, monkeypatch):
+    """Each is about to start a run with the whole budget."""
+    together = asyncio.Barrier(2)
+    start = RunStore.start
+    refusals = []
+
+    async def start_together(*arguments, **options):
+        await together.wait()
+        refusal = await start(*arguments, **options)
+        refusals.append(refusal)
+        return refusal
+
+    async def share_all(*_):
+        return 4
+
+    monkeypatch.setattr(RunStore, "start", start_together)
+    monkeypatch.setattr("postroom.runners.slots.Slots.find_share_usd", share_all)
+    rig.top_level = {"daily_budget_usd": 4}
+    await rig.configure(name="writer", queues=["nothing"])
+    await rig.configure("hold")
+    runners = [Runner(**rig.tables[name] | {"queues": [name]}) for name in rig.tables]
+    data = rig.folder / "other"
+    data.mkdir()
+    changes = {"data": data, "config": data / "postroom.toml", "runner": runners, **rig.top_level}
+    other = create_app(settings.model_copy(update=changes), Collaborators(launcher=lambda *_: None))
+    async with other.router.lifespan_context(other):
+        await rig.create()
+        await rig.create(queue="writer")
+        await until(lambda: len(refusals) == 2)
+        assert refusals.count(None) == 1
+        for daemon in (rig.runners, other.state.runners):
+            await until(lambda daemon=daemon: any(view.waits_for_slot for view in daemon.list_runners()))
+
+
+@on_sqlite
+async def test_a_recheck_takes_the_next_slot(rig, monkeypatch):
+    runs_at_its_end = []
+
+    async def recheck(*_):
+        await until(lambda: rig.runners.list_runners()[0].waits_for_slot)
+        runs_at_its_end.extend(await rig.runners.list_runs())
+
+    monkeypatch.setattr("postroom.runners.rechecking.run_process", recheck)
+    rig.top_level = {"at_once": 1}
+    await rig.configure('case "$task" in *Slow*) hold; esac')
+    await rig.create("Slow")
+    await until((rig.folder / "token").exists)
+    waiting = await rig.create()
+    rechecking = asyncio.create_task(rig.runners.rechecker.perform(Runner(**rig.tables["fixer"]), None, {}))
+    await until(lambda: rig.runners._scheduler.slots._checks)
+    rig.let_go()
+    await rechecking
+    assert [run.outcome for run in runs_at_its_end] == ["done"]
+    await rig.finish(waiting)

@@ -17,6 +17,7 @@ from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
 from postroom.runners.environment import Secrets
+from postroom.runners.limits import MachineLimits
 from postroom.runners.variants import commands_of
 from postroom.sandbox.redaction import Redactor
 from postroom.sources.settings_file import load_settings_file
@@ -53,7 +54,7 @@ def config() -> None:
     effective = list(_list_daemon(settings))
     effective += _flatten(("source",), sources, file)
     for runner in settings.runner:
-        effective += _list_runner(runner, file)
+        effective += _list_runner(runner, MachineLimits.of(settings), file)
 
     redactor = _build_redactor(settings)
     rows = []
@@ -81,8 +82,9 @@ def _list_daemon(settings: Settings) -> Iterator[Setting]:
         yield from _flatten((type(settings).model_fields[name].alias or name,), value, origin)
 
 
-def _list_runner(runner: Runner, file: str) -> Iterator[Setting]:
+def _list_runner(runner: Runner, limits: MachineLimits, file: str) -> Iterator[Setting]:
     """Yield a runner's settings. Those for setup and checks are the ones that a run would use."""
+    limited = limits.apply_to(runner)
     recipe = _read_recipe(runner)
     written = recipe.written.as_table()
     origins = {
@@ -92,7 +94,9 @@ def _list_runner(runner: Runner, file: str) -> Iterator[Setting]:
     }
     for name, field in Runner.model_fields.items():
         path = ("runner", runner.name, field.alias or name)
-        if name not in COMMAND_SETTINGS:
+        if getattr(limited, name) != getattr(runner, name):
+            yield Setting(path, getattr(limited, name), "the top-level at_once")
+        elif name not in COMMAND_SETTINGS:
             yield from _flatten(path, getattr(runner, name), file if name in runner.model_fields_set else DEFAULT)
         elif name in written:
             yield from _flatten(path, written[name], origins[recipe.origins[name]])

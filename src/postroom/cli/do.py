@@ -146,6 +146,9 @@ class _Watch:
         ]:
             return f"queued, while its queue is paused: postroom queue set {todo['queue']} --resume"
         agents = [each for each in _get("/v1/runners") if each["runner"] == self._runner]
+        for agent in agents:
+            if agent.get("waits_for_slot") and todo["state"] != "claimed":
+                return f"queued, while {self._runner} {agent['state']}"
         is_free = todo["state"] == "claimed" or any(each["status"] == "idle" for each in agents)
         pause = agents[0]["pause"] if agents else None
         if pause and pause["cause"] == "broken_base" and not is_free:

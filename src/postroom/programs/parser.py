@@ -26,6 +26,7 @@ class Parser:
         """The usage of this invocation so far."""
         self.awaits_model = False
         """Whether the program is known to run no tool, so that only the model can keep it silent."""
+        self._priced_tokens = 0
         self._spent = spent
         self._suspected: Trouble | None = None
         """Trouble that the program may overcome by retrying. It counts if no answer from the model follows."""
@@ -37,10 +38,18 @@ class Parser:
         self._denials: list[Denial] = []
         self._has_more_denials = False
 
+    @property
+    def owes_cost(self) -> bool:
+        """Whether the model has answered since the program last reported its cost."""
+        return self.usage.input_tokens > self._priced_tokens
+
     def feed(self, line: str) -> None:
         """Read one line of output, in any format."""
         event = Event.parse(line)
+        earlier_usd = self.usage.cost_usd
         if event and self._read_event(event):
+            if self.usage.cost_usd != earlier_usd:
+                self._priced_tokens = self.usage.input_tokens
             return
         line = COLOR.sub("", line).rstrip("\r\n")
         self._tail = f"{self._tail}\n{line[-MAX_TAIL:]}"[-MAX_TAIL:]

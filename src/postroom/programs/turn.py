@@ -3,12 +3,14 @@
 import copy
 import math
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import Program
+from postroom.programs.interrupt import interrupt
 from postroom.programs.model import NO_USAGE, EntryKind, ProgramResult, Usage
 from postroom.programs.parser import Parser
 from postroom.sandbox.isolation import Isolation
@@ -45,6 +47,8 @@ class TurnRequest:
     needs: Needs = NO_NEEDS
     begin_prepare: Callable[[], Callable[[], None]] | None = None
     """As in `ExecuteRequest`."""
+    add_unreported: Callable[[float], None] = lambda _: None
+    """Gets the budget of a program that reports its cost only at the end, and the negative amount once it has."""
 
 
 class Turn(NamedTuple):
@@ -62,7 +66,7 @@ class Turn(NamedTuple):
     is_over_budget: bool = False
     """Whether `cutoff` is about the request's budget."""
     is_final: bool = False
-    """Whether a repetition would defeat a budget: that of the program's arguments is spent, or the cost is lost."""
+    """Whether the budget in the program's arguments is reached, or may be, so that a repetition would defeat it."""
 
 
 def take_turn(
@@ -77,7 +81,7 @@ def take_turn(
     if request.budget_usd <= 0:
         nothing = replace(ProgramResult.of_success(""), succeeded=False, session=request.session)
         return Turn(nothing, cutoff="its budget is used up", is_over_budget=True)
-    own_budget_usd = _read_own_budget(program)
+    own_budget_usd = read_own_budget(program)
     budget_usd = min(request.budget_usd, own_budget_usd)
     program = _with_budget(program, budget_usd)
 
@@ -86,7 +90,9 @@ def take_turn(
         return cost_usd is not None and cost_usd >= budget_usd - ROUNDING_USD
 
     def build(variables: dict[str, str]) -> Invocation:
-        return program.invocation(environment={**variables, **request.variables}, session=request.session)
+        invocation = program.invocation(environment={**variables, **request.variables}, session=request.session)
+        observer.arguments = invocation.command[1:]
+        return invocation
 
     parser = program.parser(spent=request.spent)
     observer = _TurnObserver(program, parser, on_output=on_output, must_end=lambda: is_spent() or must_end())
@@ -104,14 +110,16 @@ def take_turn(
         needs=request.needs,
         begin_prepare=request.begin_prepare,
     )
-    exit, _, obstacle = shell.execute(command, observer)
+    has_budget = bool(program.budget_option) and budget_usd < math.inf
+    with _counting_unreported(request, parser, budget_usd if has_budget else 0):
+        exit, _, obstacle = shell.execute(command, observer)
     result = parser.finish(exit.code)
     if obstacle or exit.excess:  # neither the program's account nor its model is to blame
         result = replace(result, trouble=None, session_lost=False, session=result.session or request.session)
     cutoff = None
     has_run_out = is_spent() and not result.succeeded
     is_over_budget = has_run_out and request.budget_usd < own_budget_usd
-    has_lost_cost = bool(program.budget_option and result.usage.input_tokens) and result.usage.cost_usd is None
+    may_have_run_out = has_run_out or (has_budget and parser.owes_cost)
     if has_run_out:
         cutoff = f"it reached its budget of ${budget_usd:.2f}"
     elif exit.cutoff and not (result.trouble or is_spent()):
@@ -123,11 +131,22 @@ def take_turn(
         obstacle=obstacle,
         is_over_limit=bool(exit.excess),
         is_over_budget=is_over_budget,
-        is_final=(has_run_out and not is_over_budget) or (has_lost_cost and request.budget_usd < math.inf),
+        is_final=may_have_run_out and own_budget_usd <= request.budget_usd,
     )
 
 
-def _read_own_budget(program: Program) -> float:
+@contextmanager
+def _counting_unreported(request: TurnRequest, parser: Parser, budget_usd: float) -> Iterator[None]:
+    """Count a turn's whole budget as spent until its cost is known, since either process may be killed."""
+    request.add_unreported(budget_usd)
+    try:
+        yield
+    finally:
+        known_usd = (parser.usage.cost_usd or 0) if parser.owes_cost else budget_usd
+        request.add_unreported(-min(known_usd, budget_usd))
+
+
+def read_own_budget(program: Program) -> float:
     """Return the budget in a program's arguments; raise ValueError if it is no number."""
     value = option_value(program.arguments, program.budget_option) if program.budget_option else None
     return float(value) if value else math.inf
@@ -135,7 +154,7 @@ def _read_own_budget(program: Program) -> float:
 
 def _with_budget(program: Program, budget_usd: float) -> Program:
     """Return a program that stops at a cost, if it can."""
-    if not program.budget_option or budget_usd >= _read_own_budget(program):
+    if not program.budget_option or budget_usd >= read_own_budget(program):
         return program
     limited = copy.copy(program)
     others = without_options(program.arguments, program.budget_option)
@@ -169,6 +188,7 @@ class _TurnObserver(Observer):
         self._has_answered = not program.is_known
         self._last_output_at = time.monotonic()
         self.unanswered_s: float | None = None
+        self.arguments: Sequence[str] = ()
 
     def receive(self, text: str) -> None:
         lines = text.removesuffix("\n").split("\n") if self._program.is_known else [text]
@@ -187,3 +207,7 @@ class _TurnObserver(Observer):
         else:
             self.unanswered_s = None
         return self._parser.trouble is not None or self._must_end()
+
+    def before_termination(self, pid: int) -> None:
+        if self._program.budget_option and self._parser.owes_cost:
+            interrupt(pid, self.arguments)

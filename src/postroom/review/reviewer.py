@@ -2,7 +2,7 @@
 
 import math
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 
@@ -47,6 +47,10 @@ class Reviewer:
     program: Program
     budget: Budget
     usage: Usage = NO_USAGE
+    add_unreported: Callable[[float], None] = lambda _: None
+    """As in `TurnRequest`."""
+    on_usage: Callable[[Usage], None] = lambda _: None
+    """Gets the usage of the whole review so far, also during a turn."""
     _session: str | None = None
     _elapsed_s: float = 0
 
@@ -90,10 +94,13 @@ class Reviewer:
             session=self._session,
             spent=self.usage,
             variables={"POSTROOM_TOKEN": "none", **self.program.long_command_variables},
+            add_unreported=self.add_unreported,
         )
         started_at = time.monotonic()
         with session.serving():
-            turn = take_turn(session.shell, self.program, request)
+            turn = take_turn(
+                session.shell, self.program, request, on_output=lambda parser: self.on_usage(self.usage + parser.usage)
+            )
         self._elapsed_s += time.monotonic() - started_at
         result = turn.result
         self.usage += result.usage

@@ -20,6 +20,7 @@ from postroom.detect.model import FailedTrial
 from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.programs import Account
+from postroom.runners.budget import DailyBudget
 from postroom.runners.environment import Secrets, find_unset, resolve_value
 from postroom.runners.gaps import Gap, find_gaps
 from postroom.runners.job import base_holder_of
@@ -229,6 +230,11 @@ class Fleet:
     @property
     def queues(self) -> set[str]:
         return {queue for member in self.members.values() for queue in member.settings.queues}
+
+    @property
+    def budget(self) -> DailyBudget | None:
+        limit_usd = self.limits.daily_budget_usd
+        return DailyBudget(limit_usd, list(self.members)) if limit_usd else None
 
     @cached_property
     def recipes(self) -> dict[str, dict[str, object]]:

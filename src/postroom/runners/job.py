@@ -284,6 +284,7 @@ class Observations:
     cached_tokens: int = 0
     output_tokens: int = 0
     cost_usd: float | None = None
+    unreported_usd: float | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -104,6 +104,10 @@ class Run:
     """The name of that daemon's machine."""
     work_state: WorkState = "local"
     """`abandoned` if another machine has taken the subject over before this run's commits were pushed."""
+    budget_usd: float | None = None
+    """What it may spend of its issue's budget and the day's. No other run gets that meanwhile."""
+    unreported_usd: float | None = None
+    """The most that it has spent besides `cost_usd`, in turns that are running or were killed. Budgets count it."""
     title: str = ""
     """Not a column: the title of its todo."""
 
@@ -203,6 +207,8 @@ class RunnerView:
     repository: str = ""
     """Its clone's path on the daemon's machine."""
     publish_to: str = ""
+    waits_for_slot: bool = False
+    """Whether it is idle while other work takes up the machine's `at_once`, or the rest of the day's budget."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -307,7 +313,7 @@ class StartDecision:
     """Whether the run ends with a plan for a person to approve, and never finishes its todo."""
     approved_plan: Section | None = None
     budget_usd: float | None = None
-    """What is left for the run of its issue's budget, and of the machine's for the day."""
+    """What is left of its issue's budget, or its share of the day's if that is less."""
 
 
 class Progress(Input):
@@ -332,6 +338,7 @@ class Progress(Input):
     cached_tokens: Count = 0
     output_tokens: Count = 0
     cost_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
+    unreported_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
 
 
 class TakeRequest(Input):

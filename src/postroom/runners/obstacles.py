@@ -32,6 +32,10 @@ class Obstacles:
         fleet = self._scheduler.fleet
         return {queue: list(filter(None, map(self._of_runner, fleet.on(queue)))) for queue in fleet.queues}
 
+    def lacks_slot(self, queue: str) -> bool:
+        """Return whether a queue's runners wait for other work on this machine to end."""
+        return self._scheduler.slots.is_full and queue in self._scheduler.fleet.queues
+
     async def find(self, todo: Todo, repository: str) -> Obstacle | None:
         """Return an obstacle, unless some runner can take the todo once it is free."""
         scheduler = self._scheduler

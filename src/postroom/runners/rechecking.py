@@ -1,4 +1,4 @@
-"""Let a runner check a commit again. That is no run: it takes no agent, and counts against no limit."""
+"""Let a runner check a commit again. That is no run: it takes no agent, only a slot of the machine."""
 
 import asyncio
 import json
@@ -14,6 +14,7 @@ from pydantic_core import to_json
 
 from postroom.core.db import Transaction
 from postroom.core.settings import Runner
+from postroom.runners.environment import reserve_for_servers
 from postroom.runners.job import RunnerConfig
 from postroom.runners.launch import supervisor_variables
 from postroom.runners.model import Run
@@ -60,7 +61,9 @@ class Rechecker:
     ) -> RecheckResult | None:
         """Return the result, or None if the recheck has given way to a run. Each of its commands has a deadline."""
         job = await asyncio.to_thread(self._plan, runner, request, credentials)
-        async with self._locks[runner.name]:
+        async with self._locks[runner.name], self._scheduler.slots.hold_for_check(self._scheduler.fleet) as has_slot:
+            if not has_slot:
+                return None
             process = await run_process(PROCESS, asdict(job), lambda: runner.name in self.available())
         if not process:
             return None
@@ -82,6 +85,7 @@ class Rechecker:
         variant = variants(runner)[0]
         config = config_of(variant, scheduler.data, private=scheduler.secrets.files)
         environment = replace(scheduler.environment(runner.name), fetch_variables=credentials)
+        environment = reserve_for_servers(environment, runner)
         keys = program_of(variant).model_keys(environment.variables, config.sandbox_config.folders.login)
         return config, environment, list(keys)
 

@@ -31,7 +31,7 @@ logger = logging.getLogger(__name__)
 
 
 class Reprover:
-    """Runs one proof at a time. That is no run: it takes no agent, and counts against no limit."""
+    """Runs one proof at a time. That is no run: it takes no agent, only a slot of the machine."""
 
     def __init__(self, scheduler: Scheduler, rechecker: Rechecker) -> None:
         self._scheduler = scheduler
@@ -61,7 +61,10 @@ class Reprover:
         if not (commit and self._may_prove(runner)):
             return
         request = await asyncio.to_thread(self._plan, runner, commit, variables)
-        process = await run_process("postroom.runners.proof_process", request, lambda: self._may_prove(runner))
+        async with self._scheduler.slots.hold_for_check(self._scheduler.fleet) as has_slot:
+            if not has_slot:
+                return
+            process = await run_process("postroom.runners.proof_process", request, lambda: self._may_prove(runner))
         if process and process.returncode:
             self._retry_at[runner.name] = time.monotonic() + KEEP_FAILURE_S
         member.gaps = await asyncio.to_thread(find_gaps, runner, self._scheduler.data)

@@ -21,7 +21,8 @@ set phase = :phase, session = coalesce(:session, session), summary = :summary, b
     check_command = coalesce(:check_command, check_command),
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
-    cost_usd = :cost_usd, refusals = :refusals, evidence = :evidence
+    cost_usd = :cost_usd, unreported_usd = coalesce(:unreported_usd, unreported_usd),
+    refusals = :refusals, evidence = :evidence
 where id = :id;
 
 -- name: finish
@@ -146,9 +147,24 @@ select * from program_costs
 where day > {now} / 86400000 - :days
 order by day desc, runner, program;
 
--- name: spent_today
-select coalesce(sum(cost_usd), 0), ({now} / 86400000 + 1) * 86400000 from program_costs
-where runner {in runners} and day = {now} / 86400000;
+-- name: lock_budget [postgresql]
+select pg_advisory_xact_lock(7376, 0);
+
+-- name: lock_budget [sqlite]
+select 1;
+
+-- name: reserve
+update runs set budget_usd = :budget_usd
+where id = :id;
+
+-- name: balance
+-- What is spent today, what unfinished runs may still spend, and the end of the day.
+select (select coalesce(sum(cost_usd), 0) from program_costs where runner {in runners} and day = {now} / 86400000)
+       + (select coalesce(sum(case when runner {in runners} then unreported_usd end), 0) from runs
+          where unreported_usd > 0 and ended_at >= {now} / 86400000 * 86400000),
+       (select coalesce(sum(case when runner {in runners} then budget_usd - coalesce(cost_usd, 0) end), 0) from runs
+        where ended_at is null and budget_usd > coalesce(cost_usd, 0)),
+       ({now} / 86400000 + 1) * 86400000;
 
 -- name: total_costs
 select runner, cast(sum(runs) as bigint), cast(sum(input_tokens) as bigint), cast(sum(cached_tokens) as bigint),

@@ -21,7 +21,7 @@ from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.runners import launch
 from postroom.runners.backlog import Backlog, Candidate
-from postroom.runners.environment import Secrets
+from postroom.runners.environment import Secrets, reserve_for_servers
 from postroom.runners.fleet import Fleet, Member, RunnerProgram
 from postroom.runners.gates.model import Gate
 from postroom.runners.gates.service import Gates
@@ -31,6 +31,7 @@ from postroom.runners.machines.service import Machines
 from postroom.runners.model import Pause, Run, StartDecision
 from postroom.runners.planning import build_job, without_postponements
 from postroom.runners.prompt import save_images
+from postroom.runners.slots import Slots
 from postroom.runners.store import RunStore
 from postroom.runners.variants import variants
 from postroom.sandbox.config import Environment
@@ -72,6 +73,7 @@ class Scheduler:
         self.running: dict[str, Run] = {}
         """The unfinished runs by agent, as of the last refresh."""
         self.pauses: dict[str, Pause] = {}
+        self.slots = Slots(self.store, machines)
         self._machines = machines
         self._lost_mail = lost_mail
         self._backlog = Backlog(todos.db, machines, list_reserved)
@@ -102,7 +104,7 @@ class Scheduler:
         """Read the runs, then the pauses: a run's pause is stored before its end."""
         runners = [member.settings for member in self.fleet.members.values()]
         running = {run.agent: run for run in await self.store.find("unfinished")}
-        pauses = await self.store.pauses(runners, self.fleet.limits.daily_budget_usd) if runners else {}
+        pauses = await self.store.pauses(runners, self.fleet.budget) if runners else {}
         self.running = running  # only now, so that no other task sees the new runs with the old pauses
         self.pauses = pauses
 
@@ -121,7 +123,9 @@ class Scheduler:
 
     def _environment_of(self, run: Run) -> Environment:
         job = Job.read(RunFiles(self.data, run.id).job)
-        return self.environment(run.runner, job.slot.position)
+        environment = self.environment(run.runner, job.slot.position)
+        member = self.fleet.members.get(run.runner)
+        return reserve_for_servers(environment, member.settings) if member else environment
 
     def announce(self, runner: str, state: str = "", run_id: str = "") -> None:
         """Wake the schedulers and the open pages. `postroom tail` prints only changes with a state."""
@@ -130,24 +134,41 @@ class Scheduler:
     async def _schedule(self, tasks: asyncio.TaskGroup) -> None:
         fleet = self.fleet
         self._starting = {name: task for name, task in self._starting.items() if not task.done()}
-        if fleet.members and time.monotonic() > self._inspect_at:
-            self._inspect_at = time.monotonic() + INSPECT_EVERY_S
-            await asyncio.to_thread(fleet.inspect, self.data, self.secrets)
+        await self._inspect_if_due(fleet)
         await self.refresh()
         await self._ensure_supervisors()
         idle = self._find_idle(fleet)
-        free = await self._count_free_slots() if idle else 0
-        if free <= 0:
+        free = await self.slots.distribute(fleet, starting=len(self._starting))
+        if not idle or free <= 0:
             return
         claimed: dict[str, str] = dict(
             await self.db.run("runners.unstarted", agents=list(idle), claim_key=self.claim_key)
         )
-        for agent, todo_id in claimed.items():
-            if free > 0 and idle[agent].settings.name not in self._starting:
-                self._begin(tasks, agent, idle[agent], await self.todos.get(Caller(agent, "agent"), todo_id))
-                free -= 1
+        free -= await self._start_claimed(tasks, claimed, idle, free)
         unclaimed = {agent: member for agent, member in idle.items() if agent not in claimed}
-        for candidate in await self._backlog.list_next(fleet, unclaimed, self.pauses):
+        await self._start_waiting(tasks, fleet, unclaimed, free)
+
+    async def _inspect_if_due(self, fleet: Fleet) -> None:
+        if fleet.members and time.monotonic() > self._inspect_at:
+            self._inspect_at = time.monotonic() + INSPECT_EVERY_S
+            await asyncio.to_thread(fleet.inspect, self.data, self.secrets)
+
+    async def _start_claimed(
+        self, tasks: asyncio.TaskGroup, claimed: dict[str, str], idle: dict[str, Member], free: float
+    ) -> int:
+        """Start the todos that were claimed without getting a run, and return how many slots that takes."""
+        started = 0
+        for agent, todo_id in claimed.items():
+            if started < free and idle[agent].settings.name not in self._starting:
+                self._begin(tasks, agent, idle[agent], await self.todos.get(Caller(agent, "agent"), todo_id))
+                started += 1
+        return started
+
+    async def _start_waiting(
+        self, tasks: asyncio.TaskGroup, fleet: Fleet, idle: dict[str, Member], free: float
+    ) -> None:
+        """Claim and start the most urgent todos."""
+        for candidate in await self._backlog.list_next(fleet, idle, self.pauses):
             if free <= 0:
                 return
             member = idle[candidate.agent]
@@ -162,15 +183,6 @@ class Scheduler:
         if todo.lease_id:
             start = self._start(Caller(agent, "agent"), member, todo)
             self._starting[member.settings.name] = tasks.create_task(_log_errors(start))
-
-    async def _count_free_slots(self) -> float:
-        """Return how many more runs the machine may have. `running` is not used, since any task may refresh it."""
-        at_once = self.fleet.limits.at_once
-        if not at_once:
-            return math.inf
-        runs = await self.store.find("unfinished")
-        here = [run for run in runs if run.daemon in (None, self._machines.daemon) and not run.taken_by]
-        return at_once - len(here) - len(self._starting)
 
     async def _ensure_supervisors(self) -> None:
         for run in self.running.values():
@@ -218,10 +230,9 @@ class Scheduler:
             outcome = Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="asked", note=admitted.question)
             await self.todos.leases.finish(agent, [outcome])
             return
-        if limits.daily_budget_usd:
-            spent_usd, _ = await self.store.spent_today(self.fleet.members)
-            left_usd = limits.daily_budget_usd - spent_usd
-            admitted = replace(admitted, budget_usd=min(left_usd, admitted.budget_usd or math.inf))
+        share_usd = await self.slots.find_share_usd(self.fleet)
+        if share_usd is not None:
+            admitted = replace(admitted, budget_usd=min(share_usd, admitted.budget_usd or math.inf))
         if refusal := await self.launch(agent, program, todo, admitted):
             await self._release(agent, todo, note=refusal, delay_s=0)
 
@@ -267,17 +278,25 @@ class Scheduler:
         await asyncio.to_thread(job.files.write_job, job)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
         refusal = await self.store.start(
-            runner, job, todo, digest=digest_of(job.token), daemon=self._machines.daemon, machine=self._machines.name
+            runner,
+            job,
+            todo,
+            digest=digest_of(job.token),
+            daemon=self._machines.daemon,
+            machine=self._machines.name,
+            budget=self.fleet.budget,
         )
         if refusal:
             job.files.job.unlink()
             return refusal
+        member = self.fleet.members.get(runner.name)
+        settings = member.settings if member else runner  # `runner` may be the variant for a fallback
         secrets = self.environment(runner.name).secrets  # the settings may have changed meanwhile
         environment = self.secrets.environment(runner.environment)
         environment = replace(
             environment, secrets=environment.secrets | secrets, fetch_variables=decision.fetch_variables
         )
-        await asyncio.to_thread(self._launcher, self.data, job.id, lambda: environment)
+        await asyncio.to_thread(self._launcher, self.data, job.id, lambda: reserve_for_servers(environment, settings))
         await asyncio.to_thread(launch.delete_old_files, self.data)
         return None
 

@@ -114,7 +114,12 @@ class Runners:
         members = self._scheduler.fleet.members.values()
         running = self._scheduler.running
         pauses = self._scheduler.pauses
-        return [view_of(agent, member, running.get(agent), pauses) for member in members for agent in member.agents]
+        is_full = self._scheduler.slots.is_full
+        return [
+            view_of(agent, member, running.get(agent), pauses, is_full=is_full)
+            for member in members
+            for agent in member.agents
+        ]
 
     async def list_visible_runners(self, caller: Caller) -> list[RunnerView]:
         """Return what the caller may see of each agent of each runner."""

@@ -10,6 +10,7 @@ from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
+from postroom.runners.budget import DailyBudget
 from postroom.runners.job import Inherited, Job, base_holder_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
 from postroom.runners.variants import name_of
@@ -34,7 +35,15 @@ class RunStore:
         self.db = db
 
     async def start(
-        self, runner: Runner, job: Job, todo: Todo, *, digest: str, daemon: str, machine: str
+        self,
+        runner: Runner,
+        job: Job,
+        todo: Todo,
+        *,
+        digest: str,
+        daemon: str,
+        machine: str,
+        budget: DailyBudget | None = None,
     ) -> str | None:
         """Record a run, or return why it cannot start. Another run may have paused the runner since the claim.
 
@@ -48,6 +57,9 @@ class RunStore:
                 holders.append(base_holder_of(runner.name))
             if any(holder in holders for holder, *_ in pauses):
                 return "its runner is paused"
+            budget_usd = job.start.budget_usd
+            if budget and budget_usd is not None and not (await budget.lock(tx)).covers(budget_usd):
+                return "another run has just reserved its share of the daily budget"
             started = await tx.run(
                 "runners.start",
                 id=job.id,
@@ -70,6 +82,8 @@ class RunStore:
             )
             if not started:
                 return "another run has not ended yet"
+            if budget_usd:
+                await tx.run("runners.reserve", id=job.id, budget_usd=budget_usd)
             if job.start.publishes:
                 await tx.run("runners.abandon_elsewhere", subject=todo.thread, daemon=daemon)
                 await tx.run("steering.reopen", subject=todo.thread)
@@ -162,25 +176,18 @@ class RunStore:
                     )
         return work
 
-    async def pauses(self, runners: Collection[Runner], daily_budget_usd: float | None = None) -> dict[str, Pause]:
-        """Return the pauses by their holders. The budget is for all these runners together."""
+    async def pauses(self, runners: Collection[Runner], budget: DailyBudget | None = None) -> dict[str, Pause]:
+        """Return the pauses by their holders."""
         limits = [runner.model_dump(include=_LIMITS) for runner in runners]
         pauses = {
             runner: Pause(cause=cause, reason=reason, started_at=started_at, ends_at=ends_at)
             for runner, cause, reason, started_at, ends_at in await self.db.run("runners.pauses", rows=limits)
         }
-        if daily_budget_usd:
-            names = [runner.name for runner in runners]
-            spent_usd, midnight = await self.spent_today(names)
-            if spent_usd >= daily_budget_usd:
-                reason = "the daily budget of all runners is used up"
-                pauses |= dict.fromkeys(names, Pause(cause="budget", reason=reason, started_at=None, ends_at=midnight))
+        if budget and (balance := await budget.read(self.db)).is_used_up:
+            reason = "the daily budget of all runners is used up"
+            pause = Pause(cause="budget", reason=reason, started_at=None, ends_at=balance.ends_at)
+            pauses |= dict.fromkeys(budget.runners, pause)
         return pauses
-
-    async def spent_today(self, runners: Collection[str]) -> tuple[float, int]:
-        """Return what runners have cost in this UTC day, and when it ends."""
-        [(spent_usd, midnight)] = await self.db.run("runners.spent_today", runners=list(runners))
-        return spent_usd, midnight
 
     async def costs(self, days: int) -> list[DailyCost]:
         """Return the totals of the last days by runner, each with its programs' shares."""

@@ -4,6 +4,7 @@ It outlives the daemon. While the daemon is away the agent works on, until its l
 """
 
 import json
+import math
 import shutil
 import sys
 import traceback
@@ -17,7 +18,8 @@ from postroom.core.address import data_folder
 from postroom.core.files import MIN_FREE_BYTES
 from postroom.core.request import call
 from postroom.git.files import locked
-from postroom.programs import TroubleKind
+from postroom.programs import TroubleKind, program_for
+from postroom.programs.turn import read_own_budget
 from postroom.runners.job import Job, RunFiles, marker_of, side_marker_of
 from postroom.runners.supervision.heartbeat import Connection, Heartbeat
 from postroom.runners.supervision.journal import Journal
@@ -134,6 +136,9 @@ def _recover(steps: Steps) -> Verdict:
     steps.has_unsaved_work = steps.workspace.exists() and not steps.job.start.is_review
     if not steps.job.token:
         return Verdict(outcome="released", note="an upgrade of Postroom interrupted its run")
+    config = steps.job.config
+    if read_own_budget(program_for(config.program, config.arguments, protocol=config.protocol)) < math.inf:
+        return Verdict(outcome="failed", note="its supervisor was killed, and its budget may be used up", retry=False)
     return Verdict(outcome="failed", note="its supervisor was killed")
 
 

@@ -11,10 +11,15 @@ from postroom.runners.permissions import describe_permissions
 from postroom.runners.variants import find_unasked_key, label_of, name_of
 
 
-def view_of(agent: str, member: Member, run: Run | None, pauses: Mapping[str, Pause]) -> RunnerView:
+def view_of(
+    agent: str, member: Member, run: Run | None, pauses: Mapping[str, Pause], *, is_full: bool = False
+) -> RunnerView:
     """Describe one agent of a runner. `run` is its unfinished run."""
     runner = member.settings
     status, state = _describe_status(member, run, pauses)
+    waits_for_slot = is_full and status == "idle"
+    if waits_for_slot:
+        state = "waits for other work to end, because of the top-level at_once or daily_budget_usd"
     return RunnerView(
         name=agent,
         runner=runner.name,
@@ -24,6 +29,7 @@ def view_of(agent: str, member: Member, run: Run | None, pauses: Mapping[str, Pa
         publish_to=runner.publish_to,
         status=status,
         state=state,
+        waits_for_slot=waits_for_slot,
         permissions=describe_permissions(runner),
         run_id=run.id if run else None,
         pause=member.pause(pauses),

@@ -38,6 +38,7 @@ class WaitCause(StrEnum):
     RUNNER_PAUSED = auto()
     QUEUE_PAUSED = auto()
     MACHINE = auto()
+    SLOT = auto()
 
 
 @dataclass(frozen=True)

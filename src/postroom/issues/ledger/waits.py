@@ -25,6 +25,7 @@ _PAUSES: dict[PauseCause, WaitCause] = {
 }
 _PHRASES = {
     WaitCause.BACKLOG: "the work ahead of it in the queue",
+    WaitCause.SLOT: "a free slot on the runner's machine, which is busy with other work",
     WaitCause.BUDGET: "a new daily budget, which begins at midnight UTC",
     WaitCause.HOURLY_LIMIT: "the hourly limit on runs to allow another",
     WaitCause.USAGE_LIMIT: "the agent's usage limit to reset",
@@ -67,6 +68,8 @@ class Waits:
             return replace(_with_cause(standing, cause), wait_detail=obstacle.description, summary=failed_check)
         if await self.todos.db.run("ledger.has_work_ahead", queue=todo.queue, id=todo.id):
             return _with_cause(standing, WaitCause.BACKLOG)
+        if self.obstacles.lacks_slot(todo.queue):
+            return _with_cause(standing, WaitCause.SLOT)
         return standing
 
     async def explain_in_comment(self, standing: Standing, entry: LedgerEntry | None) -> Standing:

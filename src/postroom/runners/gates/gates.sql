@@ -10,7 +10,7 @@ where subject = :subject
 order by coalesce(asked_at, 0);
 
 -- name: spent_since
-select coalesce(sum(cost_usd), 0) from runs
+select coalesce(sum(cost_usd), 0), coalesce(sum(unreported_usd), 0) from runs
 where subject = :subject and started_at >= :since;
 
 -- name: of_last_question

@@ -6,11 +6,10 @@ from postroom.core.db import Database, Transaction
 from postroom.core.task_text import PLAN_FIRST
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
+from postroom.runners.budget import MIN_BUDGET_USD
 from postroom.runners.gates.model import Gate, last_plan, read_approval
 from postroom.runners.model import Run, Section, StartDecision
 
-MIN_BUDGET_USD = 0.001
-"""A smaller remainder is an error of rounding."""
 _FOR_PLAN = """\
 In this run, write only a plan. Read the code and run what you need, but change no file: Postroom publishes nothing \
 before a person has approved the plan, and tells you when that has happened.
@@ -50,11 +49,12 @@ class Gates:
         if budget_usd:
             renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
             since = max(renewals, default=0)
-            [(spent_usd,)] = await self._db.run("gates.spent_since", subject=todo.thread, since=since)
-            if budget_usd - spent_usd < MIN_BUDGET_USD:
-                text = f"This has used ${spent_usd:.2f} of its budget of ${budget_usd:.2f}. The work so far is saved."
+            [(cost_usd, unreported_usd)] = await self._db.run("gates.spent_since", subject=todo.thread, since=since)
+            left_usd = budget_usd - cost_usd - unreported_usd
+            if left_usd < MIN_BUDGET_USD:
+                text = _describe_spending(budget_usd, cost_usd, unreported_usd)
                 return await self._add(todo, Gate("budget", text=text))
-            start = replace(start, budget_usd=budget_usd - spent_usd)
+            start = replace(start, budget_usd=left_usd)
         if plan and plan.is_passed and not start.is_planning:
             if not plan.belongs_to(todo):  # a follow-up may ask for something else
                 return start
@@ -81,3 +81,13 @@ class Gates:
 
     async def _put(self, gate: Gate, **keys: str) -> None:
         await self._db.run("gates.put", kind=gate.kind, number=gate.number, text=gate.text, **keys)
+
+
+def _describe_spending(budget_usd: float, cost_usd: float, unreported_usd: float) -> str:
+    text = f"Postroom has stopped at the budget of ${budget_usd:.2f}, and saved the work so far."
+    if not unreported_usd:
+        return f"{text} The agent has spent ${cost_usd:.2f}."
+    return (
+        f"{text} The agent has reported ${cost_usd:.2f}. A turn was killed before it reported its cost, "
+        f"and counts as the ${unreported_usd:.2f} that it was allowed."
+    )

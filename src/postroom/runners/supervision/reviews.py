@@ -130,13 +130,17 @@ class WorkReview:
             shell = replace(shell, log=Log())  # a transcript has one format
         program = reviewing_program(policy.reviewer, policy.reviewer_arguments, job.config.sandbox_config)
         budget_usd = min(policy.review_budget_usd or math.inf, self._conversation.remaining_usd)
-        reviewer = Reviewer(program, Budget(budget_usd, policy.time_limit_s / 60))
+        reviewer = Reviewer(
+            program,
+            Budget(budget_usd, policy.time_limit_s / 60),
+            add_unreported=self._conversation.add_unreported,
+            on_usage=self._conversation.note_usage,
+        )
         guard = nullcontext() if job.config.sandbox else discarding_edits(self._workspace, commit)
-        try:
-            with guard, self._journal.timeline.step("the reviewer's turn"):
-                return reviewer.review(reproducer, shell, material, earlier=self._findings)
-        finally:
-            self._conversation.add_usage(reviewer.usage)
+        with guard, self._journal.timeline.step("the reviewer's turn"):
+            result = reviewer.review(reproducer, shell, material, earlier=self._findings)
+        self._conversation.add_usage(reviewer.usage)
+        return result
 
 
 @contextmanager

@@ -357,6 +357,8 @@ def _judge_turn(state: RunState, last_turn: TurnResult) -> Verdict:
         return Verdict(outcome="done", note=last_turn.summary)
     if last_turn.has_proposed and directive.outcome:
         return Verdict(outcome=directive.outcome, note=directive.note, retry=directive.retry)
+    if turn.is_final:
+        return Verdict(outcome="failed", note=turn.cutoff or result.note, retry=False)
     if turn.obstacle:
         return obstructed(str(turn.obstacle.failure), output=turn.obstacle.tail)
     if result.trouble:
@@ -367,13 +369,13 @@ def _judge_turn(state: RunState, last_turn: TurnResult) -> Verdict:
     if turn.is_over_budget and not job.start.is_review:  # the scheduler then asks a person, or waits for the next day
         return Verdict(outcome="released", note="it was interrupted at its budget")
     if turn.cutoff:
-        return Verdict(outcome="failed", note=turn.cutoff, retry=not turn.is_final)
+        return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = directive.outcome == "done"  # in an earlier round
     has_work_to_check = has_completed or (result.succeeded and last_turn.changed)
     if result.advice and not has_work_to_check:
         return Verdict(outcome="failed", note=f"{REFUSED}\n{result.advice}", retry=False)
     if not result.succeeded:
-        return Verdict(outcome="failed", note=result.note, retry=not turn.is_final)
+        return Verdict(outcome="failed", note=result.note)
     is_idle = not (has_completed or last_turn.changed or last_turn.saved.other_branches)
     if state.ready.is_known_program and is_idle and not job.start.may_decline:
         return Verdict(outcome="failed", note=f"the agent changed nothing and did not call `complete`\n{result.note}")
@@ -398,10 +400,16 @@ def _request_check(state: RunState, *, keep_edits: bool) -> Transition:
     return _after_check(state, Verified())
 
 
-def _has_turn_to_spare(state: RunState) -> bool:
+def _can_go_on(state: RunState) -> bool:
+    """Whether the last turn has left the program able to take another."""
+    assert state.last_turn
     assert state.verdict
+    return not (state.verdict.pause or state.last_turn.turn.is_final)
+
+
+def _has_turn_to_spare(state: RunState) -> bool:
     is_last_round = state.knows_base_fails or state.failed_rounds + 1 >= state.job.policy.check_rounds
-    return not (is_last_round or state.has_failed_early or state.verdict.pause or state.job.take)
+    return _can_go_on(state) and not (is_last_round or state.has_failed_early or state.job.take)
 
 
 def _after_check(state: RunState, verified: Verified) -> Transition:
@@ -415,7 +423,7 @@ def _after_check(state: RunState, verified: Verified) -> Transition:
     last_turn = state.last_turn
     verdict = state.verdict
     objection = verified.objection
-    if verified.needs_target and not verdict.pause and state.target_merges < MAX_TARGET_MERGES:
+    if verified.needs_target and _can_go_on(state) and state.target_merges < MAX_TARGET_MERGES:
         text = TARGET_MERGED.format(reason=verified.needs_target, objection=objection).strip()
         return replace(state, target_merges=state.target_merges + 1, after_merge=text), Prepare(merges_target=True)
     if not objection:
@@ -424,6 +432,11 @@ def _after_check(state: RunState, verified: Verified) -> Transition:
         if last_turn.directive.outcome == "done" and last_turn.directive.note:
             return state, Inspect(last_turn.directive.note)
         return state, Inspect(verdict.note)
+    if last_turn.turn.is_final and not (verified.is_inherited or verified.base_failure is not None):
+        note = f"{last_turn.turn.cutoff or 'its budget may be used up'}\n{objection}"
+        return state, replace(verdict, outcome="failed", note=note, retry=False)
+    if last_turn.turn.is_final:
+        return state, _judge_failing_base(state.job, last_turn, verdict, objection)
     if verdict.pause:
         return state, replace(verdict, outcome="released", note=f"{verdict.pause.reason}\n{objection}")
     state = replace(state, failed_rounds=state.failed_rounds + 1)
@@ -453,7 +466,7 @@ def _after_inspection(state: RunState, inspected: Inspected) -> Transition:
     """End the run, unless there are remarks and the author has not had a turn for them."""
     assert state.last_turn
     assert state.verdict
-    if state.before_remarks or state.verdict.pause or not inspected.remarks:
+    if state.before_remarks or not _can_go_on(state) or not inspected.remarks:
         return state, state.verdict
     if state.job.start.is_review and state.last_turn.turn.cutoff:
         return state, state.verdict
