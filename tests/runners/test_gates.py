@@ -2,8 +2,9 @@
 
 import pytest
 
+from engines import on_sqlite
 from postroom.core.task_text import PLAN_FIRST
-from postroom.runners.gates.model import read_approval
+from postroom.runners.gates.model import MAX_PLAN, read_approval
 
 
 @pytest.mark.parametrize(
@@ -41,3 +42,26 @@ async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
     todo, _ = await rig.finish(await rig.create("Use euros", subject=f"todo:{todo.id}"))
     assert todo.state == "done"
     assert "## The approved plan" not in rig.prompts[-1]
+
+
+async def test_a_question_during_the_planning_is_no_plan(rig):
+    await rig.configure('case "$task" in *answered:*) echo Use cents.;; *) propose ask question Cents?; esac')
+    todo, _ = await rig.finish(await rig.create(kind=PLAN_FIRST))
+    assert todo.note == "Cents?"
+    assert await rig.boss.request("GET", f"/v1/todos/{todo.id}/gate") is None
+
+    await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "approve"})
+    await rig.finish(todo.id, 2)
+    assert await rig.boss.request("GET", f"/v1/todos/{todo.id}/gate") == "plan 1"
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    ("plan", "fault"), [(" ", "has no plan"), ("x" * (MAX_PLAN + 1), "longer than")], ids=["empty", "long"]
+)
+async def test_a_plan_that_cannot_be_shown_is_refused(rig, plan, fault):
+    await rig.configure(f"propose complete result '{plan}' 2> $RIG/refusal; echo '{plan}'")
+    todo, _ = await rig.finish(await rig.create(kind=PLAN_FIRST))
+    assert fault in (rig.folder / "refusal").read_text()
+    assert todo.state == "failed"
+    assert fault in todo.note

@@ -156,9 +156,14 @@ class _Watch:
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
 
     def _answer(self, question: str) -> None:
-        click.echo(f"\nThe agent asks:\n{output.indent(question)}\n", err=True)
+        topic = None
+        with suppress(NotFound):  # a daemon of an earlier release
+            topic = _get(f"/v1/todos/{self._id}/gate")
+        heading = f"Postroom needs your approval of {topic}" if topic else "The agent asks"
+        click.echo(f"\n{heading}:\n{output.indent(question)}\n", err=True)
         if not sys.stdin.isatty():
-            raise Conflict("the task waits for an answer", hint=f"postroom todo answer {short(self._id)} TEXT")
+            awaited = "approval" if topic else "an answer"
+            raise Conflict(f"the task waits for {awaited}", hint=f"postroom todo answer {short(self._id)} TEXT")
         try:
             answer = click.prompt("Answer", err=True)
         except click.Abort:

@@ -19,7 +19,7 @@ from postroom.issues.effects import DAEMON, describe
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, PART, REPAIR, Decline, PushMode, Record, Work
 from postroom.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
-from postroom.issues.plan_first import lacks_plan
+from postroom.issues.plan_first import read_plan_request
 from postroom.issues.rereading import reread
 from postroom.issues.store import IssueStore
 from postroom.issues.theirs import reading
@@ -278,7 +278,7 @@ class Starter:
             task=task.write_request(record, work),
             context=[*context, *await self._list_earlier_answers(record, work.todo)],
             images=images,
-            is_planning=is_agents_work and await lacks_plan(self.todos.db, record, work.todo),
+            plan_request=read_plan_request(record, work.todo) if is_agents_work else None,
             may_decline=work.todo.kind == FEEDBACK,
             may_answer=bool(record.at_issue.origin.item) or work.todo.kind in (FEEDBACK, REPAIR),
         )

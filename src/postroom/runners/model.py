@@ -21,6 +21,8 @@ PauseCause = Literal[
     "usage_limit", "login", "outage", "configuration", "disk_full", "failures", "rate_limit", "budget", "broken_base"
 ]  # fmt: skip
 WorkState = Literal["local", "pushed", "abandoned"]
+PlanRequest = Literal["own", "any"]
+"""Whether a todo needs a plan of its own, or any approved plan of its subject will do."""
 TAKE = "take"
 """The claim key of a todo that a person has taken over, and the kind of one that was made for that."""
 Count = Annotated[int, Field(ge=0, le=10**12)]
@@ -309,6 +311,8 @@ class StartDecision:
     """Whether the branch has commits from a fork, which must get no secrets and leave nothing for other runs."""
     accepts_broken_base: bool = False
     """Whether a person wants the work done although the base is broken."""
+    plan_request: PlanRequest | None = None
+    """What the issue's label asks for. The gates fill in the remaining fields."""
     is_planning: bool = False
     """Whether the run ends with a plan for a person to approve, and never finishes its todo."""
     approved_plan: Section | None = None

@@ -7,11 +7,12 @@ from pydantic_core import to_json
 
 from postroom.core.auth.model import Caller, RunScope
 from postroom.detect.model import FailedTrial
-from postroom.errors import Conflict, Forbidden, PostroomError
+from postroom.errors import Conflict, Forbidden, Invalid, PostroomError
 from postroom.programs import program_for
 from postroom.queue.todos.leases import Refusals
 from postroom.queue.todos.requests import Lease, Outcome
 from postroom.review.answer import read_result
+from postroom.runners.gates.model import find_plan_fault
 from postroom.runners.gates.service import Gates
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
@@ -106,9 +107,8 @@ class Reports:
             todo = await self.todos.get(_agent(run), run.todo_id)
             await self._takes.set_aside(todo, lease_id=run.lease_id, reason=report.note)
             return "stopped", report.note
-        if report.outcome in ("done", "asked") and await self._gates.is_planning(run):
-            plan = await self._gates.add_plan(run, report.note or "The agent has written no plan.")
-            report = report.model_copy(update={"outcome": "asked", "note": plan.question})
+        if report.outcome == "done" and await self._gates.is_planning(run):
+            report = await self._ask_about_plan(run, report)
         outcome = await self._outcome(run, report)
         [refusal] = await self.todos.leases.finish(_agent(run), [outcome])
         if refusal is not None:
@@ -116,6 +116,12 @@ class Reports:
         if not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
             await self.todos.refuse(run.todo_id, report.note)
         return report.outcome, report.note
+
+    async def _ask_about_plan(self, run: Run, report: Report) -> Report:
+        if fault := find_plan_fault(report.note):
+            return report.model_copy(update={"outcome": "failed", "note": fault})
+        plan = await self._gates.add_plan(run, report.note)
+        return report.model_copy(update={"outcome": "asked", "note": plan.question})
 
     async def _outcome(self, run: Run, report: Report) -> Outcome:
         _, proposal = await self.store.proposal(run.id)
@@ -138,6 +144,9 @@ class Reports:
         if outcome.id != run.todo_id:
             return Forbidden(f"this run may report only on todo {run.todo_id}")
         [stored] = await self.store.find("get", id=run.id)
+        is_plan = outcome.outcome == "done" and await self._gates.is_planning(stored)
+        if is_plan and (fault := find_plan_fault(_note_of(outcome))):
+            return Invalid(fault, hint="call `complete` again, with the whole plan as a short text in `result`")
         redactor = await self._secrets.redactor(stored)
         redacted = {"note": redactor.text(outcome.note), "result": redactor.value(outcome.result)}
         if await self.store.propose(run.id, outcome.model_copy(update=redacted)):

@@ -71,6 +71,12 @@ async def start_todo(id: Id, runners: Service, caller: Annotated[Caller, Depends
     return runners.list_runners()
 
 
+@router.get("/todos/{id}/gate")
+async def get_gate(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)]) -> str | None:
+    """Say what a todo's open question asks to approve, such as `plan 2`. Null if the question is an agent's."""
+    return await runners.find_awaited_approval(caller, id)
+
+
 @router.post("/runners/verify")
 async def verify_work(request: Request, caller: Annotated[Caller, Depends(identify)]) -> WorkReport:
     """For the agent of a run: check its present files, and wait up to 50 seconds for the report."""

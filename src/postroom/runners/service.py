@@ -18,6 +18,7 @@ from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Todo
 from postroom.runners.base_pauses import BasePauses
 from postroom.runners.fleet import Fleet
+from postroom.runners.gates.service import Gates
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
 from postroom.runners.limits import NO_LIMITS, MachineLimits
@@ -87,6 +88,7 @@ class Runners:
         self._blocking = blocking
         self._file = settings.config
         self._secrets = RunSecrets(self._scheduler)
+        self.gates = Gates(self.db)
         self.steering = Steering(blocking.todos)
         self.takes = Takes(self._scheduler)
         self.rechecker = Rechecker(self._scheduler)
@@ -162,6 +164,12 @@ class Runners:
         if pause := self._scheduler.pauses.get(runner):
             raise Conflict(f"{runner} stays paused: {pause.reason}", hint=f"raise the limit in {self._file}")
         return [view for view in self.list_runners() if view.runner == runner]
+
+    async def find_awaited_approval(self, caller: Caller, todo_id: str) -> str | None:
+        """Return what a todo's open question asks to approve, unless that question is an agent's."""
+        todo = await self._blocking.todos.get(caller, todo_id)
+        gate = await self.gates.find_open(todo) if todo.blocked == "answer" else None
+        return gate.topic if gate else None
 
     async def list_costs(self, days: int = 30) -> list[DailyCost]:
         """Return the totals by runner and UTC day, newest first."""

@@ -83,6 +83,23 @@ def test_without_a_remote_the_work_is_on_a_branch(local, init, daemon, tmp_path)
     assert not tomllib.loads((tmp_path / "d/postroom.toml").read_text()).get("runner")
 
 
+def test_a_plan_comes_first_and_a_wait_for_the_machine_is_named(local, init, daemon, tmp_path):
+    assert init(local, *FLAGS, "--no-trial")[0] == 0
+    with (tmp_path / "d/postroom.toml").open("a") as settings:
+        settings.write(f'[[runner]]\nname = "other"\nqueues = ["other"]\nrepository = "{local}"\nprogram = "sh"\n')
+        settings.write(f'arguments = ["-c", "until test -e {tmp_path}/go; do sleep 0.1; done"]\n')
+    act(tmp_path, "echo fixed > cart; echo Use cents.")
+    with daemon():
+        assert init(local, "--runner=other", "--no-wait", "Wait", name="do")[0] == 0
+        command = [sys.executable, "-m", "postroom", "do", "--runner=shop", "--plan", "Fix it"]
+        with subprocess.Popen(command, cwd=local, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as do:
+            assert any("top-level at_once" in line for line in do.stderr)
+            (tmp_path / "go").touch()
+            output = " ".join(do.stderr.read().split())
+    assert "Postroom needs your approval of plan 1: Use cents." in output
+    assert "postroom todo answer" in output
+
+
 def test_bad_input_is_refused_with_its_cause(local, init, daemon, tmp_path):
     with daemon():
         refusals = {

@@ -8,6 +8,7 @@ from postroom.issues.ledger.store import Ledger
 from postroom.issues.origin import facts_of, subject_origin
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
+from postroom.runners.gates.service import Gates
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import PauseCause
 from postroom.runners.obstacles import Obstacles
@@ -52,6 +53,8 @@ class Waits:
         todo = standing.todo
         if not todo:
             return standing
+        if todo.blocked == "answer" and (gate := await Gates(self.todos.db).find_open(todo)):
+            return replace(standing, state=f"waiting for approval of {gate.topic}")
         if entry and standing.wait_cause is WaitCause.OPEN_PULL_REQUESTS:
             if await self._is_at_limit(entry):
                 return standing

@@ -78,7 +78,8 @@ def question(todo: Todo, *, on_forge: bool) -> Message:
 def gate(gate: Gate) -> Message:
     if gate.kind == "budget":
         return Message(text=gate.question)
-    return Message(text=f"{gate.instructions} Editing this comment does not change it.", quote=gate.text)
+    plan = gate.text.replace("<!--", "<\u200b!--")  # an HTML comment would be approved unseen
+    return Message(text=f"{gate.instructions} Editing this comment does not change the plan.", quote=plan)
 
 
 def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:

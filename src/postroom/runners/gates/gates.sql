@@ -1,10 +1,10 @@
 -- name: put
-insert into gates (lease_id, todo_id, subject, kind, number, text)
-values (:lease_id, :todo_id, :subject, :kind, :number, :text)
+insert into gates (lease_id, todo_id, subject, kind, number, text, is_repeated)
+values (:lease_id, :todo_id, :subject, :kind, :number, :text, :is_repeated)
 on conflict (lease_id) do update set kind = excluded.kind, number = excluded.number, text = excluded.text;
 
 -- name: of_subject
-select kind, number, text, gates.lease_id, asked_at, answer, answered_at from gates
+select kind, number, text, is_repeated, gates.todo_id, gates.lease_id, asked_at, answer, answered_at from gates
 left join questions on questions.todo_id = gates.todo_id and questions.lease_id = gates.lease_id
 where subject = :subject
 order by coalesce(asked_at, 0);
@@ -14,5 +14,10 @@ select coalesce(sum(cost_usd), 0), coalesce(sum(unreported_usd), 0) from runs
 where subject = :subject and started_at >= :since;
 
 -- name: of_last_question
-select kind, number, text from gates
-where lease_id = (select lease_id from questions where todo_id = :todo_id order by asked_at desc limit 1);
+select kind, number, text, is_repeated from gates
+where kind <> 'planning'
+  and lease_id = (select lease_id from questions where todo_id = :todo_id order by asked_at desc limit 1);
+
+-- name: of_lease
+select kind from gates
+where lease_id = :lease_id;

@@ -5,8 +5,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
+from postroom.core.task_text import PLAN_FIRST
 from postroom.queue.todos.model import Todo
+from postroom.runners.model import PlanRequest
 
+MAX_PLAN = 9000
+"""With the instructions, a plan must fit into a question and a comment, so that people see all that they approve."""
 _APPROVAL = re.compile(
     r"(?:<?@[\w.\[\]-]+>?[,:]? +|/postroom +)?[`*\"]*approved?(?: +plan)?(?: +(\d{1,6}))?[`*\".!]*", re.IGNORECASE
 )
@@ -16,11 +20,14 @@ _APPROVAL = re.compile(
 class Gate:
     """A question of Postroom's own."""
 
-    kind: Literal["plan", "budget"]
+    kind: Literal["planning", "plan", "budget"]
+    """`planning` only marks a run that is to write a plan. Nobody is asked about that."""
     number: int = 1
     """Counts the versions of a plan. An approval names it, so that a late one cannot pass a revision."""
     text: str = ""
     """The agent's plan, or what the work has cost."""
+    is_repeated: bool = False
+    todo_id: str = ""
     lease_id: str = ""
     asked_at: int | None = None
     answer: str | None = None
@@ -35,13 +42,22 @@ class Gate:
         return any(question.asked_at == self.asked_at for question in todo.questions)
 
     @property
+    def topic(self) -> str:
+        """What is to be approved."""
+        return "more spending" if self.kind == "budget" else f"plan {self.number}"
+
+    @property
     def instructions(self) -> str:
-        if self.kind == "budget":
-            return "Reply `approve`, and nothing else, to allow that budget once more."
         reply = "approve" if self.number == 1 else f"approve {self.number}"
+        if self.kind == "budget":
+            lead = "That reply was not an approval, so the work stays stopped. " if self.is_repeated else ""
+            return f"{lead}To allow the same budget once more, reply with just `{reply}`."
+        lead = f"This is plan {self.number}."
+        if self.is_repeated:
+            lead = f"That approval did not name the current plan, which is plan {self.number}."
         return (
-            f"This is plan {self.number}. No code is published until you reply `{reply}`, and nothing else. "
-            "Any other reply has the agent revise the plan."
+            f"{lead} To approve it, reply with just `{reply}`. Until then, no code is published. "
+            "Any other reply asks the agent for a revised plan."
         )
 
     @property
@@ -58,5 +74,24 @@ def read_approval(reply: str) -> int | None:
 
 
 def last_plan(gates: Sequence[Gate]) -> Gate | None:
-    """Return the latest plan that a person was asked about or, before that, one that was begun."""
+    """Return the latest plan that a person was asked about."""
     return next((gate for gate in reversed(gates) if gate.kind == "plan"), None)
+
+
+def needs_plan(gates: Sequence[Gate], todo: Todo, request: PlanRequest | None) -> bool:
+    """Return whether a todo's code has to wait for a plan. Once one is begun, only its approval ends the wait."""
+    plan = last_plan(gates)
+    begun_for = [gate.todo_id for gate in gates if gate.kind == "planning"]
+    needs_own = request == "own" or todo.kind == PLAN_FIRST or todo.id in begun_for
+    if not plan:
+        return needs_own or bool(request or begun_for)
+    return not plan.is_passed or (needs_own and not plan.belongs_to(todo))
+
+
+def find_plan_fault(text: str) -> str | None:
+    """Return why nobody can be asked to approve a text."""
+    if not text.strip():
+        return "the result has no plan"
+    if len(text) > MAX_PLAN:
+        return f"the plan is longer than {MAX_PLAN:,} characters"
+    return None

@@ -3,19 +3,18 @@
 from dataclasses import replace
 
 from postroom.core.db import Database, Transaction
-from postroom.core.task_text import PLAN_FIRST
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.runners.budget import MIN_BUDGET_USD
-from postroom.runners.gates.model import Gate, last_plan, read_approval
+from postroom.runners.gates.model import MAX_PLAN, Gate, last_plan, needs_plan, read_approval
 from postroom.runners.model import Run, Section, StartDecision
 
-_FOR_PLAN = """\
+_FOR_PLAN = f"""\
 In this run, write only a plan. Read the code and run what you need, but change no file: Postroom publishes nothing \
 before a person has approved the plan, and tells you when that has happened.
 Call `complete` with the plan as the result, in short Markdown: what you would change and where, how you would test \
 it, and any open decisions, each with your recommendation. If an earlier plan was answered, give the whole revised \
-plan. Postroom adds how to approve it."""
+plan. Stay below {MAX_PLAN:,} characters. Postroom adds how to approve it."""
 _APPROVED = """\
 ## The approved plan
 
@@ -45,7 +44,7 @@ class Gates:
         gates = await self.list_for(todo.thread)
         plan = None if start.is_review else last_plan(gates)
         if plan and not plan.is_passed and read_approval(plan.answer or "") is not None:
-            return await self._add(todo, plan)  # the reply names another version, which needs no revision
+            return await self._add(todo, replace(plan, is_repeated=True))  # a wrong number calls for no revision
         if budget_usd:
             renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
             since = max(renewals, default=0)
@@ -53,19 +52,23 @@ class Gates:
             left_usd = budget_usd - cost_usd - unreported_usd
             if left_usd < MIN_BUDGET_USD:
                 text = _describe_spending(budget_usd, cost_usd, unreported_usd)
-                return await self._add(todo, Gate("budget", text=text))
+                is_repeated = any(
+                    gate.kind == "budget" and (gate.answered_at or 0) > since and gate.text == text for gate in gates
+                )
+                return await self._add(todo, Gate("budget", text=text, is_repeated=is_repeated))
             start = replace(start, budget_usd=left_usd)
-        if plan and plan.is_passed and not start.is_planning:
-            if not plan.belongs_to(todo):  # a follow-up may ask for something else
-                return start
-            return replace(start, approved_plan=Section(_APPROVED.format(plan=quoted(plan.text))))
-        if plan or start.is_planning or todo.kind == PLAN_FIRST:
-            await self._add(todo, Gate("plan", number=0))
+        if not start.is_review and needs_plan(gates, todo, start.plan_request):
+            await self._add(todo, Gate("planning", number=0))
             return replace(start, is_planning=True, may_decline=True, guidance=_FOR_PLAN)
+        if plan and plan.belongs_to(todo):  # a follow-up may ask for something else
+            return replace(start, approved_plan=Section(_APPROVED.format(plan=quoted(plan.text))))
         return start
 
     async def is_planning(self, run: Run) -> bool:
-        return any(gate.lease_id == run.lease_id for gate in await self.list_for(run.subject or ""))
+        return bool(await self._db.run("gates.of_lease", lease_id=run.lease_id))
+
+    async def has_written_plan(self, run: Run) -> bool:
+        return any(kind == "plan" for (kind,) in await self._db.run("gates.of_lease", lease_id=run.lease_id))
 
     async def add_plan(self, run: Run, text: str) -> Gate:
         """Store the plan of a run, before its todo asks about it. Idempotent."""
@@ -80,7 +83,9 @@ class Gates:
         return gate
 
     async def _put(self, gate: Gate, **keys: str) -> None:
-        await self._db.run("gates.put", kind=gate.kind, number=gate.number, text=gate.text, **keys)
+        await self._db.run(
+            "gates.put", kind=gate.kind, number=gate.number, text=gate.text, is_repeated=gate.is_repeated, **keys
+        )
 
 
 def _describe_spending(budget_usd: float, cost_usd: float, unreported_usd: float) -> str:

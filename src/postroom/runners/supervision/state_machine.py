@@ -297,7 +297,7 @@ def _after_turn(state: RunState) -> Transition:
             verdict = replace(verdict, retry=False)
         return state, verdict
     if state.job.start.is_planning:  # the daemon turns this into a question
-        return state, replace(verdict, note=last_turn.directive.note or verdict.note)
+        return state, replace(verdict, note=last_turn.directive.note or last_turn.turn.result.last_message.strip())
     if _is_answer(state.job, last_turn):
         return replace(state, verdict=verdict), Observe() if last_turn.saved.branch else verdict
     if last_turn.missing and not last_turn.saved.conflict:  # git leaves only one conflict at a time

@@ -148,5 +148,6 @@ async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:
     pull, values["note"] = await view.pull_of(run.subject), run.note
     if run.outcome == "done":  # the agent's last message may be just "Done."
         values["note"] = summary_of(await view.services.todos.get(view.todo_access, run.todo_id)) or run.note
+    values["is_plan"] = await view.services.runners.gates.has_written_plan(run)
     values["messages"] = await view.services.runners.steering.list_messages(run)
     return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, pull=pull, **values)

@@ -75,6 +75,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         status,
         todo=todo,
         parts=draw_strip(moments, todo, status.now),
+        awaited_approval=await services.runners.find_awaited_approval(caller, todo.id),
         story=trace.story,
         moments=fold(moments),
         alike=await services.search.count_alike(todo) if todo.shown == "dead" else 0,
