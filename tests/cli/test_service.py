@@ -27,6 +27,7 @@ postroom service uninstall
 LAUNCHCTL = f"""#!{sys.executable}
 import os, plistlib, subprocess, sys
 plist = plistlib.load(open(sys.argv[-1], "rb"))
+assert plist["ProcessType"] == "Interactive"
 if sys.argv[1] == "load":
     daemon = subprocess.Popen(plist["ProgramArguments"], env=plist["EnvironmentVariables"], stdout=-3, stderr=-3)
     open("pid", "w").write(str(daemon.pid))

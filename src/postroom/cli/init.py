@@ -108,6 +108,8 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], databa
     joined = init_team.join(team, database, settings) if database and database != settings.database else []
     is_running, daemon = _ensure_daemon(settings, terminal, env, no_service=no_service, needs_restart=bool(joined))
     _summarize(connected, settings, terminal, daemon=daemon)
+    if not no_service:
+        service.warn_of_protected_clones([connected.plan.planned_runner.repository])
     if joined:
         terminal.show("This machine has joined the team", joined)
         terminal.say()
@@ -192,8 +194,6 @@ def _ensure_daemon(
     settings: Settings, terminal: Terminal, env: tuple[str, ...], *, no_service: bool, needs_restart: bool
 ) -> tuple[bool, str]:
     """Return whether a daemon runs with the new settings, and the words for that."""
-    if not no_service:
-        service.warn_of_protected_clones(settings)
     if not _is_running():
         return _start(settings, terminal, env, no_service=no_service)
     if not needs_restart:

@@ -60,7 +60,9 @@ def install(env: tuple[str, ...]) -> None:
     The service gets this shell's PATH, Postroom settings, API keys, proxy and PG* variables. The output names the
     variables that are left out. Run the command again after an upgrade, or after changing a variable.
     """
-    environment = start(load_settings({}), env)
+    settings = load_settings({})
+    environment = start(settings, env)
+    warn_of_protected_clones(runner.repository for runner in settings.runner)
     unit = find_unit()
     carried = sorted(environment.carried)
     lines = [
@@ -72,6 +74,15 @@ def install(env: tuple[str, ...]) -> None:
     output.answer({"file": str(unit.file), "carried": carried, "dropped": environment.dropped}, "\n".join(lines))
     if sys.platform == "linux":
         output.next_steps("loginctl enable-linger  # to start it with the machine, before you log in")
+
+
+def warn_of_protected_clones(clones: Iterable[str | Path]) -> None:
+    """Name the clones that macOS may hide from the service."""
+    from postroom.git.macos_privacy import predict_refusal
+
+    for clone in dict.fromkeys(clones):
+        if warning := predict_refusal(clone):
+            output.warn(warning)
 
 
 def find_obstacle() -> str | None:
@@ -148,6 +159,7 @@ def _describe_service(command: list[str], environment: dict[str, str]) -> str:
         log = str(Path.home() / "Library/Logs/postroom.log")
         plist = {"Label": "postroom", "ProgramArguments": command, "EnvironmentVariables": environment}
         plist |= {"RunAtLoad": True, "KeepAlive": {"SuccessfulExit": False}, "StandardErrorPath": log}
+        plist["ProcessType"] = "Interactive"  # otherwise launchd throttles the CPU and disk of agents and checks
         return plistlib.dumps(plist).decode()
 
     def quote(words: Iterable[str]) -> str:

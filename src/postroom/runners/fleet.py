@@ -17,6 +17,7 @@ from postroom.core.files import MIN_FREE_BYTES
 from postroom.core.machine import machine_id
 from postroom.core.settings import Runner
 from postroom.detect.model import FailedTrial
+from postroom.git.macos_privacy import require_access
 from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.programs import Account
@@ -190,6 +191,7 @@ class Member:
 
     def _find_fault(self, data: Path) -> str | None:
         runner = self.settings
+        require_access(runner.repository)
         git_error = None
         try:
             self._read_remotes()
