@@ -1,6 +1,7 @@
-"""Where checkouts are kept: in the data folder, unless a part of its path begins with a dot, as `~/.local` does.
+"""Where checkouts are kept: in the data folder, unless its path would make a project's tests fail.
 
-Static file servers, test runners and linters pass over files with such a path, so a project's tests would fail there.
+Static file servers, test runners and linters pass over files below a hidden folder, such as `~/.local`. A space, as in
+`Application Support` on macOS, breaks node-gyp and any code that takes a file's URL for its path.
 """
 
 import hashlib
@@ -14,13 +15,13 @@ Kind = Literal["worktrees", "checks", "trials"]
 
 
 def outside(data: Path) -> Path:
-    """Return the folder that stands in for a data folder with a dot. It need not exist."""
+    """Return the folder that stands in for a data folder with an unfit path. It need not exist."""
     return Path.home().resolve() / IN_HOME / hashlib.sha256(os.fsencode(data.resolve())).hexdigest()[:6]
 
 
 def choose(data: Path, kind: Kind) -> Path:
     """Return the folder for new checkouts of a kind. A link in the data folder can put them anywhere."""
-    if _has_dot((data / kind).resolve()) and not _has_dot(outside(data)):
+    if _is_better(outside(data), than=data / kind):
         root = outside(data)
         with suppress(OSError):  # a service account may have no home to write to
             root.parent.mkdir(0o700, exist_ok=True)
@@ -41,6 +42,19 @@ def prune(data: Path, *kinds: Kind) -> None:
     for folder in (*repositories, *(root / kind for kind in kinds), root, root.parent):
         with suppress(OSError):
             folder.rmdir()
+
+
+def _is_better(folder: Path, *, than: Path) -> bool:
+    """A dot does more harm than a space. A space does not overrule a link, whose target the user has chosen."""
+    if _has_dot(folder):
+        return False
+    if _has_dot(than.resolve()):
+        return True
+    return _has_space(than.resolve()) and not _has_space(folder) and not than.is_symlink()
+
+
+def _has_space(path: Path) -> bool:
+    return any(character.isspace() for character in str(path))
 
 
 def _has_dot(path: Path) -> bool:
