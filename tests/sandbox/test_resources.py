@@ -84,3 +84,14 @@ def test_a_kill_by_somebody_else_is_explained(tmp_path, sandbox):
     result = open_shell(tmp_path, sandbox=sandbox).run("kill -9 $$")
     assert result.failure.startswith("killed by SIGKILL, which usually means")
     assert not result.is_over_limit
+
+
+def test_a_command_is_watched_and_ended_although_psutil_fails_as_on_macos(tmp_path, monkeypatch):
+    def fail(process):
+        raise SystemError("<built-in function proc_environ> returned a result with an exception set")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(psutil.Process, "environ", fail)
+        shell = open_shell(tmp_path, sandbox=False, process_limit=2)
+        result = shell.run("sleep 600 & sleep 600 & wait")
+    assert result.is_over_limit

@@ -14,13 +14,12 @@ import tempfile
 import textwrap
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
 import click
-import psutil
 import tomlkit
 
 from postroom.cli.output import clean, short
@@ -29,6 +28,7 @@ from postroom.core.caller import SESSIONS
 from postroom.core.request import call
 from postroom.errors import TooSlow, Unavailable
 from postroom.git.repository import Git
+from postroom.sandbox.cleanup import Marker, end_processes
 
 CART = "def total(prices):\n    return round(prices[0] + sum(prices[1:]), 2)\n"
 TESTS = """\
@@ -178,15 +178,7 @@ class Stage:
     def close(self) -> None:
         """Kill the daemon and the runs, which would outlive it. Each has the demo's folder in its environment."""
         self.kill_daemon()
-        deadline = time.monotonic() + TIMEOUT_S
-        while time.monotonic() < deadline and (left := list(filter(self._is_own, psutil.process_iter(["environ"])))):
-            for process in left:
-                with suppress(psutil.Error):
-                    process.kill()
-            time.sleep(0.1)
-
-    def _is_own(self, process: psutil.Process) -> bool:
-        return (process.info["environ"] or {}).get(MARK) == str(self.folder)
+        end_processes(Marker(MARK, str(self.folder)), grace_s=0)
 
 
 @contextmanager

@@ -10,7 +10,7 @@ from contextlib import suppress
 from functools import cache
 from urllib.parse import quote
 
-from postroom.core.process import Process, lineage, read_directory, read_process
+from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_process
 
 STILL_RUNNING = "postroom/running"
 """In the `_meta` of a tool's result: the same call has to be repeated."""
@@ -104,7 +104,7 @@ def _find_codex(here: str) -> tuple[Process | None, dict[str, str]]:
 
     found = []
     for pid in psutil.pids():
-        with suppress(psutil.Error):
+        with suppress(*inspection_errors()):
             candidate = psutil.Process(pid)
             is_codex = (candidate.cmdline() or [""])[0].endswith("codex")
             if is_codex and candidate.cwd() == here and (process := read_process(pid)) and process.in_front:

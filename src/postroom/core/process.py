@@ -83,6 +83,16 @@ def read_directory(pid: int) -> str | None:
         return None
 
 
+def inspection_errors() -> tuple[type[Exception], ...]:
+    """Return what psutil raises if it cannot read a process's arguments or environment.
+
+    On macOS, psutil 7.2.2 sometimes raises SystemError in place of AccessDenied.
+    """
+    import psutil
+
+    return psutil.Error, OSError, SystemError
+
+
 def _is_local(id: str) -> bool:
     return id.startswith(f"pid:{machine_id()}:")
 

@@ -8,13 +8,11 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
-import psutil
 import tomlkit
 
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon, short_temporary_root
@@ -23,6 +21,7 @@ from postroom.errors import PostroomError
 from postroom.forges.forge import Forge
 from postroom.git.repository import Git, GitError
 from postroom.rehearsal.names import Name
+from postroom.sandbox.cleanup import Marker, end_processes
 
 MARK = "REHEARSAL_OF_POSTROOM"
 """The variable that marks the daemon and all that it starts."""
@@ -116,13 +115,4 @@ def _locked(folder: Path) -> Iterator[None]:
 
 def _end_processes(name: Name) -> None:
     """A run outlives its daemon."""
-
-    def is_own(process: psutil.Process) -> bool:
-        return (process.info["environ"] or {}).get(MARK) == str(name)
-
-    deadline = time.monotonic() + STOP_S
-    while time.monotonic() < deadline and (left := list(filter(is_own, psutil.process_iter(["environ"])))):
-        for process in left:
-            with suppress(psutil.Error):
-                process.kill()
-        time.sleep(0.1)
+    end_processes(Marker(MARK, str(name)), grace_s=0)

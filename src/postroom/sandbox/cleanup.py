@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, NamedTuple
 
+from postroom.core.process import inspection_errors
+
 if TYPE_CHECKING:
     import psutil
 
@@ -29,6 +31,12 @@ class Marker(NamedTuple):
     @classmethod
     def unique(cls) -> "Marker":
         return cls("POSTROOM_SHELL", os.urandom(8).hex())
+
+    def is_on(self, process: "psutil.Process") -> bool:
+        """Whether a process has the variable. False if it has exited, or is another user's or the kernel's."""
+        with suppress(*inspection_errors()):
+            return process.environ().get(self.name) == self.value
+        return False
 
 
 def adopt_orphans() -> None:
@@ -106,7 +114,7 @@ def _find_processes(marker: Marker | None, group: int | None) -> "set[psutil.Pro
                 continue
             is_ours = process in descendants or its_group == group
             if marker and not is_ours:
-                is_ours = process.environ().get(marker.name) == marker.value
+                is_ours = marker.is_on(process)
             if is_ours and process.status() != psutil.STATUS_ZOMBIE:
                 processes.add(process)
     return processes

@@ -48,15 +48,10 @@ class ProcessTree:
             self._membership[pid] = (
                 os.getsid(pid) == self._root
                 or (has_adopted and parent == os.getpid())
-                or self._has_marker(process)
+                or (self._marker is not None and self._marker.is_on(process))
                 or self._is_member(parent, has_adopted)
             )
         return self._membership[pid]
-
-    def _has_marker(self, process: psutil.Process) -> bool:
-        with suppress(psutil.Error, OSError):  # it is another user's, or the kernel's
-            return self._marker is not None and process.environ().get(self._marker.name) == self._marker.value
-        return False
 
 
 class ResourceGuard:

@@ -17,7 +17,7 @@ from postroom.agents.delivery.text import plain
 from postroom.agents.delivery.tmux import NoInput, Tmux
 from postroom.agents.identity.model import Agent
 from postroom.core.db import Database
-from postroom.core.process import PROC, find_process
+from postroom.core.process import PROC, find_process, inspection_errors
 
 PROOF_S = 15.0
 """How long the proof may take. A Codex that does not share the server of the others looks every 10 s."""
@@ -98,7 +98,7 @@ def _queue_for_codex(process_id: str, thread: str, text: str) -> None:
     try:
         codex = psutil.Process(process.pid)
         executable, environment = codex.exe(), codex.environ()
-    except psutil.Error as error:
+    except inspection_errors() as error:
         raise ProcessLookupError(f"Codex cannot be inspected: {error}") from None
     if (link := PROC / f"{process.pid}/exe").exists():  # still works after an update has deleted the file
         executable = str(link)
