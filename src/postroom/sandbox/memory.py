@@ -33,7 +33,7 @@ def exceeds(pids: Sequence[int], limit_bytes: float, *, is_sandboxed: bool) -> b
 
 
 def _upper_bound(pid: int) -> Memory:
-    """Count each page of a process in full. This is cheap."""
+    """Count each page of a process in full. This is cheap. On macOS, compressed and swapped pages are missing."""
     try:
         if sys.platform != "linux":
             return Memory(psutil.Process(pid).memory_info().rss)
