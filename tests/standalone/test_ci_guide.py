@@ -80,6 +80,11 @@ def test_gitlab(run_job, tmp_path):
     assert (tmp_path / "job" / artifact).read_text() == result.stdout
 
 
+def test_gitlab_keeps_the_projects_jobs_in_the_pipeline_that_decides_the_merge():
+    """Without `workflow:rules`, a job that has no rules runs only for branches and tags."""
+    assert yaml.safe_load(GITLAB)["workflow"]["rules"][-1] == {"when": "always"}
+
+
 @pytest.mark.matrix
 def test_the_workflow_is_valid():
     subprocess.run([require("actionlint"), "-"], input=GITHUB, text=True, check=True, timeout=PATIENCE_S)
