@@ -53,6 +53,7 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
     help="The time limit for --ask-agent; 60 by default.",
 )
 @click.option("--sandbox/--no-sandbox", default=None, help="Run setup, agent and check in bubblewrap.")
+@click.option("--registry-login", metavar="HOST", multiple=True, help="Add your login to downloads from this registry.")
 @click.option("--install-tools/--no-install-tools", default=None, help="Download missing tools from conda-forge.")
 @click.option(
     "--update", is_flag=True, help="Offer the current recommended settings to a repository that is set up already."

@@ -57,6 +57,14 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
     callback=_check_hosts,
     help="Let the change reach this host too. Repeatable.",
 )
+@click.option(
+    "--registry-login",
+    "registry_logins",
+    metavar="HOST",
+    multiple=True,
+    callback=_check_hosts,
+    help="Add your login to downloads from this registry, outside the sandbox. Repeatable.",
+)
 @click.option("--install-tools", is_flag=True, help="Download missing tools and servers from conda-forge.")
 @click.option("--no-sandbox", is_flag=True, help="Run the change's code with all your rights, without asking.")
 @click.option("--review", is_flag=True, help="Also let an agent look for bugs, and run its tests. This costs money.")
@@ -107,7 +115,7 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
 
     with github_actions.plain_log() if github else nullcontext():
         with redirect_stdout(sys.stdout if github else sys.stderr):  # GitHub keeps the order within one stream only
-            report, commands = _check(VerifyOptions(**options), before_review, shows_time=verbose)
+            report, commands, login_hint = _check(VerifyOptions(**options), before_review, shows_time=verbose)
             click.echo()
         if output.as_json():
             click.echo(output.to_json(report.to_json()))
@@ -122,14 +130,14 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
             click.echo("\n    ".join(["\nTo add a test to your files:", *commands]), file=text_stream)
     if github:
         github_actions.publish(report)
-    require_verdict(report)
+    require_verdict(report, login_hint)
     return 1 if not report.has_passed or (strict and report.has_warnings) else 0
 
 
 def _check(
     options: VerifyOptions, before_review: Callable[[ChangeReport], None], *, shows_time: bool
-) -> tuple[ChangeReport, list[str]]:
-    """Return the report, and the commands that add a reviewer's tests.
+) -> tuple[ChangeReport, list[str], str]:
+    """Return the report, the commands that add a reviewer's tests, and a hint about registry logins.
 
     No error may end the command with 1, which would blame the change.
     """
@@ -149,7 +157,8 @@ def _check(
         )
         report = check.run()
         in_root = [] if Path.cwd() == git.folder else ["-C", str(git.folder)]  # elsewhere, git would skip the file
-        return report, [shlex.join(["git", *in_root, "apply", str(patch)]) for patch in check.patches]
+        commands = [shlex.join(["git", *in_root, "apply", str(patch)]) for patch in check.patches]
+        return report, commands, check.login_hint
     except (PostroomError, click.ClickException, click.Abort):
         raise
     except (OSError, ValueError) as error:

@@ -23,6 +23,7 @@ class Options:
     agent_usd: float = Budget().usd
     agent_minutes: float = Budget().minutes
     sandbox: bool | None = None
+    registry_login: tuple[str, ...] = ()
     update: bool = False
     write_recipe: bool | None = None
     show_settings: bool = False

@@ -7,7 +7,7 @@ from functools import cached_property
 from postroom.core.settings import Runner, Settings
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.errors import Conflict
-from postroom.onboarding import accounts, document, personal, programs, proof, sandboxing, summary, tools
+from postroom.onboarding import accounts, document, personal, programs, proof, registries, sandboxing, summary, tools
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.limits import describe_limits
@@ -83,6 +83,7 @@ class RunnerSteps:
         programs.offer_fallbacks(plan, options.fallback, data=self.settings.data, dialog=self.dialog)
         programs.protect_subscriptions(plan, data=self.settings.data, dialog=self.dialog)
         self._plan_sandbox()
+        registries.offer_logins(plan, options.registry_login, dialog=self.dialog)
         personal.offer_files(plan, options.personal_files, dialog=self.dialog)
         personal.offer_servers(plan, options.mcp_server, dialog=self.dialog)
         programs.offer_reviewer(plan, options.reviewer, dialog=self.dialog)

@@ -9,6 +9,7 @@ import sys
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlsplit
@@ -23,6 +24,9 @@ from postroom.sandbox.needs import NO_NEEDS, Needs
 from postroom.sandbox.network import Network
 from postroom.sandbox.profile import PROXY_PORT, SandboxProfile
 from postroom.sandbox.proxy import Proxy
+from postroom.sandbox.registries.access import RegistryAccess
+from postroom.sandbox.registries.diagnosis import diagnose
+from postroom.sandbox.registries.trust import BUNDLE
 from postroom.sandbox.tools import offer_download
 from postroom.sandbox.variables import filter_variables, proxy_variables
 from postroom.sandbox.wrapper import SHARED_SOCKET, own_folders
@@ -51,13 +55,18 @@ class Sandbox(Isolation):
         self.data = Path(self.config.data)
         home, self.login = self.config.folders
         self._shown_login = self.login
-        self._tools = mounts.find(self.variables_for(None), private=self.private)
+        self._registries = RegistryAccess(
+            outside={**os.environ, **self.variables},
+            hosts=self.config.registry_logins,
+            runner=self.config.name,
+            configured=self.configured,
+            is_quarantined=bool(self.quarantine),
+        )
+        self._tools = mounts.find(self.variables_for(None) | self._registries.variables, private=self.private)
+        self._tools.settings = {name: self._registries.conceal(text) for name, text in self._tools.settings.items()}
         if self.quarantine:
             home = self.quarantine / "home"
             self._shown_login = self.quarantine / "login"
-            self._tools.settings = {
-                name: quarantine.without_logins(text) for name, text in self._tools.settings.items()
-            }
         self._home = self.home or home
         self._tools.copy_from_caches(self._home)
 
@@ -129,25 +138,33 @@ class Sandbox(Isolation):
         links.update(profile.links)
         tools = [tool for wanted in needs.with_prepare for tool in self.tools.find_all(wanted)]
         prefix += loader_options([tool.prefix for tool in tools if tool.prefix and tool.name not in TOOLS])
-        with self._start_proxy(profile, needs, links) as control, ExitStack() as stack:
+        allowed = self._allowed(profile, needs)
+        network = Network(allowed, self.variables, is_open=self.is_learning, spare_proxy=self._tools.proxy)
+        gateway = self._registries.open_gateway()
+        proxy = Proxy(network, profile.relays, self.contacts, gateway)
+        files = dict(self._registries.files)
+        if gateway.bundle:
+            files[BUNDLE] = gateway.bundle.encode()
+        with self._start_proxy(proxy, allowed, profile, links) as control, ExitStack() as stack:
             command = [*_ENTRY, str(control.fileno())]
             if servers:
-                files = {_PLAN: json.dumps(self._plan(area, needs, servers, prepare_limit_s)).encode()}
+                files[_PLAN] = json.dumps(self._plan(area, needs, servers, prepare_limit_s)).encode()
                 if hosts := " ".join(_hosts(needs)):
                     files[str(_HOSTS.resolve())] = f"127.0.0.1 localhost {hosts}\n".encode() + _HOSTS.read_bytes()
-                prefix += stack.enter_context(bubblewrap.showing(files))
                 command += [*_HARNESS, _PLAN]
-            yield Launch([*prefix, *command], variables, [control.fileno()])
+            if files:
+                prefix += stack.enter_context(bubblewrap.showing(files))
+            diagnose_logins = partial(diagnose, self._registries, gateway, proxy.asked)
+            yield Launch([*prefix, *command], variables, [control.fileno()], diagnose_logins)
 
-    def _start_proxy(self, profile: SandboxProfile, needs: Needs, links: dict[str, str]) -> socket.socket:
+    def _start_proxy(
+        self, proxy: Proxy, allowed: Sequence[Host], profile: SandboxProfile, links: dict[str, str]
+    ) -> socket.socket:
         """Serve a command's proxy in a thread. Return the control socket for `entry.py`; closing it ends the proxy."""
-        allowed = self._allowed(profile, needs)
         forwarded = {}
         for host in allowed:
             if host.is_loopback and host.port and host.port >= _FIRST_UNPRIVILEGED_PORT:
                 forwarded[host.port] = host
-        network = Network(allowed, self.variables, is_open=self.is_learning, spare_proxy=self._tools.proxy)
-        proxy = Proxy(network, profile.relays, self.contacts)
         files = self._tools.settings | {name: text.encode() for name, text in profile.files.items()}
         request = marshal.dumps(([PROXY_PORT, *forwarded], files, links))
         outside, inside = socket.socketpair()
@@ -164,6 +181,7 @@ class Sandbox(Isolation):
         """Return the hosts that a command may reach. A service's port must never lead to the user's own database."""
         allowed = [Host.parse(entry) for entry in self.config.allow_hosts]
         allowed += [Host.of(urlsplit(url)) for url in profile.urls]
+        allowed += self._registries.agreed
         if self.is_learning:
             allowed += self._tools.local_mirrors
             self.contacts.reached.update(map(str, self._tools.local_mirrors))
@@ -234,7 +252,7 @@ class Sandbox(Isolation):
         keys = profile.model_keys if profile else self.model_keys
         variables = filter_variables(given, configured=self.configured, model_keys=keys)
         variables |= self._tools.variables | proxy_variables(given, self._home, _hosts(needs))
-        return variables
+        return variables | self._registries.variables
 
 
 def _hosts(needs: Needs) -> list[str]:

@@ -14,7 +14,7 @@ from postroom.git import places
 from postroom.git.clone import Settings
 from postroom.sandbox import mounts, quarantine, toolchain
 from postroom.sandbox.config import SandboxConfig
-from postroom.sandbox.model import Log
+from postroom.sandbox.model import Log, LoginAdvice
 from postroom.sandbox.needs import NO_NEEDS, Needs
 from postroom.sandbox.profile import SandboxProfile
 from postroom.sandbox.tools import ToolProvider, requests_of
@@ -59,6 +59,7 @@ class Launch(NamedTuple):
     prefix: list[str]
     variables: dict[str, str]
     descriptors: Sequence[int] = ()
+    diagnose_logins: Callable[[str], LoginAdvice] = lambda output: LoginAdvice()
 
 
 @dataclass

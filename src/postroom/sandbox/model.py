@@ -77,6 +77,9 @@ class Observer:
     def receive(self, text: str) -> None:
         """Take output, in whole lines."""
 
+    def attach(self, diagnose_logins: Callable[[str], "LoginAdvice"]) -> None:
+        """Take the sandbox's function that explains a failure, given its output."""
+
     def begin_prepare(self, check: Check) -> None:
         """Note that the services are up, and a check's `prepare` begins."""
 
@@ -98,7 +101,7 @@ class CommandResult(NamedTuple):
     """The end of its output, as plain text."""
     was_cut_off: bool = False
     refusal: str = ""
-    """Names the hosts that the sandbox refused it, and the ports that a failed command has missed there."""
+    """Names the hosts that the sandbox refused it, and the ports and logins that a failed command has missed there."""
     stage: Literal["tool", "service", "prepare", "command"] = "command"
     """The last one that was reached. For a tool or service, `failure` is a sentence that says what to do."""
     service_port: int = 0
@@ -117,6 +120,14 @@ class CommandResult(NamedTuple):
         """Return the result of a command whose directory is missing."""
         failure = f"there is no directory {directory}"
         return cls(1, failure, failure)
+
+
+class LoginAdvice(NamedTuple):
+    """What registry logins have to do with a command's failure."""
+
+    text: str = ""
+    withheld: Sequence[str] = ()
+    """The hosts for which the user has a login, but has not agreed to its use."""
 
 
 class Execution(NamedTuple):
@@ -145,6 +156,9 @@ class Log:
 
     def refuse(self, hosts: Sequence[str]) -> None:
         """Take the hosts that the sandbox has refused."""
+
+    def advise(self, advice: LoginAdvice) -> None:
+        """Take what a registry's login has to do with a failure."""
 
     def in_background(self) -> "AbstractContextManager[Log]":
         """Open a log for another thread's commands, which keeps their output out of this one."""

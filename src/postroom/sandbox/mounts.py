@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
+from postroom.sandbox.quarantine import without_logins
 from postroom.sandbox.version_managers import HOME_SELECTIONS, MANAGERS, UV, home_of
 
 SYSTEM = tuple(
@@ -38,9 +39,14 @@ _PLACES = re.compile(
     re.IGNORECASE,
 )
 """Variables whose value is a path that a toolchain reads."""
-_MIRRORS = re.compile(r"(PIP|UV)_.*INDEX.*|.*_REGISTRY(_SERVER)?|GOPROXY", re.IGNORECASE)
+MIRRORS = re.compile(r"(PIP|UV)_.*INDEX.*|.*_REGISTRY(_SERVER)?|GOPROXY", re.IGNORECASE)
+REFERENCE = re.compile(r"\$\{(\w+)\??\}")
+_CERTIFICATE_SETTING = re.compile(
+    rb"""(?im)(?:^|[\s:\xbf])(?:cafile|cert|cainfo|(?:https)?CaFilePath|\w*ca_certs?)[ \t=:"']+([/~$][^\r\n"';#]*)"""
+)
 _CREDENTIAL = re.compile(
     rb"(?i)^(?!.*\$\{).*(auth\w*|token|passw\w*|passphrase|secret|key|BUNDLE_\w*__\w*)\W?\s*[=:>].*"
+    rb"|^(?!.*\$\{).*\b_(auth|authToken|password)\b"  # Yarn 1 writes no `=`
 )
 _PROXY = re.compile(rb"(?im)^[ \t:]*(?:http\.)?(?:https?[-_]?)?proxy\b[ \t=:\"']+([^\s\"']*).*\n?")
 _MAVEN_PROXIES = re.compile(rb"(?s)<proxies>.*?</proxies>")
@@ -94,25 +100,49 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     for folder in path:
         if not any(map(folder.is_relative_to, manager_folders)):
             wanted.update(_installations(folder))
-    toolchains.folders = outermost(filter(may_show, wanted), beside=SYSTEM)
 
     for name in SETTINGS:
         with suppress(OSError):
             text = (home / name).read_bytes()
             toolchains.proxy = toolchains.proxy or _find_proxy(text)
-            toolchains.settings[name] = _without_proxies_and_credentials(text)
+            for written, file in find_certificates(text, variables).items():
+                text = text.replace(written, bytes(file))  # `~` is another folder inside
+                wanted.add(file)
+            toolchains.settings[name] = without_proxies_and_credentials(text)
+    for name in ("PIP_CONFIG_FILE", "UV_CONFIG_FILE"):
+        with suppress(OSError, KeyError):
+            wanted.update(find_certificates(Path(variables[name]).read_bytes(), variables).values())
+    toolchains.folders = outermost(filter(may_show, wanted), beside=SYSTEM)
     toolchains.local_mirrors = _find_local_mirrors(variables, toolchains.settings.values())
     return toolchains
 
 
-def _without_proxies_and_credentials(settings: bytes) -> bytes:
+def without_proxies_and_credentials(settings: bytes) -> bytes:
     settings = _MAVEN_PROXIES.sub(b"", _PROXY.sub(b"", settings))
-    return b"".join(line for line in settings.splitlines(keepends=True) if not _CREDENTIAL.match(line))
+    lines = [without_logins(line) if _CREDENTIAL.match(line) else line for line in settings.splitlines(keepends=True)]
+    return b"".join(line for line in lines if not _CREDENTIAL.match(line))
+
+
+def find_certificates(settings: bytes, variables: Mapping[str, str]) -> dict[bytes, Path]:
+    """Return the files of certificates that settings name, by their written paths. None has a private key."""
+    files = {}
+    for written in map(bytes.strip, _CERTIFICATE_SETTING.findall(settings)):
+        file = home_of(variables) / expand(os.fsdecode(written), variables).removeprefix("~/")
+        with suppress(OSError):
+            content = file.read_bytes() if file.is_file() else b""
+            if b"CERTIFICATE-----" in content and b"PRIVATE KEY-----" not in content:
+                files[written] = file
+    return files
+
+
+def expand(text: str, variables: Mapping[str, str]) -> str:
+    """Replace each `${NAME}` that is set, as npm does."""
+    return REFERENCE.sub(lambda reference: variables.get(reference[1], reference[0]), text)
 
 
 def _find_local_mirrors(variables: Mapping[str, str], settings: Iterable[bytes]) -> list[Host]:
     """Return the package mirrors that run on this machine."""
-    texts = [value for name, value in variables.items() if _MIRRORS.fullmatch(name)]
+    texts = [value for name, value in variables.items() if MIRRORS.fullmatch(name)]
     texts += [os.fsdecode(content) for content in settings]
     mirrors = []
     for url in re.findall(r"https?://[^\s\"'<,|]+", " ".join(texts)):
@@ -182,6 +212,8 @@ def _around(programs: Path) -> Iterator[Path]:
     root = programs.parent
     if root.name == ".local":  # `pip install --user`
         yield root / "lib"
+    elif programs.name == ".bin" and root.name == "node_modules":  # pnpm writes scripts there, not links
+        yield root
     elif programs.name == "bin" and any(os.path.exists(root / name) for name in _INSTALLATION):
         yield root
         with suppress(OSError):

@@ -134,6 +134,10 @@ def read_head(connection: socket.socket) -> list[str]:
     return re.split(r"\r\n|\r|\n", head[:-4].decode("latin-1"))
 
 
+def header_name(header: str) -> str:
+    return header.partition(":")[0].strip().lower()
+
+
 def encode_head(lines: Iterable[str]) -> bytes:
     return "\r\n".join([*lines, "", ""]).encode("latin-1")
 

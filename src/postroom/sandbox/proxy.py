@@ -4,30 +4,49 @@ import select
 import socket
 import ssl
 import threading
-from collections.abc import Mapping, Sequence
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from typing import TypeVar
 from urllib.parse import SplitResult, urlsplit
 
 from postroom.core.hosts import Host
 from postroom.sandbox.isolation import Contacts
-from postroom.sandbox.network import CONNECT_TIMEOUT_S, Network, Refused, credentials, encode_head, read_head, secure
+from postroom.sandbox.network import (
+    CONNECT_TIMEOUT_S,
+    Network,
+    Refused,
+    credentials,
+    encode_head,
+    header_name,
+    read_head,
+    secure,
+)
 from postroom.sandbox.profile import Relay
+from postroom.sandbox.registries.gateway import Gateway
 
 MAX_CONNECTIONS = 512
 MAX_NOTED = 100
 IDLE_TIMEOUT_S = 1800
+_TLS_HANDSHAKE = b"\x16"
+_ESTABLISHED = encode_head(["HTTP/1.1 200 Connection established"])
 _CHUNK = 256 * 1024
 _NOT_FORWARDED = ("host", "connection", "keep-alive", "proxy-connection", "proxy-authorization")
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
+_Entry = TypeVar("_Entry")
 
 
 class Proxy:
     """Serves one command. `relays` are by the first segment of their path."""
 
-    def __init__(self, network: Network, relays: Mapping[str, Relay], contacts: Contacts) -> None:
+    def __init__(
+        self, network: Network, relays: Mapping[str, Relay], contacts: Contacts, gateway: Gateway | None = None
+    ) -> None:
         self._network = network
         self._relays = relays
         self._contacts = contacts
+        self._gateway = gateway or Gateway()
+        self.asked: set[Host] = set()
+        """The hosts that this command has asked for."""
         self._slots = threading.BoundedSemaphore(MAX_CONNECTIONS)
 
     def serve(self, control: socket.socket, forwarded: Sequence[Host]) -> None:
@@ -56,53 +75,94 @@ class Proxy:
         with suppress(OSError), client, ExitStack() as stack:
             stack.callback(self._slots.release)
             client.settimeout(CONNECT_TIMEOUT_S)
-            if target:
-                _pipe(client, stack.enter_context(self._network.connect(target)))
+            if not target:
+                with self._declining(client):
+                    self._serve_request(client, stack)
                 return
-            try:
-                server = self._open(client, stack)
-            except Refused as refusal:
-                _note(self._contacts.refused, refusal.entry)
-                _decline(client, "403 Forbidden", refusal)
-            except ValueError as error:
-                _decline(client, "400 Bad Request", error)
-            except OSError as error:
-                _decline(client, "502 Bad Gateway", error)
+            _note(self.asked, target)
+            if self._gateway.serves(target):
+                self._serve_registry(client, target, stack)
             else:
-                _pipe(client, server)
+                _pipe(client, stack.enter_context(self._network.connect(target)))
 
-    def _open(self, client: socket.socket, stack: ExitStack) -> socket.socket:
-        """Read a request, and return the connection that the rest of it goes to."""
-        network = self._network
+    @contextmanager
+    def _declining(self, client: socket.socket) -> Iterator[None]:
+        """Turn an error into a response."""
+        try:
+            yield
+        except Refused as refusal:
+            _note(self._contacts.refused, refusal.entry)
+            _decline(client, "403 Forbidden", refusal)
+        except ValueError as error:
+            _decline(client, "400 Bad Request", error)
+        except OSError as error:
+            _decline(client, "502 Bad Gateway", error)
+
+    def _serve_request(self, client: socket.socket, stack: ExitStack) -> None:
         (first, *headers) = read_head(client)
         method, target, version = first.split(" ")
         if target.startswith("/"):
-            return self._relay(method, target, headers, stack)
+            _pipe(client, self._relay(method, target, headers, stack))
+            return
         url = urlsplit(f"https://{target}" if method == "CONNECT" else target)
         if url.scheme not in ("http", "https"):
             raise ValueError("only HTTP and CONNECT are supported")
         host = Host.of(url)
-        network.admit(host)
-        try:
-            server, proxy = _reach(network, host, url.scheme)
-        except OSError as error:
-            if isinstance(error, Refused) or not network.spare:
-                raise
-            server, proxy = _reach(network.spare, host, url.scheme)
-        stack.enter_context(server)
-        path = url._replace(scheme="", netloc="").geturl() or "/"
+        _note(self.asked, host)
+        self._network.admit(host)
+        if method != "CONNECT":
+            path = url._replace(scheme="", netloc="").geturl() or "/"
+            self._forward(client, host, url.scheme, [f"{method} {path} {version}", *headers], stack)
+        elif self._gateway.serves(host):
+            client.sendall(_ESTABLISHED)
+            self._serve_registry(client, host, stack)
+        else:
+            server, _ = self._connect(host, url.scheme, stack)
+            client.sendall(_ESTABLISHED)
+            _pipe(client, server)
+
+    def _serve_registry(self, client: socket.socket, host: Host, stack: ExitStack) -> None:
+        """Answer in a registry's place, so that the request can be read."""
+        scheme = "http"
+        client.settimeout(IDLE_TIMEOUT_S)  # a client may open connections before it needs them
+        client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if client.recv(1, socket.MSG_PEEK) == _TLS_HANDSHAKE:
+            scheme = "https"
+            client = stack.enter_context(self._gateway.accept_tls(client))
+        with self._declining(client):
+            self._forward(client, host, scheme, read_head(client), stack)
+
+    def _forward(self, client: socket.socket, host: Host, scheme: str, head: list[str], stack: ExitStack) -> None:
+        """Pass on one request, with the user's login if it is a download from a registry."""
+        (first, *headers) = head
+        method, path, version = first.split(" ")
+        if not path.startswith("/") or version not in ("HTTP/1.0", "HTTP/1.1"):
+            raise ValueError("the request line is not that of HTTP/1")
+        server, proxy = self._connect(host, scheme, stack)
+        if scheme == "https":
+            connect_tls = self._gateway.connect_tls if self._gateway.serves(host) else secure
+            server = stack.enter_context(connect_tls(server, host))
         extra = []
         if proxy:
-            path = f"http://{host.authority}{path}"
+            first = f"{method} http://{host.authority}{path} {version}"
             extra = credentials(proxy)
+        if login := self._gateway.login_for(host, method, path, is_secure=scheme == "https"):
+            self._gateway.download(login, [first, *extra], headers, client, server)
+        else:
+            server.sendall(encode_head([first, *_for_one_request(headers, host), *extra]))
+            _pipe(client, server)
+
+    def _connect(self, host: Host, scheme: str, stack: ExitStack) -> tuple[socket.socket, SplitResult | None]:
+        try:
+            server, proxy = _reach(self._network, host, scheme)
+        except OSError as error:
+            if isinstance(error, Refused) or not self._network.spare:
+                raise
+            server, proxy = _reach(self._network.spare, host, scheme)
+        stack.enter_context(server)
+        server.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         _note(self._contacts.reached, str(host))
-        if method == "CONNECT":
-            client.sendall(encode_head(["HTTP/1.1 200 Connection established"]))
-            return server
-        if url.scheme == "https":
-            server = stack.enter_context(secure(server, host))
-        server.sendall(encode_head([f"{method} {path} {version}", *_for_one_request(headers, host), *extra]))
-        return server
+        return server, proxy
 
     def _relay(self, method: str, target: str, headers: list[str], stack: ExitStack) -> socket.socket:
         """Forward a request to a model's API, with the real keys in place of their placeholders."""
@@ -117,9 +177,10 @@ class Proxy:
             server = stack.enter_context(secure(server, host))
         for placeholder, key in relay.keys.items():
             headers = [
-                header.replace(placeholder, key) if _name(header) in _KEY_HEADERS else header for header in headers
+                header.replace(placeholder, key) if header_name(header) in _KEY_HEADERS else header
+                for header in headers
             ]
-        headers = [header for header in headers if _name(header) not in map(str.lower, relay.headers)]
+        headers = [header for header in headers if header_name(header) not in map(str.lower, relay.headers)]
         headers += [f"{name}: {value}" for name, value in relay.headers.items()]
         first = f"{method} {url.path.rstrip('/')}{slash}{rest} HTTP/1.1"
         server.sendall(encode_head([first, *_for_one_request(headers, host)]))
@@ -139,16 +200,12 @@ def _for_one_request(headers: Sequence[str], host: Host) -> list[str]:
 
     What follows the head is not parsed, so the server must end the connection after this request.
     """
-    is_upgrade = any(_name(header) == "upgrade" for header in headers)
-    kept = [header for header in headers if _name(header) not in _NOT_FORWARDED]
+    is_upgrade = any(header_name(header) == "upgrade" for header in headers)
+    kept = [header for header in headers if header_name(header) not in _NOT_FORWARDED]
     return [f"Host: {host}", *kept, f"Connection: {'Upgrade' if is_upgrade else 'close'}"]
 
 
-def _name(header: str) -> str:
-    return header.partition(":")[0].strip().lower()
-
-
-def _note(entries: set[str], entry: str) -> None:
+def _note(entries: set[_Entry], entry: _Entry) -> None:
     if len(entries) < MAX_NOTED:
         entries.add(entry)
 
@@ -159,6 +216,14 @@ def _decline(client: socket.socket, status: str, reason: Exception) -> None:
 
 
 def _pipe(client: socket.socket, server: socket.socket) -> None:
+    """Join two connections. From here on, it is too late to answer an error with a response."""
+    with suppress(OSError):
+        if isinstance(client, ssl.SSLSocket) and client.pending():  # decrypted with the head, so `poll` misses it
+            server.sendall(client.recv(client.pending()))
+        _copy_both_ways(client, server)
+
+
+def _copy_both_ways(client: socket.socket, server: socket.socket) -> None:
     """Copy bytes both ways until the server has finished. One thread does both: a TLS socket allows no more."""
     peers = {client: server, server: client}
     waiting = {client: b"", server: b""}

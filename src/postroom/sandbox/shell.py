@@ -26,6 +26,7 @@ from postroom.sandbox.model import (
     Invocation,
     Limits,
     Log,
+    LoginAdvice,
     Observer,
     ResourceLimits,
 )
@@ -125,6 +126,7 @@ class Shell:
                 self.area, folder, request.profile, request.needs, _prepare_limit_s(request)
             ) as launch,
         ):
+            observer.attach(launch.diagnose_logins)
             invocation = self._invocation(request, launch)
             stages = Stages(request, observer, log=self.log, gate=gate)
             spec = ProcessSpec(
@@ -202,6 +204,11 @@ class Shell:
             refusals.append(observer.closed_ports.describe(config.name))
             if _NODE_WITHOUT_PROXY.search(observer.output):
                 refusals.append(_NODE_ADVICE)
+        if failure and observer.diagnose_logins:
+            advice = observer.diagnose_logins(plain(observer.output))
+            if advice.text:
+                refusals.append(advice.text)
+                self.log.advise(advice)
         result = execution.service_failure or CommandResult(
             code=code,
             failure=failure,
@@ -252,6 +259,10 @@ class _ScriptObserver(Observer):
         self.output = ""
         self.is_preparing = False
         self.closed_ports = ClosedPorts([port_of(service) for service in needs.services])
+        self.diagnose_logins: Callable[[str], LoginAdvice] | None = None
+
+    def attach(self, diagnose_logins: Callable[[str], LoginAdvice]) -> None:
+        self.diagnose_logins = diagnose_logins
 
     def begin(self) -> None:
         if self._services:

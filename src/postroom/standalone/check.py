@@ -1,5 +1,6 @@
 """Check a branch of any clone. It may be a stranger's, so it gets what a fork's code gets in a run."""
 
+import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
@@ -9,9 +10,11 @@ from pathlib import Path
 from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.detect.omissions import with_omissions
+from postroom.errors import Invalid
 from postroom.git.files import Busy, locked
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
+from postroom.onboarding import registries
 from postroom.onboarding.dialog import Dialog, one_line
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig
@@ -22,6 +25,7 @@ from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.recipes import RecipeChooser
 from postroom.standalone.revisions import find_revisions
 from postroom.standalone.timing import StepTimer
+from postroom.standalone.transcript import Transcript
 from postroom.verify.api import open_change
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.project import Project
@@ -55,6 +59,14 @@ class BranchCheck:
     """Gets the report while a review is still to come."""
     patches: list[Path] = field(default_factory=list)
     """After `run`, a file for each of the reviewer's failing tests."""
+    _agreed_logins: list[str] = field(default_factory=list)
+
+    @property
+    def login_hint(self) -> str:
+        """What to do about a registry's login that has made a command fail, or ""."""
+        if hosts := sorted(self._transcript.withheld):
+            return " ".join(["repeat the command with", *(f"--registry-login={host}" for host in hosts)])
+        return "correct the registry's settings as said above" if self._transcript.login_advice else ""
 
     def run(self) -> ChangeReport:
         """Return the report, or raise CannotCheck or OSError."""
@@ -69,6 +81,8 @@ class BranchCheck:
             self.dialog.say(f"There is no sandbox: {self._obstacle}")
         if withheld:
             self.dialog.warn(f"the checks do not get the runner's `copy` files: {some_of(withheld)}")
+        if self._config.sandbox:
+            self._require_logins()
         review = None
         if self.options.review:
             from postroom.standalone.review import BranchReview  # slow to load
@@ -77,13 +91,7 @@ class BranchCheck:
             review.announce()
 
         with self._take_turn() as folder:
-            chooser = self._chooser(revisions, folder)
-            chosen = chooser.choose(redetect=self.options.redetect)
-            attempt = self._attempt(revisions, chooser, chosen)
-            if (attempt.problems or attempt.blindness) and (better := chooser.find_better(chosen, attempt.problems)):
-                attempt = self._attempt(revisions, chooser, better)
-            if attempt.blindness:
-                raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+            attempt = self._check_with_logins(revisions, folder)
             report = attempt.report
             if not review:
                 return report
@@ -91,6 +99,58 @@ class BranchCheck:
             reviewed = review.run(attempt.checked, revisions)
             self.patches = review.save_tests(reviewed, attempt.checked.change.commit)
         return replace(report, findings=[*report.findings, *reviewed])
+
+    def _require_logins(self) -> None:
+        try:
+            registries.require_logins(self.options.registry_logins, {**os.environ, **self._environment.variables})
+        except Invalid as error:
+            raise CannotCheck(str(error), hint=error.hint) from None
+
+    def _check_with_logins(self, revisions: Revisions, folder: Path) -> Attempt:
+        """Check the change, and again whenever the user grants a login that a command has lacked."""
+        while True:
+            if self._config.sandbox and self._config.registry_logins:
+                self.dialog.say(f"Downloads from {', '.join(self._config.registry_logins)} get your login.")
+            try:
+                attempt = self._check(revisions, folder)
+            except CannotCheck as error:
+                self._show_transcript()
+                if not self._ask_for_logins():
+                    error.hint = self.login_hint or error.hint
+                    raise
+            else:
+                if not attempt.checked.verification.failures:
+                    return attempt
+                self._show_transcript()
+                if not self._ask_for_logins():
+                    return attempt
+
+    def _check(self, revisions: Revisions, folder: Path) -> Attempt:
+        chooser = self._chooser(revisions, folder)
+        chosen = chooser.choose(redetect=self.options.redetect)
+        attempt = self._attempt(revisions, chooser, chosen)
+        if (attempt.problems or attempt.blindness) and (better := chooser.find_better(chosen, attempt.problems)):
+            attempt = self._attempt(revisions, chooser, better)
+        if attempt.blindness:
+            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+        return attempt
+
+    def _show_transcript(self) -> None:
+        if self._transcript.has_output:
+            self.dialog.say("The commands' whole output is in:")
+            self.dialog.quote(str(self._transcript.file))
+
+    def _ask_for_logins(self) -> bool:
+        hosts = sorted(self._transcript.withheld.difference(self._agreed_logins))
+        if not (hosts and self.dialog.may_ask):
+            return False
+        self.dialog.say(registries.TERMS)
+        if not self.dialog.confirm(f"Try again with your login for {', '.join(hosts)}?", default=False):
+            return False
+        self._agreed_logins += hosts
+        self._transcript.withheld.clear()
+        self._transcript.login_advice.clear()
+        return True
 
     def _chooser(self, revisions: Revisions, folder: Path) -> RecipeChooser:
         flags = {"setup": self.options.setup, "check": self.options.check}
@@ -110,6 +170,7 @@ class BranchCheck:
             folder=folder,
             dialog=self.dialog,
             progress=self.timer.progress,
+            transcript=self._transcript,
             approve=self._approve,
         )
 
@@ -141,7 +202,7 @@ class BranchCheck:
             head=revisions.head,
             recipe=with_omissions(replace(outcome.recipe, base=revisions.base.commit)),
             environment=self._environment,
-            log=ChangeProgress(self.timer.progress),
+            log=ChangeProgress(self.timer.progress, self._transcript),
             merge=True,
             quarantine=revisions.subject,
         )
@@ -180,13 +241,22 @@ class BranchCheck:
         return bubblewrap.find_obstacle()
 
     @cached_property
+    def _transcript(self) -> Transcript:
+        return Transcript(recipes_folder(self._config) / "output.log")
+
+    @property
     def _config(self) -> SandboxConfig:
         config = self.configuration.sandbox
         if self.options.install_tools:
             config = replace(config, install_tools=True)
         if self.options.no_sandbox or self._obstacle:
             return replace(config, sandbox=False, wrapper=[])
-        return replace(config, sandbox=not config.wrapper, allow_hosts=[*config.allow_hosts, *self.options.allow_hosts])
+        return replace(
+            config,
+            sandbox=not config.wrapper,
+            allow_hosts=[*config.allow_hosts, *self.options.allow_hosts],
+            registry_logins=sorted({*config.registry_logins, *self.options.registry_logins, *self._agreed_logins}),
+        )
 
     @cached_property
     def _environment(self) -> Environment:
@@ -196,7 +266,7 @@ class BranchCheck:
         return replace(environment, variables={name: allowed[name] for name in allowed if name not in _JOB_FILES})
 
 
-def require_verdict(report: ChangeReport) -> None:
+def require_verdict(report: ChangeReport, login_hint: str = "") -> None:
     """Raise CannotCheck if a failure says nothing about the change, as when the machine lacks the test runner."""
     failures = [finding for finding in report.findings if finding.kind == "check_fails"]
     failing_on_base = {finding.check for finding in report.findings if finding.kind in _BASE_TROUBLE}
@@ -209,10 +279,10 @@ def require_verdict(report: ChangeReport) -> None:
             if finding.kind == "check_killed":
                 raise CannotCheck(finding.describe(), hint=_FOR_KILLED_CHECK)
         if reason := next((failure.reason for failure in failures if failure.reason), ""):
-            raise CannotCheck(f"also on {report.base.name}, {reason}", hint=_FOR_BROKEN_BASE)
+            raise CannotCheck(f"also on {report.base.name}, {reason}", hint=login_hint or _FOR_BROKEN_BASE)
         raise CannotCheck(
             f"the failing checks do not pass on {report.base.name} either, so the change cannot be judged",
-            hint=_FOR_BROKEN_BASE,
+            hint=login_hint or _FOR_BROKEN_BASE,
         )
 
 

@@ -24,6 +24,7 @@ class VerifyOptions:
     allow_hosts: Sequence[str]
     no_sandbox: bool
     redetect: bool
+    registry_logins: Sequence[str] = ()
     install_tools: bool = False
     review: bool = False
     program: str | None = None

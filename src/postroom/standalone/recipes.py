@@ -14,6 +14,7 @@ from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.standalone.configuration import Configuration
 from postroom.standalone.memory import RecipeMemory, Remembered
 from postroom.standalone.model import CannotCheck
+from postroom.standalone.transcript import Transcript
 from postroom.verify.api import lock_workspace
 from postroom.verify.ci_record import CiProofs, read_ids
 from postroom.verify.evidence.model import Base
@@ -43,6 +44,7 @@ class RecipeChooser:
     """Where outcomes are remembered."""
     dialog: Dialog
     progress: Callable[[str, str], None]
+    transcript: Transcript
     approve: Callable[[str], None]
     """Gets what is about to run, and raises CannotCheck if the user does not allow that."""
 
@@ -137,13 +139,14 @@ class RecipeChooser:
             return True
 
         progress = TrialProgress(self.progress, ask)
+        progress.transcript = self.transcript
         agent = None
         if self.dialog.may_ask:
             from postroom.standalone.setup_agent import find_agent
 
             agent = find_agent(self.configuration, self.config, self.dialog)
         if agent:
-            progress.offer_agent = agent.offer
+            progress.offer_agent = lambda outcome: not self.transcript.withheld and agent.offer(outcome)
             request = replace(request, budget=Budget())
         with self.dialog.waiting("preparing the workspace"), lock_workspace(self.config, is_quarantined=True) as folder:
             if needs_empty_caches:
@@ -162,6 +165,8 @@ class RecipeChooser:
         for result in outcome.results:
             if result.output:
                 self.dialog.quote("\n".join(result.output.splitlines()[-SHOWN_LINES:]))
+        for advice in self.transcript.login_advice:
+            self.dialog.say(advice)
         hint = f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base"
         raise CannotCheck(f"on {self.base.name}, {outcome.reason}", hint=hint)
 
@@ -175,6 +180,7 @@ class RecipeChooser:
             sources.append(digest_checks(self.git, self.base.commit))
         if self.config.install_tools:
             sources.append("conda-forge")
+        sources += self.config.registry_logins
         key = digest(
             sources,
             overrides_of(self.recipe),

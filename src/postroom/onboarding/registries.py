@@ -1,0 +1,77 @@
+"""Ask for the user's consent to add a registry's login to the sandbox's downloads."""
+
+import os
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from postroom.core.hosts import Host
+from postroom.errors import Invalid
+from postroom.onboarding.dialog import Dialog
+from postroom.runners.environment import Secrets
+from postroom.sandbox.registries.access import RegistryAccess
+from postroom.sandbox.registries.diagnosis import PLACES
+
+if TYPE_CHECKING:
+    from postroom.onboarding.runner_plan import RunnerPlan
+
+TERMS = (
+    "Postroom can add your login to package downloads, outside the sandbox. Code inside cannot read the login or "
+    "publish with it, but it can download every package that you can."
+)
+
+
+def offer_logins(plan: "RunnerPlan", named: Sequence[str], *, dialog: Dialog) -> None:
+    """Plan `registry_logins`. Only a flag that has `named` a host, or a person's answer, is consent."""
+    runner = plan.planned_runner
+    if not runner.sandbox:
+        if named:
+            raise Invalid("--registry-login needs the sandbox", hint="repeat the command with --sandbox")
+        return
+    variables = {**os.environ, **Secrets().environment(runner.environment).variables}
+    hosts = [*runner.registry_logins, *require_logins(named, variables)]
+    if dialog.may_ask and not named and "registry_logins" not in runner.model_fields_set:
+        hosts += _ask(RegistryAccess(outside=variables, configured=runner.environment), dialog)
+    if not hosts:
+        return
+    plan.set_runner(registry_logins=list(dict.fromkeys(hosts)))
+    granted = RegistryAccess(outside=variables, hosts=hosts).granted
+    needed = {name for login in granted for name in (login.source, *login.variables) if name in variables}
+    for name in sorted(needed.difference(runner.environment)):
+        dialog.say(f"A registry's login comes from {name}. To give it to the service: postroom init --env {name}")
+
+
+def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[str]:
+    """Return the hosts of `--registry-login`; raise Invalid for one that has no login."""
+    hosts = []
+    for entry in named:
+        try:
+            host = str(Host.parse(entry))
+        except ValueError as error:
+            raise Invalid(str(error), hint="--registry-login npm.example.com") from None
+        access = RegistryAccess(outside=variables, hosts=[host])
+        if not access.granted:
+            known = ", ".join(sorted({str(login.host) for login in access.logins}))
+            message = f"there is no login for {host}"
+            if known:
+                message += f", only for {known}"
+            hint = f"put it in {PLACES}, and export any variable that it refers to"
+            raise Invalid(message, hint=hint)
+        hosts.append(host)
+    return hosts
+
+
+def _ask(access: RegistryAccess, dialog: Dialog) -> list[str]:
+    sources = {
+        str(login.host): login.source
+        for login in reversed(access.logins)
+        if login.is_known_registry and not access.is_inside(login)
+    }
+    if not sources:
+        return []
+    dialog.say(f"{TERMS} That includes branches that you check with `postroom verify`, but not runs on a fork's code.")
+    hosts = []
+    for host, source in sorted(sources.items()):
+        if dialog.confirm(f"Use your login for {host}, from {source}?", default=False):
+            hosts.append(host)
+    dialog.say()
+    return hosts
