@@ -12,7 +12,6 @@ from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Log
 from postroom.verify import alongside
 from postroom.verify.api import verify
-from postroom.verify.evidence import trees
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from requirements import require
@@ -150,7 +149,7 @@ def test_beside_a_slow_check_the_other_trees_run_in_a_second_workspace(shop, mon
 
 
 def test_a_test_that_hangs_without_its_fix_does_not_use_up_the_command_limit(shop, monkeypatch):
-    monkeypatch.setattr(trees, "HANG_S", 1)
+    monkeypatch.setattr("postroom.verify.hangs.CHECK_MARGIN_S", 1)
     sh(shop, "commit tests/price 'grep 2 price || sleep 1000'")
     report = verify(config_of(shop), base="main", head="fix")
     assert report.has_passed

@@ -1,6 +1,5 @@
 """Decide what a reviewer's test shows, by running it on the base and on the change."""
 
-import math
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -16,6 +15,7 @@ from postroom.verify.change_check import CheckedChange
 from postroom.verify.coverage.escapes import COPY
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import instrument_for
+from postroom.verify.hangs import hang_limit_s
 from postroom.verify.inventory import parents
 from postroom.verify.model import CheckResult, Instrument, Measurement
 from postroom.verify.recipe import covers, is_test
@@ -23,9 +23,6 @@ from postroom.verify.verifier import Verifier
 
 REPEATS = 2
 """On each side. A test that fails half of the time then gets through once in 64 reviews."""
-HANG_S = 60
-HANG_FACTOR = 5
-"""A test hangs after `HANG_S` plus this many times its first run on the base or, in that run, the whole suite."""
 
 
 @dataclass(frozen=True)
@@ -201,7 +198,7 @@ class Reproducer:
 
 
 def _hang_limit_s(usual: CheckResult) -> int:
-    return math.ceil(HANG_S + HANG_FACTOR * usual.command.duration_s)
+    return hang_limit_s(usual.command.duration_s, is_one_file=True)
 
 
 def _repeat_on_change(change: Side, attempt: Attempt) -> Outcome:

@@ -14,6 +14,7 @@ from postroom.verify.evidence.model import Base, Finding, Kind
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.executor import FULL_DISK, Selection
 from postroom.verify.flaky import after, with_flaky_tests
+from postroom.verify.hangs import hang_limit_s
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.verifier import Verifier
@@ -22,9 +23,6 @@ WITHOUT_FIX = "the code without the fix"
 WITH_OLD_TESTS = "the change with the old tests"
 PAST_OLD_FAILURES = "the change, going on after the old failures"
 ALONE = "the change, with only the changed test files"
-HANG_S = 300
-HANG_FACTOR = 5
-"""The test for an endless loop hangs without its fix. It gets `HANG_S` plus this many times the change's check."""
 
 TreeResults = dict[str, TreeResult]
 
@@ -228,7 +226,7 @@ class Trees:
     ) -> Verification:
         whole = {check: result for check, result in self.head.results.items() if check in only and not only[check]}
         usual_s = max(result.command.duration_s for result in self.head.results.values())
-        limit_s = HANG_S + round(HANG_FACTOR * usual_s)
+        limit_s = hang_limit_s(usual_s)
         verifier = replace(self._verifier.past_failed_tests(whole), check_limit_s=limit_s)
         return self._observe(unknown, paths, lambda: verifier.verify(combine(), name=name, only=only))
 
