@@ -90,6 +90,9 @@ class Observer:
         """Return whether to terminate the program. This is polled while it runs."""
         return False
 
+    def before_termination(self, pid: int) -> None:
+        """Take the last chance to end the program gently. `pid` is the outermost process, such as the sandbox."""
+
 
 class CommandResult(NamedTuple):
     """The result of a shell command, such as setup or a check."""

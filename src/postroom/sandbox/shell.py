@@ -140,7 +140,9 @@ class Shell:
                 resources=_resource_limits(self.isolation.config),
             )
             output = Output(self.redactor, stages.write)
-            exit = run_process(spec, output, is_interrupted=is_interrupted)
+            exit = run_process(
+                spec, output, is_interrupted=is_interrupted, before_termination=observer.before_termination
+            )
         refused = self.isolation.contacts.pop_refused()
         if refused:
             self.log.refuse(refused)
