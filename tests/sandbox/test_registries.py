@@ -137,6 +137,12 @@ def test_uploads_tokens_and_redirects_get_no_login(run, registry):
     assert [headers["Authorization"] for headers in registry.requests] == [None, None, BEARER, None]
 
 
+def test_each_request_on_a_reused_connection_is_judged(run, registry):
+    result = run("curl -so got -w '%{num_connects}' $URL/npm/'{@acme/tax,other,-/npm/v1/tokens}'")
+    assert result.tail == "100"
+    assert [headers["Authorization"] for headers in registry.requests] == [BEARER, BEARER, None]
+
+
 def test_a_registry_with_an_unknown_certificate_gets_nothing(run, registry, home):
     (home / "company.pem").unlink()
     assert "whose certificate it cannot verify" in run("curl -f $URL/npm/tax").refusal

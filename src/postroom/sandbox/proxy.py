@@ -133,24 +133,29 @@ class Proxy:
             self._forward(client, host, scheme, read_head(client), stack)
 
     def _forward(self, client: socket.socket, host: Host, scheme: str, head: list[str], stack: ExitStack) -> None:
-        """Pass on one request, with the user's login if it is a download from a registry."""
-        (first, *headers) = head
-        method, path, version = first.split(" ")
-        if not path.startswith("/") or version not in ("HTTP/1.0", "HTTP/1.1"):
-            raise ValueError("the request line is not that of HTTP/1")
+        """Pass on a request. Downloads from a registry get the user's login, and may follow on one connection."""
         server, proxy = self._connect(host, scheme, stack)
         if scheme == "https":
             connect_tls = self._gateway.connect_tls if self._gateway.serves(host) else secure
             server = stack.enter_context(connect_tls(server, host))
-        extra = []
-        if proxy:
-            first = f"{method} http://{host.authority}{path} {version}"
-            extra = credentials(proxy)
-        if login := self._gateway.login_for(host, method, path, is_secure=scheme == "https"):
-            self._gateway.download(login, [first, *extra], headers, client, server)
-        else:
-            server.sendall(encode_head([first, *_for_one_request(headers, host), *extra]))
-            _pipe(client, server)
+        extra = credentials(proxy) if proxy else []
+        origin = f"http://{host.authority}" if proxy else ""
+        while True:
+            (first, *headers) = head
+            method, path, version = first.split(" ")
+            if not path.startswith("/") or version not in ("HTTP/1.0", "HTTP/1.1"):
+                raise ValueError("the request line is not that of HTTP/1")
+            first = f"{method} {origin}{path} {version}"
+            login = self._gateway.login_for(host, method, path, is_secure=scheme == "https")
+            if not login:
+                break
+            may_reuse = isinstance(client, ssl.SSLSocket)  # outside a tunnel, the next may be for another host
+            is_open = self._gateway.download(login, [first, *extra], headers, client, server, may_reuse=may_reuse)
+            if not (is_open and _awaits_request(client, server)):
+                return
+            head = read_head(client)
+        server.sendall(encode_head([first, *_for_one_request(headers, host), *extra]))
+        _pipe(client, server)
 
     def _connect(self, host: Host, scheme: str, stack: ExitStack) -> tuple[socket.socket, SplitResult | None]:
         try:
@@ -193,6 +198,14 @@ def _reach(network: Network, host: Host, scheme: str) -> tuple[socket.socket, Sp
         return network.tunnel(host), None
     proxy = network.proxy_for(host, "http")
     return network.connect_proxy(proxy, host) if proxy else network.connect(host), proxy
+
+
+def _awaits_request(client: socket.socket, server: socket.socket) -> bool:
+    """Wait, and return whether the client has gone on before the server closed its idle connection."""
+    poll = select.poll()
+    poll.register(client, select.POLLIN)
+    poll.register(server, select.POLLIN)
+    return [descriptor for descriptor, _ in poll.poll(1000 * IDLE_TIMEOUT_S)] == [client.fileno()]
 
 
 def _for_one_request(headers: Sequence[str], host: Host) -> list[str]:

@@ -4,10 +4,10 @@ import socket
 import ssl
 import threading
 from collections.abc import Sequence
-from contextlib import suppress
+from http.client import HTTPException, HTTPResponse
 
 from postroom.core.hosts import Host
-from postroom.sandbox.network import encode_head, header_name, read_head
+from postroom.sandbox.network import encode_head, header_name
 from postroom.sandbox.registries import trust
 from postroom.sandbox.registries.model import Login
 
@@ -40,7 +40,6 @@ _RESPONSE_HEADERS = {
     "last-modified",
     "location",
     "retry-after",
-    "transfer-encoding",
     "vary",
     "www-authenticate",
 }
@@ -93,33 +92,48 @@ class Gateway:
         return None
 
     def download(
-        self, login: Login, start: Sequence[str], headers: Sequence[str], client: socket.socket, server: socket.socket
-    ) -> None:
+        self,
+        login: Login,
+        start: Sequence[str],
+        headers: Sequence[str],
+        client: socket.socket,
+        server: socket.socket,
+        *,
+        may_reuse: bool,
+    ) -> bool:
         """Send one request, which begins with the lines of `start`, and copy the response.
 
-        Nothing more that the client sends reaches the server. A redirect goes to the client, which has no login.
+        Return whether both connections can take another request. A redirect is left to the client.
         """
-        own = [f"Host: {login.host}", f"Authorization: {login.authorization}", "Connection: close"]
+        own = [f"Host: {login.host}", f"Authorization: {login.authorization}"]
         server.settimeout(DOWNLOAD_TIMEOUT_S)
         client.settimeout(DOWNLOAD_TIMEOUT_S)
         server.sendall(encode_head([*start, *own, *_only(headers, _REQUEST_HEADERS)]))
-        status, *answer = read_head(server)
-        while _code(status).startswith("1"):
-            status, *answer = read_head(server)
-        if _code(status) in ("401", "403"):
-            self.rejected.add(login)
-        with suppress(OSError):  # too late for an error page
-            client.sendall(encode_head([status, *_only(answer, _RESPONSE_HEADERS), "Connection: close"]))
-            while chunk := server.recv(_CHUNK):
-                client.sendall(chunk)
-            if isinstance(client, ssl.SSLSocket):
-                client.setblocking(False)
-                client.unwrap()  # tells the client that the body is complete
+        try:
+            with HTTPResponse(server, method=start[0].partition(" ")[0]) as response:
+                response.begin()
+                if response.status in (401, 403):
+                    self.rejected.add(login)
+                return _copy_response(response, client, keeps_open=may_reuse and not response.will_close)
+        except (OSError, HTTPException):  # the client sees the connection end early, as it would without a proxy
+            return False
+
+
+def _copy_response(response: HTTPResponse, client: socket.socket, *, keeps_open: bool) -> bool:
+    """Return whether the response was complete, and the connection stays open."""
+    headers = _only([f"{name}: {value}" for name, value in response.getheaders()], _RESPONSE_HEADERS)
+    is_chunked = response.length is None
+    if is_chunked:
+        headers.append("Transfer-Encoding: chunked")
+    if not keeps_open:
+        headers.append("Connection: close")
+    client.sendall(encode_head([f"HTTP/1.1 {response.status} {response.reason}", *headers]))
+    while response.length != 0 and (chunk := response.read1(_CHUNK)):
+        client.sendall(b"%x\r\n%b\r\n" % (len(chunk), chunk) if is_chunked else chunk)
+    if is_chunked:
+        client.sendall(b"0\r\n\r\n")
+    return keeps_open and not response.length
 
 
 def _only(headers: Sequence[str], names: set[str]) -> list[str]:
     return [header.strip() for header in headers if header_name(header) in names]
-
-
-def _code(status: str) -> str:
-    return status.partition(" ")[2][:3]
