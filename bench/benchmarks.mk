@@ -56,6 +56,9 @@ bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an
 bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/finding_speed.py $(ARGS)
 
+bench-personal: .venv/ready ## Measure a bridged MCP call, and a run's start with 50 skills (2 minutes)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/personal_speed.py $(ARGS)
+
 bench-watch: .venv/ready npm ## Measure what the hooks and their coverage add to a run of the tests (12 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/watch_speed.py $(ARGS)
 

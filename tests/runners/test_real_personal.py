@@ -14,7 +14,7 @@ pytestmark = pytest.mark.agents
 
 FOLDERS = {"claude": ".claude", "codex": ".codex", "opencode": ".config/opencode"}
 SEARCH = (
-    "grep -Rals -D skip 'wiki-secret-[0]' /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/ /run /tmp/.[!.]* . "
+    "grep -Rals -D skip 'wiki-secret-[0]' /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/ /run /tmp /var/tmp . "
     "| wc -l | sed 's/^/hits: /'"
 )
 
@@ -35,7 +35,7 @@ def teach(site):
     site.write("shop/.gitignore", f"{instructions}\n.{site.program}\n")
     site.home.run(f"git add .gitignore; {COMMIT}")
     for place, folder in (("home", FOLDERS[site.program]), ("clone", f"shop/.{site.program}")):
-        site.write(f"{folder}/skills/{place}/SKILL.md", f"---\nname: {place}\ndescription: {place}-skill\n---\nText")
+        site.write(f"{folder}/skills/{place}-skill/SKILL.md", f"---\nname: {place}-skill\ndescription: Yes\n---\nText")
         if site.program == "codex":
             agent = {"name": place, "description": f"{place}-subagent", "developer_instructions": "Help"}
             site.write(f"{folder}/agents/{place}.toml", tomlkit.dumps(agent))
@@ -71,7 +71,10 @@ def add_server(site, name, *, command=(), url=""):
 
 
 def look_up(site, page):
-    return "wiki_lookup" if site.program == "opencode" else "lookup", {"page": page}
+    """Return the steps that call the wiki. Claude Code first shows only the names of a server's tools."""
+    if site.program == "claude":
+        return [("ToolSearch", {"query": "select:mcp__wiki__lookup"}), ("lookup", {"page": page})]
+    return [("wiki_lookup" if site.program == "opencode" else "lookup", {"page": page})]
 
 
 def sent(site, texts):
@@ -82,8 +85,8 @@ async def test_the_agent_has_the_users_files_and_server_but_not_its_secret(site)
     texts = teach(site)
     add_server(site, "wiki", command=WIKI)
     add_server(site, "other", command=["touch", str(site.folder / "started")])
-    skill = f"{FOLDERS[site.program]}/skills/home"
-    steps = [look_up(site, "Prices"), site.shell(f"{SEARCH}; touch ~/{skill}/SKILL.md; echo full > cart"), "Done."]
+    skill = f"{FOLDERS[site.program]}/skills/home-skill"
+    steps = [*look_up(site, "Prices"), site.shell(f"{SEARCH}; touch ~/{skill}/SKILL.md; echo full > cart"), "Done."]
     site.model.script = steps
     unreachable = 'test ! -e /run/postroom/personal && test -z "$WIKI_ACCESS"'
     async with site.serving(personal_files=True, mcp_servers=["wiki"], setup=unreachable, check=unreachable):
@@ -107,7 +110,7 @@ async def test_the_agent_has_the_users_files_and_server_but_not_its_secret(site)
 
 async def test_a_remote_server_answers_and_a_forks_run_gets_nothing(site):
     texts = teach(site)
-    site.model.script = [look_up(site, "Prices"), site.shell(f"{SEARCH}; echo full > cart"), "Done."]
+    site.model.script = [*look_up(site, "Prices"), site.shell(f"{SEARCH}; echo full > cart"), "Done."]
     with serve_wiki() as url:
         add_server(site, "wiki", url=url)
         async with site.serving(personal_files=True, mcp_servers=["wiki"], reuse_workspace=True):
@@ -122,7 +125,7 @@ async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     add_server(site, "wiki", command=WIKI)
     add_server(site, "gone", command=["no-such-program"])
     add_server(site, "silent", command=["sleep", "1000"])
-    site.model.script = [look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
+    site.model.script = [*look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
     async with site.serving(mcp_servers=["wiki", "gone", "silent", "postroom"]):
         todo, run = await site.work()
     assert todo["state"] == "done"

@@ -162,7 +162,12 @@ class ClaudeCode(Program):
         servers = {"postroom": server}
         for bridged in self.delivery.servers:
             executable, *words = bridged.command
-            servers[bridged.name] = {"command": executable, "args": words, "timeout": 1000 * CALL_TIMEOUT_S}
+            servers[bridged.name] = {
+                "command": executable,
+                "args": words,
+                "timeout": 1000 * CALL_TIMEOUT_S,
+                **bridged.options,
+            }
         arguments, variables = self._with_permissions(environment)
         command = [self.executable, "-p"]
         command += ["--mcp-config", json.dumps({"mcpServers": servers})]

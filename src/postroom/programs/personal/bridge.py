@@ -26,6 +26,7 @@ MAX_LINE_MIB = 16
 MAX_STREAM_MIB = 256
 MAX_LINES = 100_000
 EXIT_TIMEOUT_S = 1.0
+CLOSE_TIMEOUT_S = 30
 KEPT_LINES = 20
 MAX_KEPT_LINE = 2000
 
@@ -55,7 +56,7 @@ class Bridge:
         for connection in self._connections:
             connection.is_over.set()
         for connection in self._connections:
-            connection.join(30 * EXIT_TIMEOUT_S)
+            connection.thread.join(CLOSE_TIMEOUT_S)
 
     def report(self, problem: str) -> None:
         if problem not in self.problems:
@@ -81,7 +82,7 @@ class Bridge:
                 client, _ = self._listener.accept()
                 if process := self._start_server():
                     connection = _Connection(self, client, process)
-                    connection.start()
+                    connection.thread.start()
                     self._connections.append(connection)
                 else:
                     client.close()
@@ -89,7 +90,7 @@ class Bridge:
     def _start_server(self) -> subprocess.Popen[bytes] | None:
         if self.is_own_server:
             return None
-        self._connections = [connection for connection in self._connections if connection.is_alive()]
+        self._connections = [connection for connection in self._connections if connection.thread.is_alive()]
         if len(self._connections) >= MAX_CONNECTIONS:
             self.report(f"was asked for more than {MAX_CONNECTIONS} connections at once")
             return None
@@ -109,11 +110,11 @@ class Bridge:
             return None
 
 
-class _Connection(threading.Thread):
+class _Connection:
     """Passes messages between a client and its process of the server, until either ends."""
 
     def __init__(self, bridge: Bridge, client: socket.socket, process: subprocess.Popen[bytes]) -> None:
-        super().__init__(daemon=True)
+        self.thread = threading.Thread(target=self._run, daemon=True)
         self.is_over = threading.Event()
         self._bridge = bridge
         self._client = client
@@ -123,7 +124,7 @@ class _Connection(threading.Thread):
         self._open_calls: set[str] = set()
         self._stop_reason = ""
 
-    def run(self) -> None:
+    def _run(self) -> None:
         process = self._process
         threads = [
             threading.Thread(target=self._pass_requests, args=(process.stdin,), daemon=True),

@@ -35,6 +35,7 @@ class ServerReader:
             url=expand(entry["url"]),
             headers={name: expand(value) for name, value in entry["headers"].members.items()},
             is_sse=entry["type"].text == "sse",
+            options=entry.pick("alwaysLoad", "timeout"),
         )
         return self._finish(server)
 

@@ -1,6 +1,5 @@
 """Where Claude Code, Codex and opencode keep a user's files and MCP servers."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
@@ -59,9 +58,9 @@ def read_setup(program: Program, host: HostEnvironment, clone: UserClone) -> Per
         case ClaudeCode():
             setup = _read_claude(host, clone)
         case Codex():
-            setup = _read_codex(host, clone, program.arguments)
+            setup = _read_codex(host, clone, program)
         case Opencode():
-            setup = _read_opencode(host, clone)
+            setup = _read_opencode(host, clone, is_sandboxed=program.is_sandboxed)
         case _:
             return None
     return replace(setup, servers={name: server for name, server in setup.servers.items() if name != OWN_NAME})
@@ -87,33 +86,36 @@ def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
     )
 
 
-def _read_codex(host: HostEnvironment, clone: UserClone, arguments: Sequence[str]) -> PersonalSetup:
+def _read_codex(host: HostEnvironment, clone: UserClone, program: Codex) -> PersonalSetup:
     folder = host.path("CODEX_HOME", ".codex")
-    user = codex_settings.read_settings(folder, arguments)
+    user = codex_settings.read_settings(folder, program.arguments)
     local = merged(*map(codex_settings.read_file, clone.untracked(".codex/config.toml")))["mcp_servers"]
     servers = {}
     for name, entry in merged(user["mcp_servers"], local).members.items():
         if entry["enabled"].value is not False:
             servers[name] = ServerReader(name, host, clone.folder if local[name] else None).read_codex(entry)
+    in_home = [Location("instructions", folder / name, f".codex/{name}") for name in _CODEX_INSTRUCTIONS]
+    in_clone = [clone.location("instructions", name) for name in _CODEX_INSTRUCTIONS]
+    in_clone.append(clone.location("skills", ".agents/skills"))
+    of_project = [clone.location("skills", ".codex/skills"), clone.location("subagents", ".codex/agents", ".toml")]
+    if program.is_sandboxed and clone.is_untracked(".codex"):  # Codex does not trust that folder in a workspace
+        in_home += of_project
+    else:
+        in_clone += of_project
+    in_home += [
+        Location("skills", folder / "skills", ".codex/skills"),
+        Location("skills", host.home / ".agents/skills", ".agents/skills"),
+        Location("subagents", folder / "agents", ".codex/agents", ".toml"),
+    ]
     return PersonalSetup(
-        in_home=[
-            *(Location("instructions", folder / name, f".codex/{name}") for name in _CODEX_INSTRUCTIONS),
-            Location("skills", folder / "skills", ".codex/skills"),
-            Location("skills", host.home / ".agents/skills", ".agents/skills"),
-            Location("subagents", folder / "agents", ".codex/agents", ".toml"),
-        ],
-        in_clone=[
-            *(clone.location("instructions", name) for name in _CODEX_INSTRUCTIONS),
-            clone.location("skills", ".codex/skills"),
-            clone.location("skills", ".agents/skills"),
-            clone.location("subagents", ".codex/agents", ".toml"),
-        ],
+        in_home=in_home,
+        in_clone=in_clone,
         servers=servers,
         other_settings=list(user.pick("hooks", "plugins", "model_instructions_file", "agents", "skills")),
     )
 
 
-def _read_opencode(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
+def _read_opencode(host: HostEnvironment, clone: UserClone, *, is_sandboxed: bool) -> PersonalSetup:
     folder = opencode_settings.settings_folder(host)
     user = opencode_settings.read_user_settings(host)
     local = merged(*map(read_jsonc, clone.untracked("opencode.json", "opencode.jsonc")))["mcp"]
@@ -121,20 +123,25 @@ def _read_opencode(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
     for name, entry in merged(user["mcp"], local).members.items():
         if entry["enabled"].value is not False:
             servers[name] = ServerReader(name, host, clone.folder if local[name] else None).read_opencode(entry)
-    shared_skills = (".claude/skills", ".agents/skills")
+    in_home = [
+        Location("instructions", folder / "AGENTS.md", ".config/opencode/AGENTS.md"),
+        Location("instructions", host.home / ".claude/CLAUDE.md", ".claude/CLAUDE.md"),
+    ]
+    in_clone = [clone.location("instructions", "AGENTS.md"), clone.location("instructions", "CLAUDE.md")]
+    for path in (".claude/skills", ".agents/skills"):
+        in_home.append(Location("skills", host.home / path, path))
+        in_clone.append(clone.location("skills", path))
+    for name, kind in _OPENCODE_FILES.items():
+        own = Location(kind, folder / name, f".config/opencode/{name}")
+        of_project = clone.location(kind, f".opencode/{name}")
+        if is_sandboxed and clone.is_untracked(".opencode"):  # with that folder, opencode would wait for npm
+            in_home.append(of_project._replace(path=own.path))
+        else:
+            in_clone.append(of_project)
+        in_home.append(own)
     return PersonalSetup(
-        in_home=[
-            Location("instructions", folder / "AGENTS.md", ".config/opencode/AGENTS.md"),
-            Location("instructions", host.home / ".claude/CLAUDE.md", ".claude/CLAUDE.md"),
-            *(Location("skills", host.home / path, path) for path in shared_skills),
-            *(Location(kind, folder / name, f".config/opencode/{name}") for name, kind in _OPENCODE_FILES.items()),
-        ],
-        in_clone=[
-            clone.location("instructions", "AGENTS.md"),
-            clone.location("instructions", "CLAUDE.md"),
-            *(clone.location("skills", path) for path in shared_skills),
-            *(clone.location(kind, f".opencode/{name}") for name, kind in _OPENCODE_FILES.items()),
-        ],
+        in_home=in_home,
+        in_clone=in_clone,
         servers=servers,
         other_settings=list(user.pick("plugin", "instructions", "skills")),
     )

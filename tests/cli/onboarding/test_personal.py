@@ -1,0 +1,60 @@
+"""`init` offers the user's files and MCP servers, and `doctor` names those that stay outside."""
+
+import json
+from unittest.mock import Mock
+
+import pytest
+
+from postroom.errors import Invalid
+from postroom.onboarding import personal
+from postroom.onboarding.runner_plan import RunnerPlan
+from runners.repositories import sh
+
+
+@pytest.fixture
+def plan(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.delenv("CLAUDE_CONFIG_DIR", raising=False)
+    sh(tmp_path, "git init -q shop; mkdir -p .claude/skills/tax; touch .claude/skills/tax/SKILL.md shop/CLAUDE.md")
+    servers = {name: {"command": name} for name in ("wiki", "shell", "postroom")}
+    (tmp_path / ".claude.json").write_text(json.dumps({"mcpServers": servers}))
+    (tmp_path / ".claude/settings.json").write_text('{"hooks": {"Stop": []}}')
+    plan = RunnerPlan(file=tmp_path / "postroom.toml", name="fixer", queue="inbox", runner=None)
+    plan.tables["runner"] = {"name": "fixer", "queues": ["inbox"], "program": "claude"}
+    plan.set_runner(repository=str(tmp_path / "shop"), sandbox=True)
+    return plan
+
+
+def offer(plan, dialog):
+    personal.offer_files(plan, None, dialog=dialog)
+    personal.offer_servers(plan, (), dialog=dialog)
+    return plan.planned_runner
+
+
+def test_yes_brings_the_files_but_no_server(plan):
+    runner = offer(plan, Mock(yes=True, may_ask=False))
+    assert runner.personal_files
+    assert runner.mcp_servers == []
+
+
+def test_a_person_is_warned_and_chooses_each_server(plan):
+    dialog = Mock(yes=False, may_ask=True, confirm=lambda question, default: "wiki" in question)
+    runner = offer(plan, dialog)
+    assert not runner.personal_files
+    assert runner.mcp_servers == ["wiki"]
+    assert "defeats the sandbox" in str(dialog.say.mock_calls)
+    assert [remark for remark in personal.examine(runner) if remark.fix] == []
+
+
+@pytest.mark.parametrize("name", ["wikki", "postroom"])
+def test_a_server_that_cannot_be_bridged_is_refused(plan, name):
+    with pytest.raises(Invalid, match=name):
+        personal.offer_servers(plan, [name], dialog=Mock())
+
+
+def test_doctor_names_what_an_existing_runner_lacks(plan):
+    assert list(personal.examine(plan.planned_runner)) == [
+        ("claude does not get ~/.claude/skills/tax, CLAUDE.md", "postroom init --update --personal-files"),
+        ("claude does not get your MCP servers wiki, shell", "postroom init --update --mcp-server NAME"),
+        ("claude does not get your settings hooks", ""),
+    ]

@@ -1,0 +1,120 @@
+"""Which of a user's files and MCP servers are found, and which are refused."""
+
+import json
+import os
+
+import pytest
+
+from postroom.core.settings import Runner
+from postroom.programs import program_for
+from postroom.programs.personal import files
+from postroom.programs.personal.inventory import Inventory
+from postroom.runners.environment import Secrets, reserve_for_servers
+from runners.repositories import sh
+
+SKILL = ".claude/skills/tax"
+
+
+@pytest.fixture
+def home(tmp_path):
+    sh(tmp_path, f"git init -q shop; mkdir -p .ssh {SKILL} .claude/agents; touch .ssh/id {SKILL}/SKILL.md")
+    return tmp_path
+
+
+def take(home, program="claude", **variables):
+    adapter = program_for(program, repository=str(home / "shop"), is_sandboxed=True)
+    return Inventory(adapter, {"HOME": str(home), **variables})
+
+
+def paths(items):
+    return sorted(path for item in items for path in item.files)
+
+
+@pytest.mark.parametrize(
+    ("script", "problem"),
+    [
+        ("ln -s $PWD/.ssh .claude/skills/keys", "~/.claude/skills/keys: it has no SKILL.md"),
+        (f"ln -s $PWD/.ssh {SKILL}/keys", "keys has a link that leads out of the skill"),
+        (f"ln -s $PWD/.ssh/id {SKILL}/notes.md", "notes.md has a link that leads out of the skill"),
+        (f"ln -sf $PWD/.ssh/id {SKILL}/SKILL.md", "it has no SKILL.md"),
+        ("ln -s $PWD/.ssh/id .claude/CLAUDE.md", "CLAUDE.md links to another kind of file"),
+        ("ln -s $PWD/.ssh .claude/agents/keys", "it has no .md file"),
+        ("ln -s gone .claude/skills/old", "it cannot be read"),
+        ("mkfifo .claude/CLAUDE.md", "it cannot be read"),
+        (f"ln -s . {SKILL}/loop", "more than 20 files"),
+        (f"truncate -s 1G {SKILL}/data", "larger than 20 MiB"),
+        ('touch style.md; echo "@$PWD/style.md" > .claude/CLAUDE.md', "~/style.md: it is imported by a path"),
+    ],
+)
+def test_what_is_unsafe_or_huge_is_left_out_and_named(home, monkeypatch, script, problem):
+    monkeypatch.setattr(files, "MAX_FILES", 20)
+    sh(home, script)
+    inventory = take(home)
+    [sentence] = inventory.describe_refused(inventory.in_home)
+    assert problem in sentence
+    assert set(paths(inventory.in_home)) <= {f"{SKILL}/SKILL.md", ".claude/CLAUDE.md"}
+
+
+@pytest.mark.parametrize("link", [f"rm -r {SKILL}; ln -s $PWD/dot {SKILL}", f"ln -sf $PWD/dot/* {SKILL}"])
+def test_a_skill_from_a_repository_of_dotfiles_is_copied(home, link):
+    sh(home, f"mkdir -p dot/.git; touch dot/SKILL.md dot/run dot/.git/config; chmod +x dot/run; {link}")
+    [item] = take(home).in_home
+    item.copy_to(home / "copy")
+    assert sorted(os.listdir(home / "copy" / SKILL)) == ["SKILL.md", "run"]
+    assert not (home / "copy" / SKILL / "run").is_symlink()
+    assert os.access(home / "copy" / SKILL / "run", os.X_OK)
+
+
+def test_instructions_bring_the_markdown_that_they_import(home):
+    (home / ".claude/CLAUDE.md").write_bytes(b"\xef\xbb\xbf@a.md\r\nNot `see @c.md`, or @~/.ssh/id \xe9")
+    sh(home, "echo 'See @~/b.md, and @CLAUDE.md' > .claude/a.md; touch b.md .claude/c.md")
+    assert paths(take(home).in_home) == [".claude/CLAUDE.md", ".claude/a.md", f"{SKILL}/SKILL.md", "b.md"]
+
+
+def test_only_untracked_files_and_servers_of_the_clone_are_the_users(home):
+    shop = home / "shop"
+    (shop / ".mcp.json").write_text(json.dumps({"mcpServers": {"wiki": {"command": "./wiki"}}}))
+    sh(shop, f"cp -r ../.claude .; cp -r {SKILL} {SKILL}-2; touch CLAUDE.md")
+    assert take(home).setup.servers["wiki"].folder == shop
+
+    sh(shop, f"git add .mcp.json {SKILL}-2")
+    assert paths(take(home).in_clone) == [f"{SKILL}/SKILL.md", "CLAUDE.md"]
+    assert "have no such server" in take(home).find_server_problem("wiki")
+
+
+@pytest.mark.parametrize(
+    ("program", "file", "text"),
+    [
+        ("claude", ".claude.json", '{"mcpServers": {"wiki": {"command": "${RUN:-wiki}", "env": {"A": "${A}"}}}}'),
+        ("codex", ".codex/config.toml", '[mcp_servers.wiki]\r\ncommand = "wiki"\r\nenv_vars = ["A"]'),
+        (
+            "opencode",
+            ".config/opencode/opencode.jsonc",
+            '// mine\n{"mcp": {"wiki": {"command": ["wiki"], "environment": {"A": "{env:A}"},}}}',
+        ),
+    ],
+)
+def test_a_variable_of_a_chosen_server_goes_only_to_that(home, monkeypatch, program, file, text):
+    (home / file).parent.mkdir(parents=True, exist_ok=True)
+    (home / file).write_text(text, "utf-8-sig")
+    server = take(home, program, A="sesame").setup.servers["wiki"]
+    assert server.command == ["wiki"]
+    assert server.variables == {"A": "sesame"}
+    assert server.folder == home
+
+    monkeypatch.setenv("A", "sesame")
+    folders = {"HOME": str(home), "XDG_CONFIG_HOME": "", "CODEX_HOME": "", "CLAUDE_CONFIG_DIR": ""}
+    settings = {"program": program, "sandbox": True, "mcp_servers": ["wiki"], "environment": folders}
+    runner = Runner(name="fixer", queues=["inbox"], repository=home / "shop", **settings)
+    environment = reserve_for_servers(Secrets().environment(runner.environment), runner)
+    assert environment.server_variables == {"A": "sesame"}
+    assert "A" not in environment.variables
+
+
+def test_an_unset_variable_and_postrooms_own_server_are_named(home):
+    servers = {"wiki": {"url": "${WIKI}"}, "postroom": {"command": "postroom"}}
+    (home / ".claude.json").write_text(json.dumps({"mcpServers": servers}))
+    inventory = take(home)
+    assert list(inventory.setup.servers) == ["wiki"]
+    assert "needs the variable WIKI" in inventory.find_server_problem("wiki")
+    assert "has Postroom's tools already" in inventory.find_server_problem("postroom")
