@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from requirements import require
 from runners.real.site import Site
 
@@ -13,6 +15,7 @@ echo '{"type": "result", "is_error": false, "result": "NO REMARKS"}'
 """
 
 
+@pytest.mark.journey
 async def test_setup_checks_and_the_reviewer_get_nothing_of_the_home_or_the_bridge(tmp_path):
     require("bwrap")
     script = tmp_path / "script/claude"

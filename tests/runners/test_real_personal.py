@@ -101,6 +101,7 @@ async def test_the_agent_has_the_users_files_and_server_but_not_its_secret(site)
 
         shutil.rmtree(site.folder / skill)
         shutil.rmtree(site.folder / FOLDERS[site.program] / "agents")
+        site.model.script = ["It is full."]
         await site.boss.create("inbox", "Fill it again")
         _, run = await site.ended(2)
         assert sent(site, ["home-skill", "home-subagent", "home-instruction"]) == ["home-instruction"]
