@@ -69,7 +69,7 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     assert "--max-budget-usd 0.250000" in rig.prompts[1]
 
     await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "No, stop"})
-    assert "budget" in await question_of(rig, todo.id)
+    assert "not an approval" in await question_of(rig, todo.id)
     assert len(rig.prompts) == 2
 
     await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "approve"})

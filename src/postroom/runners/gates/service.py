@@ -51,7 +51,7 @@ class Gates:
             [(cost_usd, unreported_usd)] = await self._db.run("gates.spent_since", subject=todo.thread, since=since)
             left_usd = budget_usd - cost_usd - unreported_usd
             if left_usd < MIN_BUDGET_USD:
-                text = _describe_spending(budget_usd, cost_usd, unreported_usd)
+                text = _describe_spending(budget_usd, cost_usd, unreported_usd, is_renewed=bool(renewals))
                 is_repeated = any(
                     gate.kind == "budget" and (gate.answered_at or 0) > since and gate.text == text for gate in gates
                 )
@@ -88,11 +88,12 @@ class Gates:
         )
 
 
-def _describe_spending(budget_usd: float, cost_usd: float, unreported_usd: float) -> str:
+def _describe_spending(budget_usd: float, cost_usd: float, unreported_usd: float, *, is_renewed: bool) -> str:
     text = f"Postroom has stopped at the budget of ${budget_usd:.2f}, and saved the work so far."
+    period = " since the last approval" if is_renewed else ""
     if not unreported_usd:
-        return f"{text} The agent has spent ${cost_usd:.2f}."
+        return f"{text} The agent has spent ${cost_usd:.2f}{period}."
     return (
-        f"{text} The agent has reported ${cost_usd:.2f}. A turn was killed before it reported its cost, "
+        f"{text} The agent has reported ${cost_usd:.2f}{period}. A turn was killed before it reported its cost, "
         f"and counts as the ${unreported_usd:.2f} that it was allowed."
     )
