@@ -107,7 +107,6 @@ def test_a_variable_of_a_chosen_server_goes_only_to_that(home, monkeypatch, prog
     settings = {"program": program, "sandbox": True, "mcp_servers": ["wiki"], "environment": folders}
     runner = Runner(name="fixer", queues=["inbox"], repository=home / "shop", **settings)
     environment = reserve_for_servers(Secrets().environment(runner.environment), runner)
-    assert environment.server_variables == {"A": "sesame"}
     assert "A" not in environment.variables
 
 
@@ -118,3 +117,8 @@ def test_an_unset_variable_and_postrooms_own_server_are_named(home):
     assert list(inventory.setup.servers) == ["wiki"]
     assert "needs the variable WIKI" in inventory.find_server_problem("wiki")
     assert "has Postroom's tools already" in inventory.find_server_problem("postroom")
+
+
+def test_a_broken_file_of_servers_is_named(home):
+    (home / "shop/.mcp.json").write_text('{"mcpServers": {')
+    assert ".mcp.json must be a JSON object" in take(home).find_server_problem("wiki")

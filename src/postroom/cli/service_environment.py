@@ -55,7 +55,7 @@ def select(settings: "Settings", extra: Collection[str]) -> Environment:
         if not any(fnmatchcase(name, pattern) for name in os.environ):
             name = pattern.partition("=")[0]
             raise Invalid(f"--env {name}: give the name of an exported variable", hint=f"export {name}=…")
-    patterns = [*CARRIED, *extra, *_list_cloud_variables(settings), *_list_server_variables(settings)]
+    patterns = [*CARRIED, *extra, *_list_cloud_variables(settings), *_list_login_variables(settings)]
     carried = {name: value for name, value in os.environ.items() if _matches(name, patterns)}
     carried |= settings.environment()
     dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
@@ -74,10 +74,18 @@ def _list_cloud_variables(settings: "Settings") -> list[str]:
     return [pattern for name in switches for pattern in CLOUDS[name]]
 
 
-def _list_server_variables(settings: "Settings") -> list[str]:
+def _list_login_variables(settings: "Settings") -> list[str]:
+    """Return the variables that the runners' chosen MCP servers and registry logins need."""
     from postroom.runners.environment import find_server_variables
+    from postroom.sandbox.registries.access import RegistryAccess
+    from postroom.sandbox.registries.logins import FILE_VARIABLES
 
-    return [name for runner in settings.runner for name in find_server_variables(runner)]
+    names: list[str] = []
+    for runner in settings.runner:
+        names += find_server_variables(runner)
+        for login in RegistryAccess(outside=os.environ, hosts=runner.registry_logins).granted:
+            names += [login.source, *login.variables, *FILE_VARIABLES, "NETRC", "UV_INDEX_*_USERNAME"]
+    return names
 
 
 def _matches(name: str, patterns: Iterable[str]) -> bool:

@@ -31,13 +31,8 @@ def offer_logins(plan: "RunnerPlan", named: Sequence[str], *, dialog: Dialog) ->
     hosts = [*runner.registry_logins, *require_logins(named, variables)]
     if dialog.may_ask and not named and "registry_logins" not in runner.model_fields_set:
         hosts += _ask(RegistryAccess(outside=variables, configured=runner.environment), dialog)
-    if not hosts:
-        return
-    plan.set_runner(registry_logins=list(dict.fromkeys(hosts)))
-    granted = RegistryAccess(outside=variables, hosts=hosts).granted
-    needed = {name for login in granted for name in (login.source, *login.variables) if name in variables}
-    for name in sorted(needed.difference(runner.environment)):
-        dialog.say(f"A registry's login comes from {name}. To give it to the service: postroom init --env {name}")
+    if hosts:
+        plan.set_runner(registry_logins=list(dict.fromkeys(hosts)))
 
 
 def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[str]:

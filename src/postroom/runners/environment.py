@@ -147,4 +147,4 @@ def reserve_for_servers(environment: Environment, runner: "Runner") -> Environme
     for name, value in filter_variables(for_servers, configured=(), model_keys=()).items():
         if not (os.path.isabs(value) or _SHARED_WITH_SERVERS.fullmatch(name)):
             variables.pop(name, None)
-    return replace(environment, variables=variables, server_variables=for_servers)
+    return replace(environment, variables=variables)

@@ -73,7 +73,5 @@ class Environment:
     """Each value with its source."""
     fetch_variables: dict[str, str] = field(default_factory=dict)
     """For Postroom's own `git fetch` only."""
-    server_variables: dict[str, str] = field(default_factory=dict)
-    """For the user's MCP servers only."""
     configured: list[str] = field(default_factory=list)
     """The variables that the user has named in the settings."""

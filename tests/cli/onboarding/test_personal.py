@@ -5,6 +5,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from postroom.cli import service_environment
+from postroom.core.settings import Settings
 from postroom.errors import Invalid
 from postroom.onboarding import personal
 from postroom.onboarding.runner_plan import RunnerPlan
@@ -58,3 +60,15 @@ def test_doctor_names_what_an_existing_runner_lacks(plan):
         ("claude does not get your MCP servers wiki, shell", "postroom init --update --mcp-server NAME"),
         ("claude does not get your settings hooks", ""),
     ]
+
+
+def test_the_service_gets_the_variables_of_chosen_servers_and_registries(plan, tmp_path, monkeypatch):
+    servers = {name: {"url": f"${{{name.upper()}}}"} for name in ("wiki", "chat")}
+    (tmp_path / ".claude.json").write_text(json.dumps({"mcpServers": servers}))
+    (tmp_path / ".npmrc").write_text("//npm.shop.test/:_authToken=${SHOP}\n//npm.other.test/:_authToken=${OTHER}")
+    names = {"WIKI", "CHAT", "SHOP", "OTHER"}
+    for name in names:
+        monkeypatch.setenv(name, "sesame")
+    plan.set_runner(mcp_servers=["wiki"], registry_logins=["npm.shop.test"])
+    carried = service_environment.select(Settings(runner=[plan.planned_runner]), extra=()).carried
+    assert carried.keys() & names == {"WIKI", "SHOP"}

@@ -93,6 +93,6 @@ class ServerReader:
 
     def _finish(self, server: McpServer) -> McpServer:
         problem = self._problem
-        if not (problem or server.url or any(server.command)):
+        if not (problem or server.url or any(server.command[:1])):
             problem = "its settings have neither a command nor a URL"
         return replace(server, references=self._references, problem=problem)

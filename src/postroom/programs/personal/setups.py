@@ -70,9 +70,9 @@ def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
     folder = host.path("CLAUDE_CONFIG_DIR", ".claude")
     user, from_settings = claude_settings.read_user_settings(host)
     host = HostEnvironment({**host.variables, **from_settings})
-    state = read_json(host.path("CLAUDE_CONFIG_DIR", "") / ".claude.json")
+    state = _read_servers_file(host.path("CLAUDE_CONFIG_DIR", "") / ".claude.json")
     local: dict[str, Event] = {}
-    for layer in (*map(read_json, clone.untracked(".mcp.json")), state["projects"][str(clone.folder)]):
+    for layer in (*map(_read_servers_file, clone.untracked(".mcp.json")), state["projects"][str(clone.folder)]):
         local |= layer["mcpServers"].members
     servers = {}
     for name, entry in (state["mcpServers"].members | local).items():
@@ -84,6 +84,11 @@ def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
         servers=servers,
         other_settings=list(user.pick("hooks", "enabledPlugins", "outputStyle")),
     )
+
+
+def _read_servers_file(file: Path) -> Event:
+    """The first reader is quick, and the second names a mistake."""
+    return read_json(file) or read_jsonc(file)
 
 
 def _read_codex(host: HostEnvironment, clone: UserClone, program: Codex) -> PersonalSetup:

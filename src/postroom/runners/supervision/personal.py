@@ -1,6 +1,7 @@
 """Give a run's agent the user's own files and MCP servers. Reviews and runs with a fork's code get neither."""
 
 import copy
+import os
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
@@ -59,7 +60,7 @@ class PersonalSupply:
             yield program
 
     def _take_inventory(self) -> Inventory:
-        return Inventory(self._program, self._environment.variables | self._environment.server_variables)
+        return Inventory(self._program, os.environ | self._environment.variables)
 
     def _copy_files(self, inventory: Inventory) -> dict[str, str]:
         """Copy the files of the user's home, and return the links that lead to them."""
