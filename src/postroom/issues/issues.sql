@@ -115,6 +115,10 @@ order by decided_at, made_at, key;
 -- name: known
 select key from requests where source = :source and key {in keys};
 
+-- name: settled
+select key from requests
+where source = :source and key {in keys} and not (is_pending and subject = :subject);
+
 -- name: of_todo
 select * from requests where todo_id = :todo_id
 order by made_at;

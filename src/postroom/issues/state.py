@@ -188,11 +188,13 @@ def all_remarks(view: View) -> list[Activity]:
 
 
 async def open_remarks(db: Database | Transaction, record: Record) -> list[Activity]:
-    """Return the remarks that have no disposition or have not reached an agent, oldest first."""
+    """Return the remarks that have no disposition or have not reached an agent, oldest first.
+
+    The record's own requests cannot tell: a reconciliation may have added some since it was loaded.
+    """
     requests = decide.possible_requests(record)
     remarks = {request_key(record, remark): remark for remark in requests if not is_own(remark.action, remark.text)}
-    settled = await IssueStore(db, record.source.name).known(remarks)
-    settled -= {key for key, request in record.requests.items() if request.is_pending}
+    settled = await IssueStore(db, record.source.name).settled(record.origin.subject, remarks)
     unsettled = [remark for key, remark in remarks.items() if key not in settled]
     return sorted(unsettled, key=lambda remark: remark.at)
 

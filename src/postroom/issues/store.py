@@ -132,6 +132,10 @@ class IssueStore:
         """Return those of these requests that have a disposition, under whichever subject."""
         return {key for (key,) in await self._run("known", keys=sorted(keys))} if keys else set()
 
+    async def settled(self, subject: str, keys: Collection[str]) -> set[str]:
+        """Return those of the `known` requests that do not wait for the subject's agent."""
+        return {key for (key,) in await self._run("settled", subject=subject, keys=sorted(keys))} if keys else set()
+
     async def set_disposition(self, request: WorkRequest) -> None:
         await self._db.run("issues.set_disposition", **vars(request))
 
