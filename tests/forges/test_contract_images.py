@@ -98,6 +98,19 @@ async def test_an_impossible_redirect_is_a_problem(download, location):
     assert (await download(lambda request: Reply(302, headers={"location": location}))).problem
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
+async def test_a_log_is_saved_as_utf_8(download, encoding):
+    log = "\x1b[31mError\x1b[0m in café.py\r\n"
+    found = await download(lambda request: Reply(200, log.encode(encoding)))
+    assert found.name == "file-1.txt"
+    assert found.content.decode() == (log.replace("é", "\ufffd") if encoding == "cp1252" else log)
+
+
+@pytest.mark.parametrize(("content", "problem"), [(b"", "empty"), (b"%PDF-1.4", "neither"), (b"\n<html>", "web page")])
+async def test_a_file_of_no_use_has_its_reason(download, content, problem):
+    assert problem in (await download(lambda request: Reply(200, content))).problem
+
+
 async def test_a_huge_file_is_refused_by_its_header(download):
     found = await download(lambda request: Reply(200, PNG, {"content-length": 50_000_000}))
     assert found.problem == "it is larger than 5 MB"

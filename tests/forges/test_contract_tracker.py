@@ -228,13 +228,13 @@ async def test_a_comment_gets_at_most_one_reaction(tracked, tracker):
 
 async def test_an_image_that_cannot_be_used_has_a_problem(tracked, tracker):
     ref = tracked.open_issue()
-    links = [tracked.upload(ref, content) for content in (b"<svg/>", PNG + bytes(attachments.MAX_BYTES), PNG, PNG)]
+    links = [tracked.upload(ref, content) for content in (b"PK\3\4", PNG + bytes(attachments.MAX_BYTES), PNG, PNG)]
     links.insert(0, re.sub("[0-9a-f]{12}", "0" * 12, links[0]))
     tracked.edit(ref, body=(body := " ".join(f"![]({link})" for link in links)))
     found = await tracker.images(ref, [body], most=4)
     assert [(each.content, each.problem) for each in found] == [
         (b"", "it does not exist, or the token cannot see it"),
-        (b"", "it is not a PNG, JPEG, GIF or WebP image"),
+        (b"", "it is neither text nor a PNG, JPEG, GIF or WebP image"),
         (b"", "it is larger than 5 MB"),
         (PNG, ""),
         (b"", "only the first 4 attachments are downloaded"),

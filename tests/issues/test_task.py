@@ -8,7 +8,9 @@ from issues import agent
 from issues.marks import on
 from issues.publishing.project import FIX
 from postroom.forges.attachments import MAX_BYTES
+from postroom.issues import starting
 from postroom.issues.effects import DAEMON
+from processes import until
 from standins.forges.driver import PNG
 
 pytestmark = on_sqlite
@@ -18,6 +20,10 @@ def use(talk, issue):
     """Work on this issue instead of the one that is labelled already."""
     talk.hosted.unlabel(talk.issue)
     talk.issue = issue
+
+
+def saved_files(task):
+    return {Path(path).read_bytes() for path in re.findall(r"is saved as (.+)", task)}
 
 
 @on("memory", "github", "gitlab")
@@ -83,6 +89,78 @@ async def test_a_long_thread_and_bad_attachments_are_bounded_and_the_run_goes_on
     assert "Remark 900." not in task
     assert task.count("is left out: ") == 3
     assert list(talk.data.glob("runs/*.images")) == []
+
+
+async def test_a_comment_that_is_reconciled_while_its_task_is_written_starts_no_second_run(talk, hosted, monkeypatch):
+    open_forge = starting.open_forge
+    read_thread = starting.read_thread
+
+    async def open_after_a_comment(*arguments):
+        monkeypatch.setattr(starting, "open_forge", open_forge)
+        await talk.poll()
+        hosted.comment(talk.issue, "Only with coupons")
+        return await open_forge(*arguments)
+
+    async def read_after_a_poll(*arguments):
+        await talk.poll()
+        return await read_thread(*arguments)
+
+    monkeypatch.setattr(starting, "open_forge", open_after_a_comment)
+    monkeypatch.setattr(starting, "read_thread", read_after_a_poll)
+    await talk.begin()
+    await until(hosted.pulls)
+    await talk.rest()
+    [task] = talk.tasks()
+    assert "Only with coupons" in task
+
+
+@on("gitea")
+async def test_logs_and_files_without_a_link_reach_the_agent_or_are_named(talk, hosted):
+    log = hosted.upload(talk.issue, b"ZeroDivisionError", "crash.log")
+    hosted.edit(talk.issue, body=f"See [crash.log]({log})")
+    hosted.upload(talk.issue)
+    hosted.upload(talk.issue, b"PK\3\4\0\0\0", "shop.zip")
+    for author in ("owner", "stranger"):
+        comment_id = hosted.comment(talk.issue, "Mine", by=author)
+        hosted.upload(talk.issue, author.encode(), f"{author}.txt", comment_id=comment_id)
+    await talk.opened()
+    [task] = talk.tasks()
+    assert saved_files(task) == {b"ZeroDivisionError", PNG, b"owner"}
+    assert task.count("crash.log") == 1
+    assert "shop.zip" in task
+    assert task.count("is left out: it is neither text nor") == 1
+    assert "stranger.txt" not in task
+    assert "beyond the limit, not shown: 1." in task
+
+    comment_id = hosted.comment(talk.ref, "It still crashes")
+    hosted.upload(talk.ref, b"KeyError", "again.log", comment_id=comment_id)
+    await talk.rest()
+    assert b"KeyError" in saved_files(talk.tasks()[-1])
+
+
+@on("gitea")
+async def test_a_label_approves_a_reporters_file_but_not_its_name_which_can_change(talk, hosted):
+    use(talk, issue := hosted.open_issue(by="stranger"))
+    hosted.upload(issue, b"Approved", "SECRET.log", by="stranger")
+    await talk.next_second()
+    hosted.label(issue)
+    await talk.opened()
+    assert saved_files(talk.tasks()[0]) == {b"Approved"}
+    assert "SECRET" not in talk.tasks()[0]
+
+    hosted.upload(issue, b"Late", "late.log", by="stranger")
+    hosted.comment(issue, "Go on")
+    await talk.rest()
+    assert b"Late" not in saved_files(talk.tasks()[1])
+
+
+async def test_a_log_that_is_linked_during_a_run_reaches_the_next(talk, hosted):
+    await talk.begin(talk.gated(f"{agent.READ_MAIL}; {FIX}"))
+    async with talk.during_run():
+        hosted.comment(talk.issue, f"[log]({hosted.upload(talk.issue, b'KeyError')})")
+        await talk.poll()
+    await talk.rest()
+    assert saved_files(talk.tasks()[-1]) == {b"KeyError"}
 
 
 async def test_a_line_comment_comes_with_its_range_and_the_finding_that_it_answers(talk, hosted):

@@ -316,7 +316,7 @@ async def test_files_that_no_text_embeds_reach_the_agent_if_they_are_trusted_or_
     standalone.label(ref)
     standalone.upload(ref, PNG + b"late", "late.png", by="stranger")
     standalone.upload(ref, PNG + b"member", "member.png")
-    standalone.upload(ref, b"No picture", "server.log")
+    standalone.upload(ref, b"PK\3\4", "server.log")
     restricted = standalone.upload(ref, PNG + b"restricted", "restricted.png")
     standalone.comment(ref, f"![]({restricted})", visibility={"type": "role", "value": "Administrators"})
     await split.begin()

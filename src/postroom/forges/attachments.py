@@ -1,4 +1,4 @@
-"""Download the images that people uploaded to a tracker, and upload our own.
+"""Download the images and text files that people uploaded to a tracker, and upload our own.
 
 Anybody may have written the text, so a link is never requested as written. It only names an attachment, whose address
 each tracker builds itself.
@@ -10,6 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
 from urllib.parse import urlsplit
 
+from postroom.core.files import decode
 from postroom.forges.errors import ForgeError, Missing
 from postroom.forges.http import Http
 from postroom.forges.model import Attachment, Ref
@@ -19,7 +20,8 @@ DEADLINE_S = 19.0
 UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _WORD = re.compile(r"""(?:(?i:src|href)=)?([^\s<>"'`()\[\]\ud800-\udfff]+)""")
 _TYPES = {"png": rb"\x89PNG\r\n\x1a\n", "jpg": rb"\xff\xd8\xff", "gif": rb"GIF8[79]a", "webp": rb"(?s)RIFF....WEBP"}
-_NO_IMAGE = "it is not a PNG, JPEG, GIF or WebP image"
+_WEB_PAGE = re.compile(r"\s*<(!doctype html|html)", re.IGNORECASE)
+_BINARY = re.compile(r"[\x00-\x06]|^%PDF-")
 
 
 class Downloads(ABC):
@@ -40,8 +42,7 @@ class Downloads(ABC):
 
         async def download(key: str, address: str) -> None:
             try:
-                content = await self._download(address)
-                results[key] = (content, "") if _extension(content) else (b"", _NO_IMAGE)
+                results[key] = _read(await self._download(address))
             except Exception as error:  # a redirect to an impossible address fails deep in the network stack
                 results[key] = (b"", _problem(error))
 
@@ -57,7 +58,8 @@ class Downloads(ABC):
         numbers = {key: number for number, key in enumerate(distinct, 1)}
         for link, key in keys.items():
             content, problem = results[key]
-            name = f"image-{numbers[key]}{_extension(content)}"
+            extension = _extension(content)
+            name = f"image-{numbers[key]}{extension}" if extension else f"file-{numbers[key]}.txt"
             found.append(Attachment(url=link, name=name, content=content, problem=problem))
         return found
 
@@ -93,6 +95,23 @@ def read_link(value: str) -> str:
     if not re.fullmatch(r"(https?://|/)[\w.:/%~+\[\]-]+", value):
         raise ValueError
     return value
+
+
+def _read(content: bytes) -> tuple[bytes, str]:
+    """Return an image as it is and a text as UTF-8, or else why the download is of no use."""
+    if _extension(content):
+        return content, ""
+    try:
+        text = decode(content)
+    except ValueError:  # a log may be in a legacy code page, or end within a character
+        text = content.decode(errors="replace")
+    if not text:
+        return b"", "it is empty"
+    if _BINARY.search(text):
+        return b"", "it is neither text nor a PNG, JPEG, GIF or WebP image"
+    if _WEB_PAGE.match(text):
+        return b"", "the download is a web page, perhaps for signing in"
+    return text.encode(), ""
 
 
 def _extension(content: bytes) -> str:

@@ -20,6 +20,7 @@ from postroom.forges.http import MAX_PAGES, Query
 from postroom.forges.model import (
     Action,
     Activity,
+    AttachedFile,
     Blocker,
     Check,
     CheckResults,
@@ -113,6 +114,28 @@ class Gitea(GitHubStyle):
             url = f"{self.url}/{quote(self.location.repository)}/{path}/content-history/list"
             return await self._http.get(url, has_later_edit)
         return (await self.issue(ref)).updated_at > at
+
+    async def attached_files(self, issue: Issue) -> list[AttachedFile]:
+        """A file counts as that of its text's author. Gitea names no uploader, but any other has write access."""
+
+        def read(raw: Any, *, is_comment: bool) -> dict[int, AttachedFile]:
+            return {
+                int(asset["id"]): AttachedFile(
+                    ref=issue.ref,
+                    name=asset["name"],
+                    author=login(raw["user"]),
+                    created_at=None if is_comment else asset["created_at"],
+                    is_editable=True,
+                    link=f"/attachments/{asset['uuid']}",
+                )
+                for asset in raw.get("assets") or ()
+                if asset["uuid"] not in (raw["body"] or "") and not asset["name"].startswith(_OURS)
+            }
+
+        files = await self._http.get(f"issues/{issue.ref.number}", partial(read, is_comment=False))
+        for of_comment in await self._http.pages(self._comments_path(issue.ref), partial(read, is_comment=True)):
+            files |= of_comment
+        return [files[id] for id in sorted(files, reverse=True)]
 
     async def pull_request(self, number: int) -> PullRequest:
         return await self._conflicts.confirm(partial(super().pull_request, number))

@@ -293,17 +293,21 @@ class CheckResults(Record):
 
 
 class AttachedFile(Record):
-    """A file that is attached to an issue, and embedded in none of its texts."""
+    """A file that is attached to an issue or its comment, and that the text does not link."""
 
+    ref: Ref
     name: Text
     author: Text
-    created_at: AwareDatetime
+    created_at: AwareDatetime | None
+    """None if the tracker cannot tell since when it is attached."""
+    is_editable: bool = False
+    """Its author can rename it without a trace, and can attach an older upload by editing the issue."""
     link: str
     """What a text would embed it by. Empty if that is unknown, so that it may belong to a restricted comment."""
 
 
 class Attachment(Record):
-    """An image that was uploaded to the forge."""
+    """An image or a text file that was uploaded to the forge."""
 
     url: str
     """Exactly as written in the text."""

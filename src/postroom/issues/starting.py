@@ -391,8 +391,8 @@ async def _read_images(side: _Side, thread: VisibleThread) -> list[Attachment]:
         texts[issue.ref] = [thread.body]
     for entry in thread.entries:
         texts.setdefault(entry.activity.issue.ref, []).append(entry.activity.full_text)
-    if issue and thread.files:
-        texts.setdefault(issue.ref, []).extend(file.link for file in thread.files)
+    for file in thread.files:
+        texts.setdefault(file.ref, []).append(file.link)
     downloads = [side.poll.tracker.images(ref, bodies, most=MAX_IMAGES) for ref, bodies in texts.items()]
     attachments = []
     for ref, images in zip(texts, await asyncio.gather(*downloads), strict=True):

@@ -68,7 +68,7 @@ def _last_review(record: Record) -> str:
 def _attached_files(thread: VisibleThread) -> Iterator[str]:
     if thread.files:
         listing = "\n".join(f"- {file.name} ({file.link}), from {file.author}" for file in thread.files)
-        yield f"## Files attached to the issue\n\n{quoted(listing)}"
+        yield f"## Files attached without a link\n\n{quoted(listing)}"
     if thread.files_withheld:
         yield f"Attachments that are untrusted, unreadable or beyond the limit, not shown: {thread.files_withheld:,}."
 

@@ -20,6 +20,7 @@ MAX_CHARACTERS = 60_000
 """The limit for all comments together. The newest ones are kept."""
 MAX_LOOKUPS = 100
 """For how many accounts the forge is asked about write access."""
+MAX_FILES = 30
 MAX_LINKED = 5
 MAX_LINK_LOOKUPS = 20
 MIN_QUOTE = 12
@@ -63,6 +64,8 @@ class VisibleThread:
     def add(self, other: "VisibleThread") -> None:
         """Add the conversation of a pull request that is on another service than the issue."""
         self.entries = sorted([*self.entries, *other.entries], key=lambda entry: entry.activity.at)
+        self.files += other.files
+        self.files_withheld += other.files_withheld
         self.linked += other.linked
         self.withheld += other.withheld
         self.cut += other.cut
@@ -80,7 +83,9 @@ async def read_thread(poll: Poll, record: Record, work: Work) -> VisibleThread:
     if issue:
         thread.is_reporter_trusted = await poll.trusts_text(issue)
         await _read_text(poll, record, work, thread, label)
-        await _read_files(poll, issue, thread, label)
+        await _read_files(poll, record, issue, thread, label if thread.body is not None else None)
+    if record.forge.pull_history:
+        await _read_files(poll, record, record.forge.pull_history[-1].issue, thread, None)
     await _read_entries(poll, record, thread, label)
     await _read_linked(poll, record, thread)
     return thread
@@ -110,14 +115,25 @@ async def _read_text(poll: Poll, record: Record, work: Work, thread: VisibleThre
         thread.body = await asyncio.to_thread(remove_comments, issue.body)
 
 
-async def _read_files(poll: Poll, issue: Issue, thread: VisibleThread, label: Activity | None) -> None:
-    """Add the attached files that are trusted or approved, by the rule for comments, and count the others."""
-    for file in await poll.tracker.attached_files(issue):
-        is_approved = label and thread.body is not None and file.author == issue.author and file.created_at < label.at
-        if file.link and (is_approved or await poll.trusts(file.author)):
-            thread.files.append(file)
-        else:
-            thread.files_withheld += 1
+async def _read_files(poll: Poll, record: Record, issue: Issue, thread: VisibleThread, label: Activity | None) -> None:
+    """Add the newest attached files that are trusted or approved, by the rule for comments, and count the others."""
+    files = [file for file in await poll.tracker.attached_files(issue) if not decide.is_muted(record, file.author)]
+    shown = []
+    for file in files[:MAX_FILES]:
+        if not file.link:
+            continue
+        if await poll.trusts(file.author):
+            shown.append(file)
+        elif label and await _approves_file(poll, label, issue, file):
+            shown.append(file.model_copy(update={"name": "A file"}) if file.is_editable else file)
+    thread.files += shown
+    thread.files_withheld += len(files) - len(shown)
+
+
+async def _approves_file(poll: Poll, label: Activity, issue: Issue, file: AttachedFile) -> bool:
+    if not (file.author == issue.author and file.created_at and file.created_at < label.at):
+        return False
+    return not (file.is_editable and await poll.tracker.edited_since(issue.ref, label.at))
 
 
 async def _read_entries(poll: Poll, record: Record, thread: VisibleThread, label: Activity | None) -> None:

@@ -287,11 +287,10 @@ class GiteaRepository(Hosted):
         with closing(sqlite3.connect(f"file:{self.server.folder}/data/gitea.db?mode=ro", uri=True)) as db:
             return db.execute(query, [self.api("GET", f"issues/{ref.number}")["id"]]).fetchall()
 
-    def upload(self, ref, content=PNG, name="screenshot.png"):
-        path, headers = (
-            f"repos/{self.name}/issues/{ref.number}/assets",
-            {"authorization": f"token {self.tokens['owner']}"},
-        )
+    def upload(self, ref, content=PNG, name="screenshot.png", *, by="owner", comment_id=None):
+        target = f"comments/{comment_id}" if comment_id else ref.number
+        path = f"repos/{self.name}/issues/{target}/assets"
+        headers = {"authorization": f"token {self.tokens[by]}"}
         response = self.server.http.post(path, files={"attachment": (name, content)}, headers=headers)
         return f"/attachments/{response.raise_for_status().json()['uuid']}"
 

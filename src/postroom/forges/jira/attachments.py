@@ -46,6 +46,7 @@ class JiraAttachments(Downloads):
             entries = raw.get("fields", {}).get("attachment") or ()
             return {
                 f"/attachment/content/{int(entry['id'])}": AttachedFile(
+                    ref=ref,
                     name=entry["filename"],
                     author=read_account(entry.get("author")),
                     created_at=datetime.fromisoformat(entry["created"]),
