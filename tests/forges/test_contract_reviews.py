@@ -1,5 +1,7 @@
 """What every forge client must do to post a review."""
 
+import re
+
 import pytest
 
 from postroom.core.markup import with_marker
@@ -59,7 +61,9 @@ async def test_each_comment_is_either_posted_or_returned(hosted, forge, pull, re
     for _ in range(2):
         returned = [comment.body for comment in await forge.post_review(pull.number, review)]
         posted = [text for _, _, text in hosted.line_comments(pull)]
-        assert sorted(returned + posted) == ["Added", "Outside"]
+        assert sorted(text.split()[0] for text in returned + posted) == ["Added", "Outside"]
+        texts = returned + [comment.body for comment in hosted.comments(pull)]
+        assert re.search("The forge refused .* returned 4..: .*line", "".join(texts), re.IGNORECASE)
     assert count_summaries(hosted, pull) == 1
 
 
@@ -70,4 +74,6 @@ async def test_a_pending_review_is_not_submitted_along(hosted, forge, pull, revi
     hosted.api("POST", f"pulls/{pull.number}/reviews", by="bot", event="PENDING", body="Draft", comments=comments)
     await forge.post_review(pull.number, review)
     assert hosted.line_comments(pull) == expected
+    if not expected:
+        assert "bot has a pending review" in hosted.comments(pull)[0].body
     assert count_summaries(hosted, pull) == 1

@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
 
-from postroom.core.markup import shorten
+from postroom.core.markup import code_span, shorten
 from postroom.forges.errors import ForgeError, Missing, Rejected
 from postroom.forges.model import Check, CheckResults, Location, NewLineComment, NewReview, PullRequest, Ref, Repository
 
@@ -195,3 +195,8 @@ class CodeHost(ABC):
 
     @abstractmethod
     async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest: ...
+
+
+def with_refusal(text: str, error: Rejected) -> str:
+    """Add to a review's text why the forge has not taken it."""
+    return f"{text}\n\nThe forge refused to attach this to the diff: {code_span(str(error), limit=600)}"

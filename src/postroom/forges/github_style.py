@@ -1,11 +1,11 @@
 """The part of GitHub's API that Gitea and Forgejo share."""
 
 from abc import abstractmethod
-from contextlib import suppress
 from typing import Any
 from urllib.parse import quote
 
 from postroom.core.markup import marker_of, with_marker
+from postroom.forges.code_host import with_refusal
 from postroom.forges.errors import Rejected
 from postroom.forges.forge import Forge, login
 from postroom.forges.model import (
@@ -63,11 +63,14 @@ class GitHubStyle(Forge):
             return []
         if await self.find_comment(ref, review.marker):
             return list(review.comments)
+        body = review.body
         if (await self.pull_request(number)).head_sha == review.commit:  # Gitea would count the lines in the new head
-            with suppress(Rejected):
+            try:
                 await self._submit_review(number, review)
                 return []
-        await self.create_comment(ref, review.body, marker=review.marker)
+            except Rejected as error:
+                body = with_refusal(body, error)
+        await self.create_comment(ref, body, marker=review.marker)
         return list(review.comments)
 
     async def _submit_review(self, number: int, review: NewReview) -> None:

@@ -9,6 +9,7 @@ from urllib.parse import quote, unquote
 
 from postroom.core.markup import marker_of, with_marker
 from postroom.forges.attachments import Attachments, read_link
+from postroom.forges.code_host import with_refusal
 from postroom.forges.errors import Denied, Missing, Rejected, Temporary
 from postroom.forges.forge import Forge, login, timestamp
 from postroom.forges.gitlab_ci import GitLabCi
@@ -170,12 +171,17 @@ class GitLab(Forge):
             marker = f"{review.marker}:{index}"
             if marker in posted:
                 continue
-            if not (is_current and await self._start_thread(ref, comment, diff_refs, marker)):
+            if not is_current:
                 unplaced.append(comment)
+                continue
+            try:
+                await self._start_thread(ref, comment, diff_refs, marker)
+            except Rejected as error:
+                unplaced.append(comment.model_copy(update={"body": with_refusal(comment.body, error)}))
         return unplaced
 
-    async def _start_thread(self, ref: Ref, comment: NewLineComment, diff_refs: dict[str, str], marker: str) -> bool:
-        """Return whether GitLab has accepted the position. An unchanged line needs both of its numbers."""
+    async def _start_thread(self, ref: Ref, comment: NewLineComment, diff_refs: dict[str, str], marker: str) -> None:
+        """Put a comment on its line. An unchanged line needs both of its numbers."""
         position = {
             **diff_refs,
             "position_type": "text",
@@ -186,11 +192,7 @@ class GitLab(Forge):
         if comment.old_line:
             position["old_line"] = comment.old_line
         content = {"body": with_marker(comment.body, marker), "position": position}
-        try:
-            await self._http.write("POST", f"{_path(ref)}/discussions", dict, content)
-        except Rejected:
-            return False
-        return True
+        await self._http.write("POST", f"{_path(ref)}/discussions", dict, content)
 
     async def closing_pulls(self, issue: Ref) -> list[str]:
         def read(raw: Any) -> str | None:
