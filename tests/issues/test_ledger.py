@@ -118,7 +118,7 @@ async def test_the_pages_say_what_people_and_agents_did(talk, hosted, post, anna
             (await browser.get(path)).text for path in (f"/issues/{hosted.name}%23{issue.number}", "/agents")
         ]
     assert "<h1>Fix <code>&lt;b&gt;</code> in ``a`` `cart</h1>" in page
-    deeds = ("opened the issue", "added the label", "approved</a></dd>", "declined")
+    deeds = ("opened the issue", "added the label", "approved</a>.</dd>", "started nothing")
     assert [page.count(each) for each in deeds] == [1, 1, 1, 0]
     assert "Idle" in agents.partition('id="agent-fixer"')[2].partition("</tr>")[0]
 

@@ -6,7 +6,9 @@ from postroom.core.markup import plain
 from postroom.programs.markdown import fenced
 from postroom.queue.todos.model import Todo
 from postroom.review.answer import Answer, read_result
+from postroom.review.findings import of_opinions
 from postroom.runners.model import Run
+from postroom.verify.evidence.model import Finding
 
 MAX_QUOTE = 10_000
 MAX_REASON = 300
@@ -56,3 +58,10 @@ def reply(todo: Todo, run: Run) -> str:
 def read_review(todo: Todo) -> Answer:
     """Return a done review as the agent gave it. Only its run's evidence tells which tests were confirmed."""
     return read_result(from_json(todo.result or "null"))
+
+
+def opinions_of(todo: Todo, run: Run) -> list[Finding]:
+    """Return the remarks without a test of a pull request's review, which its run's evidence lacks."""
+    if not (run.is_review and run.outcome == "done"):
+        return []
+    return of_opinions(read_review(todo).opinions)

@@ -230,6 +230,11 @@ async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
         await check_looks(page)
     assert faults == []
 
+    await page.set_viewport_size({"width": 390, "height": 800})
+    await page.goto(shift.pages["run"])
+    tops = [(await page.locator(part).bounding_box())["y"] for part in ("#note", "#evidence", "#transcript", "#facts")]
+    assert tops == sorted(tops), "on a phone, the result comes first"
+
 
 @pytest.mark.journey
 async def test_a_run_is_followed_and_stopped(shift):

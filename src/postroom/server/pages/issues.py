@@ -4,7 +4,7 @@ from fastapi.responses import Response
 
 from postroom.core.fields import Note
 from postroom.issues.model import WorkRequest
-from postroom.issues.results import summary_of
+from postroom.issues.results import opinions_of, summary_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.requests import TodoFilter
 from postroom.server.pages.view import Form, Visit, router
@@ -28,6 +28,8 @@ async def show_issue(view: Visit, name: Note) -> Response:
     todos = {each.id: await services.todos.get(view.todo_access, each.id) for each in listed.todos}
     requests = _without_repeats(await IssueStore(services.database, "").requests(issue.subject))
     runs = await services.runners.list_runs_of(issue.subject)
+    done = [run for run in runs if run.outcome == "done" and run.todo_id in todos]
+    opinions = {run.todo_id: opinions_of(todos[run.todo_id], run) for run in done}
 
     def has_screenshot(picture: str) -> bool:
         if view.caller.is_reader and not any(picture.startswith(f"{run.id}/") for run in runs):
@@ -42,6 +44,7 @@ async def show_issue(view: Visit, name: Note) -> Response:
         runs=runs,
         find_screenshot=has_screenshot,
         summaries={id: summary_of(each) for id, each in todos.items()},
+        opinions=opinions,
         requests=requests[-MAX_REQUESTS:],
         older=len(requests[:-MAX_REQUESTS]),
     )

@@ -10,7 +10,7 @@ from fastapi.responses import FileResponse, Response, StreamingResponse
 from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
 from postroom.errors import NotFound, Unauthenticated, Unavailable
-from postroom.issues.results import summary_of
+from postroom.issues.results import opinions_of, summary_of
 from postroom.runners.logs import LogChunk, readable
 from postroom.runners.model import Run, RunnerView
 from postroom.server.pages.diff import MAX_DIFF_BYTES, read_changes
@@ -146,8 +146,11 @@ def find_resumable(agents: Iterable[RunnerView]) -> set[str]:
 
 async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:
     pull, values["note"] = await view.pull_of(run.subject), run.note
+    values["evidence"] = run.evidence
     if run.outcome == "done":  # the agent's last message may be just "Done."
-        values["note"] = summary_of(await view.services.todos.get(view.todo_access, run.todo_id)) or run.note
+        todo = await view.services.todos.get(view.todo_access, run.todo_id)
+        values["note"] = summary_of(todo) or run.note
+        values["evidence"] = [*run.evidence, *opinions_of(todo, run)]
     values["is_plan"] = await view.services.runners.gates.has_written_plan(run)
     values["messages"] = await view.services.runners.steering.list_messages(run)
     return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, pull=pull, **values)

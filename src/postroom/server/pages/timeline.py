@@ -80,8 +80,8 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
         moment.who = step.who or moment.who
         match step.what:
             case "received":
-                kind, _, rule = text.partition(": ")
-                moment.what, moment.text = f"sent the event {kind}", f"It matches the rule {rule}"
+                moment.what = f"sent the event {text.partition(': ')[0]}"
+                moment.text = ""
             case "created":
                 moment.who, moment.what = "Todo", f"created in {todo.queue}"
                 moment.text = "" if todo.event_id else f"By {todo.created_by.replace('source:', 'the webhooks of ')}"

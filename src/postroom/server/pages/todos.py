@@ -11,7 +11,8 @@ from pydantic_core import from_json
 
 from postroom.core.fields import Id
 from postroom.errors import PostroomError
-from postroom.issues.model import WorkRequest
+from postroom.issues.model import FEEDBACK, REVIEW, WorkRequest
+from postroom.issues.results import opinions_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Search, Text
@@ -66,8 +67,11 @@ async def show_todo(view: Visit, id: Id) -> Response:
     moments = describe(trace.steps, todo, status.now)
     if moments and (label := await _find_label(view, todo)):
         moments[0].who, moments[0].what = label.actor, label.action_phrase
+    if rule := await _find_rule(view, todo):
+        moments[0].text = f"It matches the rule {rule}"
     if rules := await _explain(view, todo):
         moments[0].title, moments[0].more = "Result of the current rules", rules
+    runs = await services.runners.list_runs(todo.id)
     payload = todo.payload or "null"
     return await view.show(
         "todo.html",
@@ -85,7 +89,8 @@ async def show_todo(view: Visit, id: Id) -> Response:
         result=_beyond_summary(from_json(todo.result or "null")),
         pull=await view.pull_of(todo.thread) if todo.source else None,
         agents=await services.agents.list_agents(caller),
-        runs=await services.runners.list_runs(todo.id),
+        runs=runs,
+        evidence=[*runs[0].evidence, *opinions_of(todo, runs[0])] if runs else [],
         plan=todo.linked and await services.plans.plan_of(caller, todo.id),
         predecessors=[(each, from_json(each.result or "null")) for each in todo.after],
         dependents=await services.plans.dependents(caller, todo.id, DEPENDENTS + 1) if todo.linked else [],
@@ -144,6 +149,18 @@ async def _find_label(view: Visit, todo: Todo) -> WorkRequest | None:
 def _count(status: Status) -> dict[str, int]:
     counts = {"waiting": sum(queue.waiting + queue.delayed + queue.blocked for queue in status.queues)}
     return counts | {state: sum(getattr(queue, state) for queue in status.queues) for state in STATES[1:4]}
+
+
+async def _find_rule(view: Visit, todo: Todo) -> str | None:
+    """Return the rule that has made a todo of its event. Follow-ups and reviews only pose as rules."""
+    if not todo.event_id:
+        return None
+    try:
+        event = await view.services.webhooks.get(view.caller, todo.event_id)
+    except PostroomError:
+        return None
+    rule = next((link.rule for link in event.todos if link.id == todo.id), None)
+    return None if rule in (FEEDBACK, REVIEW) else rule
 
 
 async def _explain(view: Visit, todo: Todo) -> list[str]:
