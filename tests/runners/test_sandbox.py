@@ -142,10 +142,10 @@ async def test_a_run_keeps_its_network_through_a_restart_of_the_daemon(tmp_path,
     }
     data.mkdir()
     (data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
-    with serve(data):
+    with serve(data, HOME=str(tmp_path)):
         id = await create(data)
         await until((data / "sandboxes/fixer/home/ready").exists)
-    with serve(data):
+    with serve(data, HOME=str(tmp_path)):
         await until(lambda: (data / "shared/socket").exists() and (data / "runs.sock").stat().st_nlink == 2)
         (data / "sandboxes/fixer/home/go").touch()
         _, [run] = await wait_for_end(data, id)
