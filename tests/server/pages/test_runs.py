@@ -86,3 +86,10 @@ async def test_what_a_run_prints_and_writes_stays_text(anna, browser):
     log = await browser.get(f"/runs/{run['id']}.log")
     assert log.headers["content-type"].startswith("text/plain")
     assert not set("\x1b\x07\u202e") & set(log.text)
+
+
+async def test_a_plan_is_not_called_a_question(rig, browser):
+    await rig.configure("echo Use cents.")
+    todo, run = await rig.finish(await rig.create(kind="plan-first"))
+    assert "Approve plan 1?" in await read_text(browser, f"/todos/{todo.id}")
+    assert "<h2>Plan</h2>" in (await browser.get(f"/runs/{run.id}")).text
