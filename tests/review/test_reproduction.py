@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.review import findings, reproduction
+from postroom.review import findings, opinions, reproduction
 from postroom.review.intake import ReviewTest
 from requirements import require
 from review.cents import BASE, CHANGE, CHECK, INVENTED, TRUE
@@ -129,6 +129,6 @@ def test_a_finding_says_so_where_nothing_shows_that_its_test_runs_the_code(repro
     reproducer = reproducer_for(base, {"cart.pl": "3"}, check="sh run {report}", only="sh run {report} {files}")
     test = ReviewTest("price_test.pl", "exit(2 - do './cart.pl')")
     [outcome] = reproducer.judge([test])
-    finding = findings.with_failing_test(findings.of_text(""), test, outcome, reproducer)
+    finding = findings.with_failing_test(opinions.of_text(""), test, outcome, reproducer)
     assert finding.kind == "review_reproduced"
     assert "not observed whether the test runs the project's code" in finding.describe()

@@ -6,7 +6,7 @@ from postroom.core.markup import plain
 from postroom.programs.markdown import fenced
 from postroom.queue.todos.model import Todo
 from postroom.review.answer import Answer, read_result
-from postroom.review.findings import of_opinions
+from postroom.review.opinions import of_opinions
 from postroom.runners.model import Run
 from postroom.verify.evidence.model import Finding
 

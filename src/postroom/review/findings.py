@@ -1,33 +1,14 @@
-"""Turn remarks and the outcomes of their tests into findings."""
+"""Turn the outcomes of a reviewer's tests into findings."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from postroom.review.answer import Remark
 from postroom.review.intake import ReviewTest
+from postroom.review.opinions import shorten
 from postroom.review.reproduction import Outcome, Reproducer
 from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding, Kind
 
-MAX_REMARK = 10_000
-MAX_OPINIONS = 10
-"""Further ones share one line of the report."""
 CONFIRMED: dict[str, Kind] = {"reproduced": "review_reproduced", "example": "review_example"}
-
-
-def of_opinion(remark: Remark) -> Finding:
-    paths = [remark.path] if remark.path else []
-    return Finding.about("review_opinion", paths, line=remark.line, remark=shorten(remark.text))
-
-
-def of_opinions(remarks: Sequence[Remark]) -> list[Finding]:
-    findings = [of_opinion(remark) for remark in remarks[:MAX_OPINIONS]]
-    if rest := remarks[MAX_OPINIONS:]:
-        findings.append(of_text("\n".join(f"- {remark.place} {remark.text}" for remark in rest)))
-    return findings
-
-
-def of_text(text: str) -> Finding:
-    return Finding("review_remarks", output=shorten(text))
 
 
 def of_failure(reason: str) -> Finding:
@@ -69,7 +50,3 @@ def repeat(findings: Sequence[Finding], reproducer: Reproducer) -> list[Finding]
             kind: Kind = "review_fixed" if outcome.status == "passes" else "review_lapsed"
             repeated.append(replace(finding, kind=kind, reason=outcome.reason, test_source="", output="", reply=""))
     return [*repeated, *others]
-
-
-def shorten(text: str, limit: int = MAX_REMARK) -> str:
-    return text if len(text) <= limit else f"{text[:limit]} [cut]"

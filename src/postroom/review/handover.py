@@ -7,8 +7,9 @@ from dataclasses import replace
 from postroom.git.listings import Listings
 from postroom.programs.markdown import fenced, quoted
 from postroom.review.execution import open_side
-from postroom.review.findings import shorten, test_of
+from postroom.review.findings import test_of
 from postroom.review.intake import ReviewTest
+from postroom.review.opinions import shorten
 from postroom.verify.evidence.model import SHOWN_REMARK, Finding
 from postroom.verify.verifier import Verifier
 

@@ -10,7 +10,7 @@ from postroom.detect.model import Budget
 from postroom.programs import Program, program_for
 from postroom.programs.model import NO_USAGE, Usage
 from postroom.programs.turn import TurnRequest, take_turn
-from postroom.review import findings, task
+from postroom.review import findings, opinions, task
 from postroom.review.answer import is_malformed, read_message
 from postroom.review.reproduction import Reproducer
 from postroom.review.session import Confirmation, ReviewSession
@@ -119,7 +119,7 @@ def _conclude(message: str, session: ReviewSession) -> Confirmation:
         return Confirmation([findings.of_failure("its answer is not valid JSON")], task.MALFORMED)
     answer = read_message(message)
     if not answer:
-        return Confirmation([findings.of_text(message)], "")
+        return Confirmation([opinions.of_text(message)], "")
     tested = session.confirm(answer.with_tests)
-    nothing = Finding("review_clean", output=findings.shorten(answer.summary))
-    return tested._replace(findings=[*tested.findings, *findings.of_opinions(answer.opinions)] or [nothing])
+    nothing = Finding("review_clean", output=opinions.shorten(answer.summary))
+    return tested._replace(findings=[*tested.findings, *opinions.of_opinions(answer.opinions)] or [nothing])

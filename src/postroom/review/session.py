@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from postroom.git.listings import Listings
 from postroom.programs.markdown import fenced
-from postroom.review import findings, task
+from postroom.review import findings, opinions, task
 from postroom.review.answer import Remark
 from postroom.review.intake import Refused, ReviewTest, take_test
 from postroom.review.reproduction import Outcome, Reproducer
@@ -107,7 +107,7 @@ class ReviewSession:
             if not (tried.test and tried.outcome.status in findings.CONFIRMED):
                 problems.append(tried.explain())
             elif tried.test not in known:
-                opinion = findings.of_opinion(remark)
+                opinion = opinions.of_opinion(remark)
                 confirmed.append(findings.with_failing_test(opinion, tried.test, tried.outcome, self._reproducer))
         confirmed.sort(key=lambda finding: finding.kind != "review_reproduced")
         if not problems:

@@ -13,7 +13,7 @@ from postroom.git.repository import Repository
 from postroom.onboarding.dialog import Dialog
 from postroom.programs import KNOWN
 from postroom.programs.action_log import ActionLog
-from postroom.review import findings, task
+from postroom.review import findings, opinions, task
 from postroom.review.execution import commit_test
 from postroom.review.reproduction import Reproducer
 from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
@@ -95,7 +95,7 @@ class BranchReview:
         head = revisions.head
         fork = self._git("merge-base", revisions.base.commit, head)
         messages = self._git("log", "--reverse", "--no-merges", "--no-show-signature", "--format=%B", f"{fork}..{head}")
-        description = findings.shorten(f"{revisions.description}\n\n{messages}".strip())
+        description = opinions.shorten(f"{revisions.description}\n\n{messages}".strip())
         material = task.describe_change(self._git, fork, head, description)
 
         def show(action: str) -> None:

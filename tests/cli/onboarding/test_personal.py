@@ -70,5 +70,5 @@ def test_the_service_gets_the_variables_of_chosen_servers_and_registries(plan, t
     for name in names:
         monkeypatch.setenv(name, "sesame")
     plan.set_runner(mcp_servers=["wiki"], registry_logins=["npm.shop.test"])
-    carried = service_environment.select(Settings(runner=[plan.planned_runner]), extra=()).carried
+    carried = service_environment.select(Settings(config=plan.file, runner=[plan.planned_runner]), extra=()).carried
     assert carried.keys() & names == {"WIKI", "SHOP"}
