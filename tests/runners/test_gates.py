@@ -28,13 +28,15 @@ def test_what_a_reply_approves(reply, number):
 
 async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
     reviewer = {"reviewer": "sh", "reviewer_arguments": ["-c", "cat > $RIG/review; echo NO REMARKS"]}
-    await rig.configure("echo $POSTROOM_RUN >> cart; propose complete result 'Use cents.'", **reviewer)
+    await rig.configure("echo $POSTROOM_RUN >> cart; propose complete result 'Use cents.'", check="true", **reviewer)
     todo, _ = await rig.finish(await rig.create(kind=PLAN_FIRST))
     assert todo.blocked == "answer"
     assert todo.note.startswith("Use cents.")
+    assert "Run only the tests" not in rig.prompts[-1]
 
     await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "approve"})
     todo, _ = await rig.finish(todo.id, 2)
+    assert "Run only the tests" in rig.prompts[-1]
     assert todo.state == "done"
     for task in (rig.prompts[-1], (rig.folder / "review").read_text()):
         assert "> Use cents." in task.partition("## The approved plan")[2]

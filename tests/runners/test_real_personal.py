@@ -124,7 +124,7 @@ async def test_a_remote_server_answers_and_a_forks_run_gets_nothing(site):
 
 async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     add_server(site, "wiki", command=WIKI)
-    add_server(site, "gone", command=["no-such-program"])
+    add_server(site, "gone", command=["false"])
     add_server(site, "silent", command=["sleep", "1000"])
     site.model.script = [*look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
     async with site.serving(mcp_servers=["wiki", "gone", "silent", "postroom"]):

@@ -152,7 +152,11 @@ class _Watch:
         is_free = todo["state"] == "claimed" or any(each["status"] == "idle" for each in agents)
         pause = agents[0]["pause"] if agents else None
         if pause and pause["cause"] == "broken_base" and not is_free:
-            return f"queued, since {pause['reason']}. To start anyway: postroom runner start {short(self._id)}"
+            return (
+                f"queued, since {pause['reason'].removesuffix('.')}. "
+                f"Once that is fixed: postroom runner resume {self._runner}. "
+                f"To start anyway: postroom runner start {short(self._id)}"
+            )
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
 
     def _answer(self, question: str) -> None:
@@ -181,6 +185,10 @@ class _Watch:
         given = result if isinstance(result, dict) else {"summary": result}
         words = given.get("description") or given.get("summary") or (run and run["summary"]) or result
         data = {"todo": todo, "branch": branch, "pull_request": pull and pull["url"]}
+        if run and run["warnings"]:
+            for warning in run["warnings"]:
+                output.warn(warning)
+            click.echo(f"To read the run's log: postroom runner log {short(run['id'])}", err=True)
         if not (branch or pull):
             output.answer(data, output.indent(words))
             return

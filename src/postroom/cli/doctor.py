@@ -259,7 +259,7 @@ def agents() -> Iterator[Finding]:
         yield Finding("agents", False, f"{PROGRAMS[name].title} is {known[name]}", f"postroom setup {name}{other}")
     if not wrong:
         none = "none is connected, and runners do not need one" if is_enough else "none is connected or installed"
-        yield Finding("agents", True, f"connected: {', '.join(connected) or none}")
+        yield Finding("agents", True, f"connected: {', '.join(connected)}" if connected else none)
     for name in connected:
         if PROGRAMS[name].lacks_edit_hook():
             what = f"{PROGRAMS[name].title} has no edit hook, so it is not warned of reserved files"

@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from postroom.core.settings import Runner
 from postroom.errors import Invalid
-from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.programs.personal.files import Item
@@ -55,13 +54,16 @@ def offer_servers(plan: RunnerPlan, named: Sequence[str], *, dialog: Dialog) -> 
         _check_named(runner, inventories, named)
         plan.set_runner(mcp_servers=list(dict.fromkeys([*runner.mcp_servers, *named])))
         return
-    names = sorted({name for inventory in inventories for name in inventory.setup.servers})
+    names = _list_servers(inventories)
     if not (names and runner.sandbox) or "mcp_servers" in runner.model_fields_set:
         return
     dialog.say(f"The sandbox lacks your MCP servers: {', '.join(names)}. {SERVER_RISK}")
     if dialog.may_ask:
         chosen = [name for name in names if dialog.confirm(f"Let the agent use {name}?", default=False)]
         plan.set_runner(mcp_servers=chosen)
+        for inventory in inventories:
+            for problem in filter(None, map(inventory.find_server_problem, chosen)):
+                dialog.warn(problem)
     else:
         dialog.say(f"To add one: {_ADD_SERVER}")
     dialog.say()
@@ -92,7 +94,7 @@ def examine(runner: Runner) -> Iterator[Remark]:
 
 def _examine_files(runner: Runner, inventory: Inventory) -> Iterator[Remark]:
     items = _list_missing(runner, inventory)
-    names = some_of([inventory.name(item) for item in items if not item.problem])
+    names = ", ".join(inventory.name(item) for item in items if not item.problem)
     if runner.personal_files:
         if names:
             yield Remark(f"{inventory.program_name} gets {names}")
@@ -112,13 +114,14 @@ def _examine_servers(runner: Runner, inventory: Inventory) -> Iterator[Remark]:
         return
     for name in runner.mcp_servers:
         if problem := inventory.find_server_problem(name):
-            yield Remark(problem, f"{program} mcp list")
+            caveat = " That was judged by this terminal's variables, not the daemon's." if name in servers else ""
+            yield Remark(problem + caveat, f"{program} mcp list  # or edit mcp_servers in postroom.toml")
         else:
-            yield Remark(f"{program} may use the MCP server {name}, which runs outside the sandbox")
+            yield Remark(f"{program} may use the MCP server {name}, outside the sandbox; only a run starts it")
     if others := ", ".join(name for name in servers if name not in runner.mcp_servers):
         is_declined = "mcp_servers" in runner.model_fields_set
         fix = "" if is_declined else _ADD_SERVER
-        yield Remark(f"{program} does not get your MCP servers {others}", fix)
+        yield Remark(f"these MCP servers of {program} are not chosen for runs: {others}", fix)
 
 
 def _check_named(runner: Runner, inventories: Sequence[Inventory], named: Sequence[str]) -> None:
@@ -128,7 +131,12 @@ def _check_named(runner: Runner, inventories: Sequence[Inventory], named: Sequen
     for name in named:
         problems = [inventory.find_server_problem(name) for inventory in inventories]
         if all(problems):
-            raise Invalid(str(problems[0]), hint=f"{inventories[0].program_name} mcp list")
+            known = ", ".join(_list_servers(inventories)) or "none"
+            raise Invalid(f"{problems[0]} Your servers: {known}", hint=f"{inventories[0].program_name} mcp list")
+
+
+def _list_servers(inventories: Sequence[Inventory]) -> list[str]:
+    return sorted({name for inventory in inventories for name in inventory.setup.servers})
 
 
 def _describe_files(runner: Runner) -> Rows:

@@ -47,9 +47,10 @@ def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[s
         if not access.granted:
             known = ", ".join(sorted({str(login.host) for login in access.logins}))
             message = f"there is no login for {host}"
+            hint = f"put it in {PLACES}, and export any variable that it refers to"
             if known:
                 message += f", only for {known}"
-            hint = f"put it in {PLACES}, and export any variable that it refers to"
+                hint = f"name one of those hosts, with its port. For a new login, {hint}"
             raise Invalid(message, hint=hint)
         hosts.append(host)
     return hosts

@@ -32,7 +32,9 @@ def find_breakage(verification: Verification) -> str:
     """Return a sentence about the first check that cannot run, or of whose tests many fail, or else ""."""
     for name, result in verification.failures.items():
         if breakage := _describe(name, result):
-            return " ".join(f"{breakage} {result.command.refusal}".split())
+            if result.command.refusal:
+                breakage = f"{breakage.removesuffix('.')}. {result.command.refusal}"
+            return " ".join(breakage.split())
     return ""
 
 

@@ -18,7 +18,7 @@ def plan(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("CLAUDE_CONFIG_DIR", raising=False)
     sh(tmp_path, "git init -q shop; mkdir -p .claude/skills/tax; touch .claude/skills/tax/SKILL.md shop/CLAUDE.md")
-    servers = {name: {"command": name} for name in ("wiki", "shell", "postroom")}
+    servers = {"wiki": {"command": "cat"}, "shell": {"command": "no-such-program"}, "postroom": {"command": "cat"}}
     (tmp_path / ".claude.json").write_text(json.dumps({"mcpServers": servers}))
     (tmp_path / ".claude/settings.json").write_text('{"hooks": {"Stop": []}}')
     plan = RunnerPlan(file=tmp_path / "postroom.toml", name="fixer", queue="inbox", runner=None)
@@ -48,7 +48,7 @@ def test_a_person_is_warned_and_chooses_each_server(plan):
     assert [remark for remark in personal.examine(runner) if remark.fix] == []
 
 
-@pytest.mark.parametrize("name", ["wikki", "postroom"])
+@pytest.mark.parametrize("name", ["wikki", "shell", "postroom"])
 def test_a_server_that_cannot_be_bridged_is_refused(plan, name):
     with pytest.raises(Invalid, match=name):
         personal.offer_servers(plan, [name], dialog=Mock())
@@ -57,7 +57,10 @@ def test_a_server_that_cannot_be_bridged_is_refused(plan, name):
 def test_doctor_names_what_an_existing_runner_lacks(plan):
     assert list(personal.examine(plan.planned_runner)) == [
         ("claude does not get ~/.claude/skills/tax, CLAUDE.md", "postroom init --update --personal-files"),
-        ("claude does not get your MCP servers wiki, shell", "postroom init --update --mcp-server NAME"),
+        (
+            "these MCP servers of claude are not chosen for runs: wiki, shell",
+            "postroom init --update --mcp-server NAME",
+        ),
         ("claude does not get your settings hooks", ""),
     ]
 

@@ -1,6 +1,7 @@
 """Read the entry of an MCP server in each program's format."""
 
 import re
+import shutil
 from dataclasses import replace
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -92,7 +93,15 @@ class ServerReader:
         return value or ""
 
     def _finish(self, server: McpServer) -> McpServer:
-        problem = self._problem
-        if not (problem or server.url or any(server.command[:1])):
-            problem = "its settings have neither a command nor a URL"
-        return replace(server, references=self._references, problem=problem)
+        return replace(server, references=self._references, problem=self._problem or self._find_missing(server))
+
+    def _find_missing(self, server: McpServer) -> str:
+        if server.url:
+            return ""
+        if not any(server.command[:1]):
+            return "its settings have neither a command nor a URL"
+        executable = server.command[0]
+        search_path = server.variables.get("PATH") or self._host.variables.get("PATH")
+        if shutil.which(server.folder / executable if "/" in executable else executable, path=search_path):
+            return ""
+        return "its command was not found"  # a mistyped one may include a secret argument

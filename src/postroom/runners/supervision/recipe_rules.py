@@ -33,9 +33,10 @@ _NOT_SET_UP = "Setup has failed in your workspace, so you may have to install de
 def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: bool, check_rounds: int) -> list[str]:
     """Return sentences for the agent's prompt."""
     sentences = []
+    writes_code = not (start.is_review or start.is_planning)
     if recipe.checks:
         sentences.append(_describe_checks(recipe, start, is_clean=is_clean))
-        if not start.is_review:
+        if writes_code:
             sentences.append(_JUST_COMPLETE if check_rounds > 1 else _VERIFY)
             sentences.append(_NAME_TESTS)
     if recipe.setups:
@@ -48,7 +49,7 @@ def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: 
         sentences.append(f"The checks also get these variables, which you have to set yourself: {' '.join(withheld)}")
     if recipe.directory:
         sentences.append(f"The project is in {recipe.directory}/, where you start.")
-    if recipe.preview and not start.is_review:
+    if recipe.preview and writes_code:
         sentences += [_SCREENSHOTS, _describe_preview(recipe.preview)]
     return sentences
 
@@ -78,6 +79,8 @@ def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
     listed = " and ".join(commands)
     if start.is_review:
         return f"Postroom has already run {listed}. Its report is at the end."
+    if start.is_planning:
+        return f"The project is checked with {listed}."
     if not start.must_pass:
         return f"Your changes must not break {listed}. Fix a failure that is already there only if the task says so."
     verb = "passes" if len(commands) == 1 else "pass"

@@ -107,7 +107,7 @@ class Monitor:
                 fix = "postroom config" if pause.cause in ("budget", "rate_limit") else f"postroom runner resume {name}"
                 if pause.cause == "broken_base":
                     why += ". To start a todo anyway: postroom runner start TODO"
-                    fix = f"postroom runner try {name}  # shows what to repair; work then resumes by itself"
+                    fix = f"postroom runner try {name}  # shows what to repair; then: postroom runner resume {name}"
             elif stuck := next(filter(_needs_a_person, runner.programs), None):
                 what, since = f"{name} cannot use {stuck.label}", stuck.pause.started_at if stuck.pause else None
                 why = stuck.fault or (stuck.pause.reason if stuck.pause else "")
