@@ -26,6 +26,7 @@ RUNNERS = {
 AGENT = f"""#!{sys.executable}
 import asyncio, json, statistics, sys, time
 figure = time.time()
+open("cart", "w").write(str(figure))
 options = dict(word.split("=", 1) for word in sys.argv if word.startswith("mcp_servers.wiki."))
 
 async def time_calls(command, args):
