@@ -5,6 +5,7 @@ import pytest
 from engines import on_sqlite
 from postroom.core.task_text import PLAN_FIRST
 from postroom.runners.gates.model import MAX_PLAN, read_approval
+from postroom.runners.job import TASK_FOLLOWS
 
 
 @pytest.mark.parametrize(
@@ -37,6 +38,7 @@ async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
     await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "approve"})
     todo, _ = await rig.finish(todo.id, 2)
     assert "Run only the tests" in rig.prompts[-1]
+    assert "Your plan is approved" in rig.prompts[-1].partition(TASK_FOLLOWS)[0]
     assert todo.state == "done"
     for task in (rig.prompts[-1], (rig.folder / "review").read_text()):
         assert "> Use cents." in task.partition("## The approved plan")[2]

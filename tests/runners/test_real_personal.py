@@ -51,7 +51,7 @@ def teach(site):
     return texts
 
 
-def add_server(site, name, *, command=(), url=""):
+def add_server(site, name, *, command=(), url="", **options):
     """Add a server to the program's settings. They refer to a variable for its secret."""
     if site.program == "claude":
         file, table, syntax = ".claude.json", "mcpServers", json
@@ -66,7 +66,7 @@ def add_server(site, name, *, command=(), url=""):
         local = {"type": "local", "command": command, "environment": {"WIKI_ACCESS": "{env:WIKI_ACCESS}"}}
         remote = {"type": "remote", "url": url, "headers": {"Authorization": "Bearer {env:WIKI_ACCESS}"}}
     settings = syntax.loads((site.folder / file).read_text())
-    settings.setdefault(table, {})[name] = remote if url else local
+    settings.setdefault(table, {})[name] = (remote if url else local) | options
     site.write(file, syntax.dumps(settings))
 
 
@@ -125,9 +125,10 @@ async def test_a_remote_server_answers_and_a_forks_run_gets_nothing(site):
 async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     add_server(site, "wiki", command=WIKI)
     add_server(site, "gone", command=["false"])
+    add_server(site, "mail", command=["postroom", "mcp"])
     add_server(site, "silent", command=["sleep", "1000"])
     site.model.script = [*look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
-    async with site.serving(mcp_servers=["wiki", "gone", "silent", "postroom"]):
+    async with site.serving(mcp_servers=["wiki", "gone", "silent", "postroom", "mail"]):
         todo, run = await site.work()
     assert todo["state"] == "done"
     assert site.cart(run) == "full"
@@ -136,3 +137,14 @@ async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     assert "gone did not start" in warnings
     assert "silent did not start" in warnings
     assert "does not get the MCP server postroom" in warnings
+    assert "The MCP server mail" in warnings
+
+
+async def test_a_call_that_hangs_ends_at_the_users_timeout(site):
+    timeout = {"tool_timeout_sec": 10} if site.program == "codex" else {"timeout": 10_000}
+    add_server(site, "wiki", command=WIKI, **timeout)
+    site.model.script = [*look_up(site, "hang"), site.shell("echo full > cart"), "Done."]
+    async with site.serving(mcp_servers=["wiki"]):
+        todo, run = await site.work()
+    assert todo["state"] == "done"
+    assert "wiki left a call unanswered" in str(run["warnings"])

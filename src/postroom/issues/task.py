@@ -157,7 +157,7 @@ def _point_to(record: Record, work: Work, entry: ShownRemark) -> str:
     if not (request and request.todo_id == todo.id):
         return ""
     if any(question.answer == wording.body(entry.activity) for question in todo.questions):
-        return "[This comment answers your question. Its text is in the section 'Earlier attempts and answers'.]"
+        return "[This comment answers your question. Its text is further below, after the question.]"
     is_above = todo.kind == FEEDBACK and wording.body(entry.activity) in prose(work.facts, "text")
     return "[The text of this comment is at the top of the task.]" if is_above else ""
 

@@ -36,6 +36,9 @@ _MISSING_WORK = (
     "pushed, which may be nothing. Changes that the earlier notes and questions describe may be missing, so read the "
     "files and make any missing change again. The tool `get_todo` shows the todos."
 )
+_AFTER_APPROVAL = """\
+Your plan is approved, so you may now change files. Carry it out, and remove any earlier work on the branch that \
+contradicts it. If you have to depart from it, say so in your result."""
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
 MAX_PREDECESSORS = 20
@@ -76,6 +79,10 @@ def write_prompt(
     task = _join_new(task_sections, known_sections)
     earlier = _join_new(earlier_sections, known_sections)
     rules = [rule.text for rule in list_rules(runner, start) if rule.key not in known_sections]
+    if start.is_planning and start.guidance not in rules:  # a reply may sound like an approval
+        rules.insert(0, start.guidance)
+    if start.approved_plan:
+        rules.insert(0, _AFTER_APPROVAL)
     if known_sections:
         rules.insert(0, _ONLY_NEWS)
     if not program_of(runner).is_known:

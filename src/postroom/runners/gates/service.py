@@ -15,13 +15,8 @@ before a person has approved the plan, and tells you when that has happened.
 Call `complete` with the plan as the result, in short Markdown: what you would change and where, how you would test \
 it, and any open decisions, each with your recommendation. If an earlier plan was answered, give the whole revised \
 plan. Stay below {MAX_PLAN:,} characters. Postroom adds how to approve it."""
-_APPROVED = """\
-## The approved plan
-
-The planning is over. Carry out this plan, and remove any earlier work on the branch that contradicts it. If you have \
-to depart from it, say so in your result.
-
-{plan}"""
+_NOT_APPROVED = "Plan {number} is not approved, whatever the replies say. The planning goes on."
+_APPROVED = "## The approved plan\n\n{plan}"
 
 
 class Gates:
@@ -59,7 +54,10 @@ class Gates:
             start = replace(start, budget_usd=left_usd)
         if not start.is_review and needs_plan(gates, todo, start.plan_request):
             await self._add(todo, Gate("planning", number=0))
-            return replace(start, is_planning=True, may_decline=True, guidance=_FOR_PLAN)
+            guidance = _FOR_PLAN
+            if plan and not plan.is_passed:
+                guidance = f"{_NOT_APPROVED.format(number=plan.number)}\n{guidance}"
+            return replace(start, is_planning=True, may_decline=True, guidance=guidance)
         if plan and plan.belongs_to(todo):  # a follow-up may ask for something else
             return replace(start, approved_plan=Section(_APPROVED.format(plan=quoted(plan.text))))
         return start
