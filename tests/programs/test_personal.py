@@ -43,6 +43,7 @@ def paths(items):
         ("mkfifo .claude/CLAUDE.md", "it cannot be read"),
         (f"ln -s . {SKILL}/loop", "more than 20 files"),
         (f"truncate -s 1G {SKILL}/data", "larger than 20 MiB"),
+        (f"truncate -s 1G {SKILL}/a.md; echo @skills/tax/a.md > .claude/CLAUDE.md", "tax: it is larger"),
         ('touch style.md; echo "@$PWD/style.md" > .claude/CLAUDE.md', "~/style.md: it is imported by a path"),
     ],
 )

@@ -5,6 +5,8 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 
+from postroom.core.process import inspection_errors
+
 TIMEOUT_S = 5.0
 _POLL_S = 0.05
 
@@ -20,7 +22,7 @@ def interrupt(pid: int, arguments: Sequence[str]) -> None:
         outermost = psutil.Process(pid)
         program = outermost
         for process in outermost.children(recursive=True):  # parents come before their children
-            with suppress(psutil.Error):
+            with suppress(*inspection_errors()):
                 if process.cmdline()[-len(arguments) :] == list(arguments):
                     program = process
         program.send_signal(signal.SIGINT)

@@ -49,8 +49,7 @@ def find_items(locations: Iterable[Location], *, home: Path | None) -> list[Item
     items: dict[str, Item] = {}
     while pending:
         location = pending.pop(0)
-        is_known = any(location.path in item.files for item in items.values())
-        if is_known or location.path in items:
+        if any(f"{location.path}/".startswith(f"{path}/") for path in items):  # the first item decides about a path
             continue
         item = _read_item(location)
         items[location.path] = item

@@ -14,7 +14,7 @@ from postroom.runners.job import Job
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
-from postroom.runners.supervision.personal import PersonalSupply
+from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.shell import Shell
 from postroom.verify.recipe import Recipe

@@ -25,7 +25,7 @@ from postroom.programs import Invocation, Program
 from postroom.programs.turn import profile_for
 from postroom.runners.job import Take
 from postroom.runners.supervision.in_place import InPlaceWorkspace
-from postroom.runners.supervision.personal import PersonalSupply
+from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.sandbox.model import ExecuteRequest, Interrupted, Limits, Log, Observer
 from postroom.sandbox.shell import MAX_COMMAND_OUTPUT, Shell, describe_refusal
 from postroom.verify.recipe import Recipe

@@ -16,7 +16,7 @@ from postroom.runners.supervision.ignored import IgnoredFiles
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.lookahead import Lookahead
-from postroom.runners.supervision.personal import PersonalSupply
+from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.runners.supervision.recipe_rules import describe_recipe
 from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed

@@ -16,7 +16,7 @@ from postroom.runners.supervision.inspection import Inspector
 from postroom.runners.supervision.interim import InterimReports
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Decision, InteractiveSession, Terminal
-from postroom.runners.supervision.personal import PersonalSupply
+from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.runners.supervision.preparation import Preparation, PreparedRun
 from postroom.runners.supervision.reviews import PullRequestReview, WorkReview, discarding_edits
 from postroom.runners.supervision.state_machine import (

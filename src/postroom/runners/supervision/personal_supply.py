@@ -5,15 +5,18 @@ import os
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from postroom.git.files import delete
 from postroom.programs import Program
 from postroom.programs.delivery import BridgedServer, Delivery
 from postroom.programs.personal.bridge import CLIENT, Bridge
-from postroom.programs.personal.inventory import Inventory
 from postroom.runners.job import Job, marker_of
 from postroom.runners.supervision.journal import Journal
 from postroom.sandbox.config import Environment
+
+if TYPE_CHECKING:
+    from postroom.programs.personal.inventory import Inventory
 
 MOUNT_POINT = "/run/postroom/personal"
 
@@ -59,10 +62,12 @@ class PersonalSupply:
             )
             yield program
 
-    def _take_inventory(self) -> Inventory:
+    def _take_inventory(self) -> "Inventory":
+        from postroom.programs.personal.inventory import Inventory  # it loads three adapters
+
         return Inventory(self._program, os.environ | self._environment.variables)
 
-    def _copy_files(self, inventory: Inventory) -> dict[str, str]:
+    def _copy_files(self, inventory: "Inventory") -> dict[str, str]:
         """Copy the files of the user's home, and return the links that lead to them."""
         self._journal.warn(inventory.describe_refused(inventory.in_home))
         if inventory.problem:
@@ -74,7 +79,7 @@ class PersonalSupply:
                 links[item.location.path] = f"{MOUNT_POINT}/home/{item.location.path}"
         return links
 
-    def _open_bridges(self, inventory: Inventory, stack: ExitStack) -> list[BridgedServer]:
+    def _open_bridges(self, inventory: "Inventory", stack: ExitStack) -> list[BridgedServer]:
         marker = marker_of(self._job.id)
         variables = self._environment.variables | {marker.name: marker.value}
         bridged = []
