@@ -5,8 +5,7 @@ Skills are often downloaded, so no link in one may bring an unrelated file into 
 
 import os
 import re
-import shutil
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -37,10 +36,13 @@ class Item:
     """Why it is left out."""
 
     def copy_to(self, folder: Path) -> None:
-        for path, source in self.files.items():
-            target = folder / path
-            target.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(source, target)
+        for parent in sorted(set(map(os.path.dirname, self.files))):
+            os.makedirs(f"{folder}/{parent}", exist_ok=True)
+        for path, source in self.files.items():  # `shutil.copy` needs many more system calls
+            with open(source, "rb", buffering=0) as original, open(f"{folder}/{path}", "wb") as copy:
+                copy.write(original.readall())
+                if os.access(source, os.X_OK):
+                    os.fchmod(copy.fileno(), 0o700)
 
 
 def find_items(locations: Iterable[Location], *, home: Path | None) -> list[Item]:
@@ -106,43 +108,44 @@ def _read_item(location: Location) -> Item:
 
 def _select_files(location: Location) -> list[Path]:
     """Return the files of the skills in an entry or, for other kinds, its files of the right type."""
-    candidates = [location.source] if location.source.is_file() else _walk(location.source)
+    candidates = _walk(location.source)
     if location.kind == "skills":
         return _select_skill_files(candidates, location.source)
     files = [file for file in candidates if file.suffix == location.suffix]
     if not files or (location.kind == "instructions" and location.source.is_dir()):
         raise _Refused(f"it has no {location.suffix} file")
     for file in files:
-        if file.resolve().suffix != location.suffix:
+        if not candidates[file].endswith(location.suffix):
             raise _Refused(f"{file.name} links to another kind of file")
     return files
 
 
-def _select_skill_files(candidates: Sequence[Path], entry: Path) -> list[Path]:
+def _select_skill_files(candidates: dict[Path, str], entry: Path) -> list[Path]:
     """An entry is a skill, or a folder of skills. Tools for dotfiles link to its folder, or to each of its files."""
-    manifests = [file for file in candidates if file.name == SKILL_FILE and file.resolve().name == SKILL_FILE]
-    if not manifests:
+    skills = []
+    real_folders = []
+    for file in candidates:
+        if file.name == SKILL_FILE and os.path.basename(candidates[file]) == SKILL_FILE:
+            skills.append(f"{file.parent}/")
+            real_folders += [f"{os.path.dirname(candidates[file])}/", f"{os.path.realpath(file.parent)}/"]
+    if not skills:
         raise _Refused(f"it has no {SKILL_FILE}")
-    skills = tuple(f"{manifest.parent}/" for manifest in manifests)
-    real_folders = (*(f"{manifest.resolve().parent}/" for manifest in manifests), *map(_real_folder, skills))
-    files = [file for file in candidates if str(file).startswith(skills)]
+    files = [file for file in candidates if str(file).startswith(tuple(skills))]
     for file in files:
-        if not os.path.realpath(file).startswith(real_folders):
+        if not candidates[file].startswith(tuple(real_folders)):
             raise _Refused(f"{file.relative_to(entry).parts[0]} has a link that leads out of the skill")
     return files
 
 
-def _real_folder(path: str) -> str:
-    return f"{os.path.realpath(path)}/"
-
-
-def _walk(root: Path) -> list[Path]:
-    """Return the regular files in a folder, also those behind links."""
-    files = []
-    folders = [root]
+def _walk(root: Path) -> dict[Path, str]:
+    """Return the regular files at or below a path, also those behind links, each with its real path."""
+    if root.is_file():
+        return {root: os.path.realpath(root)}
+    files = {}
+    folders = [(root, os.path.realpath(root))]
     count = 0
     while folders:
-        folder = folders.pop()
+        folder, real_folder = folders.pop()
         with os.scandir(folder) as entries:
             for entry in entries:
                 count += 1
@@ -150,8 +153,9 @@ def _walk(root: Path) -> list[Path]:
                     raise _Refused(f"it has more than {MAX_FILES} files")
                 if entry.name in _SKIPPED:
                     continue
+                real_path = os.path.realpath(entry) if entry.is_symlink() else f"{real_folder}/{entry.name}"
                 if entry.is_dir():
-                    folders.append(folder / entry.name)
+                    folders.append((folder / entry.name, real_path))
                 elif entry.is_file():
-                    files.append(folder / entry.name)
+                    files[folder / entry.name] = real_path
     return files
