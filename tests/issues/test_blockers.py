@@ -5,8 +5,8 @@ import pytest
 from engines import on_sqlite
 from issues.marks import on
 from postroom.forges.model import Blocker, Ref
-from postroom.issues.blockers import describe
 from postroom.issues.origin import Origin
+from postroom.issues.start.blockers import describe
 
 
 @on_sqlite

@@ -9,7 +9,7 @@ import pytest
 from postroom.forges.model import Activity, Check, Issue, LineComment, PullRequest, Ref
 from postroom.issues import decide
 from postroom.issues.decide import turns
-from postroom.issues.event_state import record_of, remark_of
+from postroom.issues.events.event_state import record_of, remark_of
 from postroom.issues.model import (
     Answer,
     Checks,

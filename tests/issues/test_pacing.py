@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from postroom.forges.http import Usage
-from postroom.issues.pacing import Pacing
+from postroom.issues.reconciling.pacing import Pacing
 
 
 def play(count, *, interval_s=25, is_metered=True, hours=3, busy=None):

@@ -6,7 +6,7 @@ from engines import on_sqlite
 from issues import agent
 from issues.marks import on
 from issues.publishing.project import FIX
-from postroom.issues import parts
+from postroom.issues.decide import parts
 from postroom.issues.effects import DAEMON
 from postroom.queue.todos.requests import NewTodo
 

@@ -8,8 +8,8 @@ from issues import agent
 from issues.marks import on
 from issues.publishing.project import FIX
 from postroom.forges.attachments import MAX_BYTES
-from postroom.issues import starting
 from postroom.issues.effects import DAEMON
+from postroom.issues.start import starting
 from processes import until
 from standins.forges.driver import PNG
 

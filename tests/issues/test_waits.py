@@ -10,9 +10,9 @@ from engines import on_sqlite
 from issues.marks import on
 from issues.publishing.project import settle
 from patience import PATIENCE_S
-from postroom.issues import wait_notices
 from postroom.issues.effects import DAEMON
 from postroom.issues.ledger import waits
+from postroom.issues.notices import wait_notices
 from postroom.runners import fleet
 from postroom.runners.machines.model import MachineRunner
 from postroom.runners.machines.service import Machines

@@ -5,17 +5,18 @@ from dataclasses import dataclass
 from typing import get_args
 
 from postroom.agents.messages.store import MessageStore
-from postroom.issues import confidentiality, merges
+from postroom.issues.continuation import merges
+from postroom.issues.destinations import confidentiality
 from postroom.issues.effects import COMMENT, PUBLISH, Message, NewComment, Publication, Submission
 from postroom.issues.ledger.model import SECRET
 from postroom.issues.ledger.standing import is_reported
 from postroom.issues.ledger.store import Ledger
+from postroom.issues.notices.replies import Replies, reply_target
 from postroom.issues.origin import Origin, facts_of, origin_of, parse_origin
 from postroom.issues.outlets import Outlet, Outlets
 from postroom.issues.publishing import wording
 from postroom.issues.publishing.delivery import PostedReply
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies, reply_target
 from postroom.issues.store import IssueStore, request_reconcile
 from postroom.queue.outbox.model import Effect
 from postroom.queue.outbox.service import Outbox

@@ -15,23 +15,26 @@ from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
 from postroom.forges.model import Activity, Issue
-from postroom.issues import decide, installations, priorities, rechecks, state, wording
-from postroom.issues.admission import Admission
-from postroom.issues.conflict_line import ConflictLine
-from postroom.issues.conversation import RemarkHandler
+from postroom.issues import decide, state
+from postroom.issues.continuation.follow_ups import FollowUps
 from postroom.issues.effects import describe
-from postroom.issues.follow_ups import FollowUps
+from postroom.issues.events import priorities
+from postroom.issues.events.recorder import Recorder
 from postroom.issues.model import milliseconds
+from postroom.issues.notices import wording
+from postroom.issues.notices.replies import Replies
 from postroom.issues.observer import observe
 from postroom.issues.origin import origin_of, subject_origin
 from postroom.issues.outlets import Outlets
-from postroom.issues.pacing import Pacing
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.reconciler import Reconciler
-from postroom.issues.recorder import Recorder
-from postroom.issues.replies import Replies
-from postroom.issues.starting import Starter
+from postroom.issues.reconciling import installations, rechecks
+from postroom.issues.reconciling.conflict_line import ConflictLine
+from postroom.issues.reconciling.conversation import RemarkHandler
+from postroom.issues.reconciling.pacing import Pacing
+from postroom.issues.reconciling.reconciler import Reconciler
+from postroom.issues.start.admission import Admission
+from postroom.issues.start.starting import Starter
 from postroom.issues.store import Due, IssueStore, request_reconcile
 from postroom.issues.theirs.watching import Watcher
 from postroom.queue.notifications.service import Notifications

@@ -28,14 +28,14 @@ from postroom.core.http.limits import Admission
 from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
 from postroom.errors import Unavailable
-from postroom.issues import fetching
+from postroom.issues.destinations import fetching
 from postroom.issues.ledger.service import Board
 from postroom.issues.ledger.waits import Waits
+from postroom.issues.notices.wait_notices import WaitNotices
 from postroom.issues.publishing.service import register_handlers
-from postroom.issues.rechecks import Rechecks
+from postroom.issues.reconciling.rechecks import Rechecks
+from postroom.issues.reconciling.takeover import Takeover, list_reserved
 from postroom.issues.service import Issues
-from postroom.issues.takeover import Takeover, list_reserved
-from postroom.issues.wait_notices import WaitNotices
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.outbox.worker import OutboxWorker

@@ -9,7 +9,7 @@ from issues.feedback.followed import Followed
 from issues.marks import on
 from issues.publishing.project import FIX, settle
 from postroom.core.settings import Runner
-from postroom.issues import fetching
+from postroom.issues.destinations import fetching
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sources.model import Facts, Provenance
 from standins.forges.driver import git

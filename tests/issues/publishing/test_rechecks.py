@@ -8,10 +8,10 @@ from engines import on_sqlite
 from issues.marks import on
 from issues.publishing.project import Project, settle, settle_rechecks
 from issues.publishing.proxy import pass_through, serve_proxy
-from postroom.issues import rechecks
 from postroom.issues.effects import DAEMON
 from postroom.issues.model import FEEDBACK
 from postroom.issues.publishing.evidence_store import EvidenceStore
+from postroom.issues.reconciling import rechecks
 from processes import until
 
 pytestmark = pytest.mark.real_run

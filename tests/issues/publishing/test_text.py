@@ -8,8 +8,8 @@ from markdown_it import MarkdownIt
 
 from postroom.core.markup import MAX_BODY
 from postroom.issues import results
-from postroom.issues.admission import name_branch
 from postroom.issues.publishing import description, evidence, wording
+from postroom.issues.start.admission import name_branch
 from postroom.runners.workspaces.commits import defuse
 
 

@@ -31,6 +31,15 @@ REGROUPED = {
     ("runners.", "sandbox"): "redaction toolchain",
     ("runners.supervision.", "sandbox"): "own_code processes shell stages",
     ("runners.", "verify"): "evidence preview project recipe testing",
+    ("issues.", "issues.events"): "checks event_state lifecycle priorities recorder",
+    ("issues.", "issues.reconciling"): "conflict_line conversation installations pacing rechecks reconciler takeover",
+    ("issues.", "issues.start"): "admission blockers starting",
+    ("issues.", "issues.briefing"): "guidance rereading task thread",
+    ("issues.", "issues.continuation"): "follow_ups merges redoing",
+    ("issues.", "issues.destinations"): "confidentiality fetching routing",
+    ("issues.", "issues.trackers"): "synced tracked",
+    ("issues.", "issues.notices"): "replies wait_notices wording",
+    ("issues.", "issues.decide"): "parts",
 }
 MOVED_MODULES = {
     **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},

@@ -7,7 +7,8 @@ from pathlib import Path
 
 from postroom.forges.errors import Denied, Missing
 from postroom.forges.forge import Forge
-from postroom.issues import decide, merges, state
+from postroom.issues import decide, state
+from postroom.issues.continuation import merges
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import CATCH_UP, View
 from postroom.issues.origin import Origin, open_forge, parse_origin

@@ -13,8 +13,8 @@ from postroom.forges.accounts import has_bot_name
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.model import PullRequest
 from postroom.issues import results
+from postroom.issues.continuation.follow_ups import pull_notification
 from postroom.issues.effects import Link, NewComment, Publication, refresh_effect
-from postroom.issues.follow_ups import pull_notification
 from postroom.issues.model import Record
 from postroom.issues.publishing import description, evidence, wording
 from postroom.issues.publishing.evidence_store import EvidenceStore

@@ -8,22 +8,26 @@ from typing import Any
 from postroom.core.markup import marker_of, prose
 from postroom.errors import NotFound
 from postroom.forges.model import PullRequest
-from postroom.issues import confidentiality, decide, parts, redoing, results, routing, state, tracked
+from postroom.issues import decide, results, state
+from postroom.issues.continuation import redoing
+from postroom.issues.decide import parts
+from postroom.issues.decide.plan_first import lacks_plan
+from postroom.issues.destinations import confidentiality, routing
 from postroom.issues.effects import DAEMON, Message, NewComment, Publication, Submission
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record
+from postroom.issues.notices.replies import reply_target
+from postroom.issues.notices.wording import IGNORE_CHECKS, unfinished
 from postroom.issues.origin import Origin, open_forge
-from postroom.issues.plan_first import lacks_plan
 from postroom.issues.publishing import evidence, reviewing, wording
 from postroom.issues.publishing.description import Ending
 from postroom.issues.publishing.proposing import PullRequestWriter
 from postroom.issues.publishing.pushing import Pusher
 from postroom.issues.publishing.work import DoneWork
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import reply_target
 from postroom.issues.store import IssueStore
 from postroom.issues.theirs import reading
-from postroom.issues.wording import IGNORE_CHECKS, unfinished
+from postroom.issues.trackers import tracked
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox

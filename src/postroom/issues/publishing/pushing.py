@@ -7,7 +7,8 @@ from collections.abc import Callable
 
 from postroom.core.markup import code_span
 from postroom.forges.model import Repository
-from postroom.issues import results, routing, state
+from postroom.issues import results, state
+from postroom.issues.destinations import routing
 from postroom.issues.effects import DAEMON, Publication
 from postroom.issues.ledger.model import AUTO_MERGE, CONFIDENTIAL, SECRET, kind_of_hold
 from postroom.issues.ledger.store import Ledger

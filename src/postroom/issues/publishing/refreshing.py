@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from postroom.forges.errors import ForgeError, Missing, Permanent
 from postroom.forges.forge import Forge
 from postroom.forges.model import PullRequest
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin, open_forge
 from postroom.issues.publishing import evidence, wording
 from postroom.issues.publishing.evidence_store import EvidenceStore, StoredEvidence
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
 from postroom.queue.outbox.model import Attempt
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction

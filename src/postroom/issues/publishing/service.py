@@ -6,13 +6,13 @@ from postroom.forges.errors import Missing, Moved
 from postroom.forges.standalone import StandaloneTracker
 from postroom.issues.effects import CLEANUP, COMMENT, LINK, PUBLISH, REACT, REFRESH, STATUS, Link, NewComment, Reaction
 from postroom.issues.ledger.waits import Waits
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin, open_tracker
 from postroom.issues.publishing import cleanup, refreshing
 from postroom.issues.publishing.delivery import PostedReply
 from postroom.issues.publishing.handlers import handler
 from postroom.issues.publishing.publisher import Publisher
 from postroom.issues.publishing.status import read_status
-from postroom.issues.replies import Replies
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt
 from postroom.queue.outbox.service import Outbox

@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 
+from postroom.issues.decide.parts import list_parts
 from postroom.issues.effects import Message
 from postroom.issues.ledger.model import WaitCause
 from postroom.issues.ledger.standing import UNFINISHED, standing_of
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.ledger.waits import Waits
 from postroom.issues.origin import Origin
-from postroom.issues.parts import list_parts
 from postroom.issues.pulls.store import OwnPulls
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 from postroom.forges.code_host import CodeHost
 from postroom.forges.model import PullRequest
-from postroom.issues import decide, state, wording
+from postroom.issues import decide, state
 from postroom.issues.decide import theirs as rules
 from postroom.issues.model import Record, View, Work
+from postroom.issues.notices import wording
 
 
 async def with_destination(host: CodeHost, record: Record, work: Work) -> Record:

@@ -7,8 +7,9 @@ from postroom.core.db import Database
 from postroom.core.settings import Runner
 from postroom.forges.code_host import CodeHost
 from postroom.forges.model import PullRequest
-from postroom.issues import decide, fetching
+from postroom.issues import decide
 from postroom.issues.decide import theirs as rules
+from postroom.issues.destinations import fetching
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, MENTION, REPAIR, Record, Work
 from postroom.issues.theirs import reading

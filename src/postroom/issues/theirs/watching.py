@@ -12,9 +12,9 @@ from postroom.issues import decide, state
 from postroom.issues.decide import reviews
 from postroom.issues.decide import theirs as rules
 from postroom.issues.model import MAX_ROUNDS, REMARKS, REPAIR, FollowUp, Record, Stop, View, Wait, milliseconds
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
 from postroom.issues.store import IssueStore, PullKey, request_reconcile
 from postroom.issues.theirs import reading
 from postroom.queue.todos.requests import Draft, NewTodo

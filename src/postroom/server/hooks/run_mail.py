@@ -12,8 +12,8 @@ from postroom.agents.messages.service import Messages
 from postroom.core.auth.model import Caller, RunScope
 from postroom.core.auth.service import Auth
 from postroom.errors import Forbidden, NotFound
-from postroom.issues.conversation import MAIL_KIND
 from postroom.issues.effects import DAEMON
+from postroom.issues.reconciling.conversation import MAIL_KIND
 from postroom.runners.reports import Reports
 from postroom.server.hooks.model import MailRequest
 

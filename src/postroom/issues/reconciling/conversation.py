@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from postroom.agents.messages.model import MAX_BODY, NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.forges.model import Verdict
-from postroom.issues import decide, wording
-from postroom.issues.follow_ups import FollowUps
+from postroom.issues import decide
+from postroom.issues.briefing.rereading import digest_of
+from postroom.issues.continuation.follow_ups import FollowUps
 from postroom.issues.model import (
     Answer,
     Decline,
@@ -22,11 +23,11 @@ from postroom.issues.model import (
     WorkRequest,
     milliseconds,
 )
+from postroom.issues.notices import wording
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
-from postroom.issues.rereading import digest_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.service import Todos

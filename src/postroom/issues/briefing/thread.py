@@ -8,8 +8,9 @@ from dataclasses import dataclass, field
 
 from postroom.forges.errors import Permanent
 from postroom.forges.model import Action, Activity, AttachedFile, Issue, Ref
-from postroom.issues import decide, state, wording
+from postroom.issues import decide, state
 from postroom.issues.model import ISSUE, Record, Work
+from postroom.issues.notices import wording
 from postroom.sources.hidden import remove_comments
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose

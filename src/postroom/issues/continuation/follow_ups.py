@@ -4,12 +4,15 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from postroom.issues import decide, merges, parts, wording
+from postroom.issues import decide
+from postroom.issues.continuation import merges
+from postroom.issues.decide import parts
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, PART, REPAIR, REVIEW, Decline, FollowUp, Record, Remark, Review
+from postroom.issues.notices import wording
+from postroom.issues.notices.replies import Replies
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
 from postroom.issues.store import IssueStore
 from postroom.queue.notifications.model import Item, excerpt
 from postroom.queue.notifications.service import Notifications

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from postroom.issues.ledger.standing import standing_of
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.ledger.waits import Waits, is_shared
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin, origin_of
 from postroom.issues.outlets import Outlets
-from postroom.issues.replies import Replies
 from postroom.queue.todos.model import Todo
 from postroom.runners.obstacles import Obstacle
 

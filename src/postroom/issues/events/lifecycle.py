@@ -4,14 +4,15 @@ from dataclasses import replace
 from functools import cached_property
 
 from postroom.forges.model import Action
-from postroom.issues import decide, priorities
-from postroom.issues.event_state import record_of, remark_of
+from postroom.issues import decide
+from postroom.issues.events import priorities
+from postroom.issues.events.event_state import record_of, remark_of
 from postroom.issues.model import ISSUE, MENTION, PART, SECOND_MS, Disposition, Record, Work, WorkRequest
+from postroom.issues.notices.replies import Replies
+from postroom.issues.notices.wording import label_awaits_approval
 from postroom.issues.origin import parse_origin
-from postroom.issues.replies import Replies
 from postroom.issues.state import comment_key
 from postroom.issues.store import IssueStore, request_reconcile
-from postroom.issues.wording import label_awaits_approval
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos

@@ -6,21 +6,26 @@ from dataclasses import dataclass, replace
 
 from postroom.forges.cursor import OVERLAP
 from postroom.forges.model import Activity
-from postroom.issues import confidentiality, decide, installations, merges, priorities, state, tracked
-from postroom.issues.conversation import RemarkHandler, request_for
+from postroom.issues import decide, state
+from postroom.issues.continuation import merges
+from postroom.issues.continuation.follow_ups import FollowUps, queue_of, unaddressed_review_key
 from postroom.issues.decide.turns import next_turn
+from postroom.issues.destinations import confidentiality
 from postroom.issues.effects import DAEMON, Submission, cleanup_effect
-from postroom.issues.follow_ups import FollowUps, queue_of, unaddressed_review_key
+from postroom.issues.events import priorities
+from postroom.issues.events.lifecycle import AGAIN
+from postroom.issues.events.recorder import Recorder
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.lifecycle import AGAIN
 from postroom.issues.model import Decline, FollowUp, Record, Remark, Review, Stop, View, Wait, WorkRequest, milliseconds
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin
 from postroom.issues.publishing.evidence_store import EvidenceStore
 from postroom.issues.pulls.model import OwnPull, PullState, Turn
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.recorder import Recorder
-from postroom.issues.replies import Replies
+from postroom.issues.reconciling import installations
+from postroom.issues.reconciling.conversation import RemarkHandler, request_for
 from postroom.issues.store import IssueStore, KnownEvent, request_reconcile
+from postroom.issues.trackers import tracked
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.transitions import TodoTransaction

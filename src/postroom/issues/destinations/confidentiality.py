@@ -1,9 +1,9 @@
 """Record what decides whether readers may see a subject's work: its issue, and the work that it builds on."""
 
 from postroom.core.db import Database, Transaction
+from postroom.issues.destinations.routing import read_lineage
 from postroom.issues.model import Record
 from postroom.issues.outlets import Outlet
-from postroom.issues.routing import read_lineage
 from postroom.queue.todos.model import Todo
 from postroom.runners.visibility import (
     CONFIDENTIAL_ISSUE,

@@ -7,10 +7,10 @@ from typing import Protocol
 from postroom.issues import state
 from postroom.issues.decide import turns
 from postroom.issues.model import View
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import subject_origin
 from postroom.issues.pulls.model import Line, OwnPull
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.polling.model import Poll

@@ -5,11 +5,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC
 
 from postroom.forges.model import Issue
-from postroom.issues import state, wording
+from postroom.issues import state
+from postroom.issues.briefing.thread import ShownRemark, VisibleThread
 from postroom.issues.model import FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
+from postroom.issues.notices import wording
 from postroom.issues.results import read_review
 from postroom.issues.state import UNTRUSTED
-from postroom.issues.thread import ShownRemark, VisibleThread
 from postroom.programs.markdown import describe_payload, fenced, quoted
 from postroom.runners.model import Section
 from postroom.sources.providers.provider import prose

@@ -12,15 +12,15 @@ from postroom.core.db import Database
 from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.forges.errors import ForgeError
-from postroom.issues import fetching
+from postroom.issues.destinations import fetching
 from postroom.issues.effects import refresh_effect
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.origin import Origin, open_forge, parse_origin
-from postroom.issues.pacing import Pacing
 from postroom.issues.publishing.evidence import MERGE_CAVEATS, Block
 from postroom.issues.publishing.evidence_store import EvidenceStore, StoredEvidence
 from postroom.issues.pulls.model import OwnPull
 from postroom.issues.pulls.store import OwnPulls
+from postroom.issues.reconciling.pacing import Pacing
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.recheck_model import RecheckRequest, RecheckResult

@@ -10,7 +10,7 @@ from postroom.errors import NotFound
 from postroom.forges.errors import Permanent
 from postroom.forges.forge import Forge
 from postroom.forges.model import Repository
-from postroom.issues import fetching
+from postroom.issues.destinations import fetching
 from postroom.issues.origin import Origin, facts_of, open_tracker, origin_of, parse_origin
 from postroom.queue.todos.model import Todo
 from postroom.sources.connections import Connections

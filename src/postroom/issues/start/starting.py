@@ -12,19 +12,23 @@ from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.model import Attachment, PullRequest, Ref
 from postroom.forges.tracker import Tracker
-from postroom.issues import confidentiality, decide, fetching, guidance, redoing, routing, state, synced, task, tracked
-from postroom.issues.admission import Admission
-from postroom.issues.conversation import RemarkHandler
+from postroom.issues import decide, state
+from postroom.issues.briefing import guidance, task
+from postroom.issues.briefing.rereading import reread
+from postroom.issues.briefing.thread import VisibleThread, read_thread
+from postroom.issues.continuation import redoing
+from postroom.issues.decide.plan_first import read_plan_request
+from postroom.issues.destinations import confidentiality, fetching, routing
 from postroom.issues.effects import DAEMON, describe
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, PART, REPAIR, Decline, PushMode, Record, Work
 from postroom.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
-from postroom.issues.plan_first import read_plan_request
-from postroom.issues.rereading import reread
+from postroom.issues.reconciling.conversation import RemarkHandler
+from postroom.issues.start.admission import Admission
 from postroom.issues.store import IssueStore
 from postroom.issues.theirs import reading
 from postroom.issues.theirs import starting as theirs
-from postroom.issues.thread import VisibleThread, read_thread
+from postroom.issues.trackers import synced, tracked
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Question, Todo
 from postroom.queue.todos.service import Todos

@@ -5,8 +5,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from postroom.forges.model import Activity
-from postroom.issues import state, wording
+from postroom.issues import state
 from postroom.issues.model import FEEDBACK, MENTION, Decline, Record, Skip, Work, WorkRequest
+from postroom.issues.notices import wording
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose
 from postroom.sources.rules import append_text

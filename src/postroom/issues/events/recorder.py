@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from postroom.core.db import Change
-from postroom.issues import checks
-from postroom.issues.lifecycle import Lifecycle
-from postroom.issues.replies import Replies
+from postroom.issues.events import checks
+from postroom.issues.events.lifecycle import Lifecycle
+from postroom.issues.notices.replies import Replies
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.arrival import Arrival

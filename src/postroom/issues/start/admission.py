@@ -9,15 +9,16 @@ from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import RateLimited, Temporary
 from postroom.forges.model import Action
 from postroom.forges.tracker import Tracker
-from postroom.issues import blockers, decide
-from postroom.issues.blockers import Blockers
+from postroom.issues import decide
 from postroom.issues.ledger.model import WaitCause
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import Record, Work
+from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin, parse_origin
-from postroom.issues.pacing import Pacing
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.replies import Replies
+from postroom.issues.reconciling.pacing import Pacing
+from postroom.issues.start import blockers
+from postroom.issues.start.blockers import Blockers
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo

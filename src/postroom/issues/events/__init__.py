@@ -1,0 +1,1 @@
+"""What an event from a webhook or a poll does at once, in the transaction that stores it."""

@@ -1,0 +1,1 @@
+"""Issues in Linear or Jira, whose pull requests are on a forge."""
