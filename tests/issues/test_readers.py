@@ -22,7 +22,7 @@ from postroom.core.db import connect
 from postroom.core.db.copy import create_tables, open_side
 from postroom.issues.effects import DAEMON
 from postroom.runners.job import RunFiles
-from postroom.runners.visibility import Visibility
+from postroom.runners.status.visibility import Visibility
 from postroom.server.tools import build_server
 from processes import until
 from server.pages.support import ORIGIN, OWN, read, read_text
@@ -219,7 +219,7 @@ async def test_work_with_a_secret_is_hidden_until_its_release(project, reader, h
 @on_sqlite
 @on("gitlab")
 async def test_hidden_work_does_not_cut_a_list_short(project, reader, hosted, post, monkeypatch):
-    monkeypatch.setattr("postroom.runners.visibility.SCAN_SIZE", 1)
+    monkeypatch.setattr("postroom.runners.status.visibility.SCAN_SIZE", 1)
     for title in ("first", PRIVATE, "second", PRIVATE):
         other = Project(post, hosted)
         hosted.items[other.issue].confidential = title == PRIVATE

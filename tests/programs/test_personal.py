@@ -9,7 +9,7 @@ from postroom.core.settings import Runner
 from postroom.programs import program_for
 from postroom.programs.personal import files
 from postroom.programs.personal.inventory import Inventory
-from postroom.runners.environment import Secrets, reserve_for_servers
+from postroom.runners.configuration.environment import Secrets, reserve_for_servers
 from runners.repositories import sh
 
 SKILL = ".claude/skills/tax"

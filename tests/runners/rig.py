@@ -10,7 +10,7 @@ import tomlkit
 from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.address import Daemon
-from postroom.runners.scheduler import TOPIC
+from postroom.runners.scheduling.scheduler import TOPIC
 from processes import until
 from runners.support import git
 

@@ -4,7 +4,7 @@ import sys
 from pathlib import Path
 
 from engines import on_sqlite
-from postroom.runners.logs import RunLog
+from postroom.runners.status.logs import RunLog
 from runners.rig import processes_of
 from runners.support import git
 

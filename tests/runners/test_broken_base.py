@@ -7,7 +7,7 @@ import pytest
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.errors import Conflict
-from postroom.runners import base_pauses
+from postroom.runners.rechecks import base_pauses
 from processes import serve
 from requirements import require
 from runners.repositories import sh

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from engines import on_sqlite
-from postroom.runners.environment import Secrets
+from postroom.runners.configuration.environment import Secrets
 from postroom.runners.fleet import Fleet
 from postroom.runners.workspaces.free_space import RESERVE_BYTES, make_room
 from runners.repositories import files, sh

@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from engines import on_sqlite
-from postroom.runners import verifying
+from postroom.runners.active import verifying
 from postroom.verify.preview import camera
 from postroom.verify.preview.model import Session, Shot
 from processes import until

@@ -9,7 +9,7 @@ import pytest
 
 from engines import on_sqlite
 from postroom.errors import Unauthenticated
-from postroom.runners.environment import Secrets
+from postroom.runners.configuration.environment import Secrets
 from postroom.sandbox.processes import MAX_LINE, Output
 from postroom.sandbox.redaction import Redactor
 from processes import serve, until

@@ -6,8 +6,8 @@ import random
 import pytest
 
 from postroom.errors import Invalid, NotFound
-from postroom.runners import logs
-from postroom.runners.logs import RunLog
+from postroom.runners.status import logs
+from postroom.runners.status.logs import RunLog
 from standins.runs import make_run
 
 

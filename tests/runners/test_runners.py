@@ -10,7 +10,7 @@ import pytest
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.errors import Unavailable
-from postroom.runners.reports import Reports
+from postroom.runners.active.reports import Reports
 from postroom.sandbox import cleanup
 from processes import client, serve, until
 from runners.support import configure, create, find_processes, git, run_command, wait_for_end

@@ -8,8 +8,8 @@ import pytest
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.core.settings import Runner
-from postroom.runners.budget import Balance
-from postroom.runners.limits import Capacity, MachineLimits
+from postroom.runners.configuration.budget import Balance
+from postroom.runners.configuration.limits import Capacity, MachineLimits
 from postroom.runners.store import RunStore
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
@@ -163,7 +163,7 @@ async def test_two_daemons_cannot_reserve_the_same_money(rig, settings, monkeypa
         return 4
 
     monkeypatch.setattr(RunStore, "start", start_together)
-    monkeypatch.setattr("postroom.runners.slots.Slots.find_share_usd", share_all)
+    monkeypatch.setattr("postroom.runners.scheduling.slots.Slots.find_share_usd", share_all)
     rig.top_level = {"daily_budget_usd": 4}
     await rig.configure(name="writer", queues=["nothing"])
     await rig.configure("hold")
@@ -189,7 +189,7 @@ async def test_a_recheck_takes_the_next_slot(rig, monkeypatch):
         await until(lambda: rig.runners.list_runners()[0].waits_for_slot)
         runs_at_its_end.extend(await rig.runners.list_runs())
 
-    monkeypatch.setattr("postroom.runners.rechecking.run_process", recheck)
+    monkeypatch.setattr("postroom.runners.rechecks.rechecking.run_process", recheck)
     rig.top_level = {"at_once": 1}
     await rig.configure('case "$task" in *Slow*) hold; esac')
     await rig.create("Slow")

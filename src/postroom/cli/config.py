@@ -16,9 +16,9 @@ from postroom.cli.output import Column
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
-from postroom.runners.environment import Secrets
-from postroom.runners.limits import MachineLimits
-from postroom.runners.variants import commands_of
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.limits import MachineLimits
+from postroom.runners.configuration.variants import commands_of
 from postroom.sandbox.redaction import Redactor
 from postroom.sources.settings_file import load_settings_file
 from postroom.verify.project import COMMAND_SETTINGS, FILE, Project

@@ -110,7 +110,7 @@ def accounts() -> Iterator[Finding]:
 def accounts_from_here() -> Iterator[Finding]:
     """Say who would pay if the daemon were started in this terminal."""
     from postroom.onboarding.accounts import account_of
-    from postroom.runners.variants import find_unasked_key, label_of, variants
+    from postroom.runners.configuration.variants import find_unasked_key, label_of, variants
 
     for runner in _configured_runners():
         for position, each in enumerate(variants(runner)):
@@ -163,7 +163,7 @@ def privacy() -> Iterator[Finding]:
 def _configured_runners() -> list["Runner"]:
     """`check_settings` names a mistake in the file."""
     from postroom.cli.serve import load_settings
-    from postroom.runners.limits import MachineLimits
+    from postroom.runners.configuration.limits import MachineLimits
 
     with suppress(click.UsageError):
         settings = load_settings({})
@@ -179,7 +179,7 @@ def _needs_no_interactive_agent() -> bool:
 def checks() -> Iterator[Finding]:
     """Look for work that no check would test, for missing services and tools, and read each `.postroom.toml`."""
     for runner in _configured_runners():
-        from postroom.runners.gaps import find_gaps
+        from postroom.runners.configuration.gaps import find_gaps
 
         for gap in find_gaps(runner, data_folder()):
             yield Finding("checks", not gap.stops_runs, gap.what, gap.fix, warns=not gap.stops_runs)
@@ -214,7 +214,7 @@ def limits() -> Iterator[Finding]:
 
 def _judge_limits(runner: "Runner") -> Finding:
     from postroom.onboarding.limits import find_unenforced
-    from postroom.runners.limits import Capacity
+    from postroom.runners.configuration.limits import Capacity
 
     values = runner.model_dump(include={"memory_limit_gb", "process_limit"}, exclude_none=True)
     if not values:

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 from postroom.cli.serve import load_settings
 from postroom.core.settings import Runner
 from postroom.onboarding import sandboxing
-from postroom.runners.variants import config_of
+from postroom.runners.configuration.variants import config_of
 from postroom.sandbox.boundary import Sandbox
 from postroom.sandbox.bubblewrap import PROBE_TIMEOUT_S, find_obstacle
 from postroom.sandbox.isolation import Area

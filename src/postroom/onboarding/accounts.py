@@ -4,8 +4,8 @@ from pathlib import Path
 
 from postroom.core.settings import Runner
 from postroom.programs import Account
-from postroom.runners.environment import Secrets
-from postroom.runners.variants import find_account, find_unasked_key, name_of, variants
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.variants import find_account, find_unasked_key, name_of, variants
 
 
 def variables_of(variant: Runner) -> dict[str, str]:

@@ -6,7 +6,7 @@ from postroom.core.settings import Runner
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.onboarding import sandboxing, summary
 from postroom.onboarding.dialog import Dialog
-from postroom.runners.variants import name_of, variants
+from postroom.runners.configuration.variants import name_of, variants
 from postroom.verify.project_file import render
 
 

@@ -6,8 +6,8 @@ from tempfile import TemporaryDirectory
 
 from postroom.core.settings import Runner, Settings
 from postroom.onboarding.accounts import variables_of
-from postroom.runners.limits import Capacity, MachineLimits
-from postroom.runners.variants import config_of
+from postroom.runners.configuration.limits import Capacity, MachineLimits
+from postroom.runners.configuration.variants import config_of
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.redaction import Redactor

@@ -9,8 +9,8 @@ from postroom.onboarding.dialog import Dialog, Rows
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.programs.personal.files import Item
 from postroom.programs.personal.inventory import Inventory
-from postroom.runners.environment import variables_outside
-from postroom.runners.variants import program_of, variants
+from postroom.runners.configuration.environment import variables_outside
+from postroom.runners.configuration.variants import program_of, variants
 
 SERVER_RISK = (
     "An MCP server runs outside the sandbox, and the agent can do whatever the server can. "

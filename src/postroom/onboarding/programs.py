@@ -10,7 +10,7 @@ from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.runner_plan import RunnerPlan, find_program
 from postroom.programs import KNOWN
 from postroom.review import DEFAULT_BUDGET_USD
-from postroom.runners.variants import name_of, program_of, variants
+from postroom.runners.configuration.variants import name_of, program_of, variants
 
 
 def offer_fallbacks(plan: RunnerPlan, named: Sequence[str], *, data: Path, dialog: Dialog) -> None:

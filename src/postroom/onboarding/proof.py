@@ -16,8 +16,8 @@ from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.limits import choose_limits
 from postroom.onboarding.trial_agent import TrialAgent
 from postroom.onboarding.trial_process import run_trial
-from postroom.runners.environment import Secrets, reserve_for_servers
-from postroom.runners.variants import config_of, tried_commands, variants
+from postroom.runners.configuration.environment import Secrets, reserve_for_servers
+from postroom.runners.configuration.variants import config_of, tried_commands, variants
 from postroom.verify.project import FILE
 from postroom.verify.project_file import render
 from postroom.verify.recipe import Recipe

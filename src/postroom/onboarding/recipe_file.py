@@ -12,7 +12,7 @@ from typing import Any
 from postroom.core.files import decode, normalize_newlines, write_atomically
 from postroom.core.settings import Runner
 from postroom.git.repository import Git, Repository
-from postroom.runners.environment import Secrets
+from postroom.runners.configuration.environment import Secrets
 from postroom.sandbox import secret_files
 from postroom.sandbox.redaction import Redactor, find_in_setting, is_placeholder
 from postroom.verify import project_file

@@ -15,8 +15,8 @@ from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.recipe_search import RecipeSearch
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.sharing import read_project, recipe_of
-from postroom.runners.environment import Secrets
-from postroom.runners.variants import commands_of
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.variants import commands_of
 from postroom.verify.project import Project
 from postroom.verify.provisional import is_superseded
 from postroom.verify.recipe_sources import overrides_of

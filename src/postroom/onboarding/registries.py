@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from postroom.core.hosts import Host
 from postroom.errors import Invalid
 from postroom.onboarding.dialog import Dialog
-from postroom.runners.environment import Secrets
+from postroom.runners.configuration.environment import Secrets
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.diagnosis import PLACES
 

@@ -11,8 +11,8 @@ from postroom.onboarding import document
 from postroom.onboarding.checkout import Checkout
 from postroom.onboarding.limits import choose_limits, suggest_limits
 from postroom.programs import KNOWN, Program, program_for
-from postroom.runners.limits import NO_LIMITS, Capacity, MachineLimits
-from postroom.runners.variants import commands_of, program_of, variants, written_settings
+from postroom.runners.configuration.limits import NO_LIMITS, Capacity, MachineLimits
+from postroom.runners.configuration.variants import commands_of, program_of, variants, written_settings
 from postroom.sources.settings import Source
 from postroom.verify.project import RECIPE_SETTINGS, Project
 from postroom.verify.recipe import Recipe

@@ -15,8 +15,8 @@ from postroom.onboarding.options import Options
 from postroom.onboarding.recipe_planner import RecipePlanner
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.sharing import Sharing, recipe_of
-from postroom.runners.permissions import describe_permissions
-from postroom.runners.variants import name_of, variants
+from postroom.runners.configuration.permissions import describe_permissions
+from postroom.runners.configuration.variants import name_of, variants
 
 NOT_CONFIRMED = "not confirmed, so nothing was changed"
 

@@ -6,7 +6,7 @@ from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.onboarding.accounts import variables_of
 from postroom.onboarding.dialog import Dialog
-from postroom.runners.variants import name_of, program_of, variants
+from postroom.runners.configuration.variants import name_of, program_of, variants
 from postroom.sandbox.bubblewrap import find_obstacle
 from postroom.sandbox.config import folders_of
 

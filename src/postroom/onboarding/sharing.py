@@ -11,8 +11,8 @@ from postroom.git.repository import Git
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.recipe_file import RecipeFile
 from postroom.onboarding.runner_plan import RunnerPlan
-from postroom.runners.environment import Secrets
-from postroom.runners.variants import commands_of
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.variants import commands_of
 from postroom.verify import provisional
 from postroom.verify.project import FILE, Project
 from postroom.verify.recipe import Recipe

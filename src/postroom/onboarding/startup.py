@@ -9,7 +9,7 @@ from tempfile import TemporaryDirectory
 from postroom.core.exits import describe_exit
 from postroom.core.settings import Runner
 from postroom.onboarding.accounts import variables_of
-from postroom.runners.variants import config_of, name_of, program_of, variants
+from postroom.runners.configuration.variants import config_of, name_of, program_of, variants
 from postroom.sandbox import bubblewrap
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for

@@ -9,7 +9,7 @@ from postroom.core.settings import Runner
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Rows, one_line
-from postroom.runners.permissions import describe_permissions
+from postroom.runners.configuration.permissions import describe_permissions
 from postroom.verify.recipe import Recipe
 
 SHOWN_TESTS = 5

@@ -21,13 +21,11 @@ from postroom.git.macos_privacy import require_access
 from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.programs import Account
-from postroom.runners.budget import DailyBudget
-from postroom.runners.environment import Secrets, find_unset, resolve_value
-from postroom.runners.gaps import Gap, find_gaps
-from postroom.runners.job import base_holder_of
-from postroom.runners.limits import NO_LIMITS, MachineLimits
-from postroom.runners.model import Pause
-from postroom.runners.variants import (
+from postroom.runners.configuration.budget import DailyBudget
+from postroom.runners.configuration.environment import Secrets, find_unset, resolve_value
+from postroom.runners.configuration.gaps import Gap, find_gaps
+from postroom.runners.configuration.limits import NO_LIMITS, MachineLimits
+from postroom.runners.configuration.variants import (
     agents_of,
     find_account,
     isolation_of,
@@ -36,6 +34,8 @@ from postroom.runners.variants import (
     variants,
     written_settings,
 )
+from postroom.runners.job import base_holder_of
+from postroom.runners.model import Pause
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.free_space import make_room
 from postroom.runners.workspaces.workspace import check_copy_paths

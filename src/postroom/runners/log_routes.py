@@ -5,8 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 
 from postroom.core.http.http import StrictRoute
-from postroom.runners.logs import LogChunk
 from postroom.runners.routes import Service, VisibleRun
+from postroom.runners.status.logs import LogChunk
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
 

@@ -11,7 +11,7 @@ from pydantic import Field
 
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
-from postroom.runners.gaps import Gap
+from postroom.runners.configuration.gaps import Gap
 from postroom.runners.job import section_key
 from postroom.verify.evidence.model import Finding, fails_check
 

@@ -11,11 +11,11 @@ from postroom.core.fields import AgentName, Id, Input
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
 from postroom.queue.todos.requests import Pages
+from postroom.runners.active.verifying import request_report
 from postroom.runners.job import Directive
 from postroom.runners.model import DailyCost, Progress, Report, Run, RunnerView, TakeRequest
 from postroom.runners.report_requests import WorkReport
 from postroom.runners.service import PAGE, Runners
-from postroom.runners.verifying import request_report
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
 

@@ -16,28 +16,28 @@ from postroom.errors import Conflict, NotFound
 from postroom.git.authorship import Authorship
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Todo
-from postroom.runners.base_pauses import BasePauses
+from postroom.runners.active.reports import Reports
+from postroom.runners.active.run_secrets import RunSecrets
+from postroom.runners.active.steering import Steering
+from postroom.runners.active.takes import Takes
+from postroom.runners.configuration.limits import NO_LIMITS, MachineLimits
 from postroom.runners.fleet import Fleet
 from postroom.runners.gates.service import Gates
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
-from postroom.runners.limits import NO_LIMITS, MachineLimits
-from postroom.runners.logs import RunLog, missing_log
-from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.logs import SharedLogs
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import DailyCost, Run, RunnerView, StartDecision, Unroutable, list_authors
-from postroom.runners.obstacles import Obstacles
-from postroom.runners.rechecking import Rechecker
-from postroom.runners.reports import Reports
-from postroom.runners.reproving import Reprover
-from postroom.runners.run_secrets import RunSecrets
-from postroom.runners.scheduler import Scheduler
-from postroom.runners.steering import Steering
-from postroom.runners.takes import Takes
+from postroom.runners.rechecks.base_pauses import BasePauses
+from postroom.runners.rechecks.rechecking import Rechecker
+from postroom.runners.rechecks.reproving import Reprover
+from postroom.runners.scheduling.lost_mail import LostMail
+from postroom.runners.scheduling.scheduler import Scheduler
+from postroom.runners.status.logs import RunLog, missing_log
+from postroom.runners.status.obstacles import Obstacles
+from postroom.runners.status.views import for_reader, summary_of, view_of
+from postroom.runners.status.visibility import Visibility
 from postroom.runners.timeline import TimedStep, read_steps
-from postroom.runners.views import for_reader, summary_of, view_of
-from postroom.runners.visibility import Visibility
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.leaks import Search
 from postroom.runners.workspaces.push import CommitPolicy

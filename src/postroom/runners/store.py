@@ -10,10 +10,10 @@ from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
-from postroom.runners.budget import DailyBudget
+from postroom.runners.configuration.budget import DailyBudget
+from postroom.runners.configuration.variants import name_of
 from postroom.runners.job import Inherited, Job, base_holder_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
-from postroom.runners.variants import name_of
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 

@@ -11,9 +11,9 @@ from postroom.core.caller import STILL_RUNNING
 from postroom.core.http.mcp import request_of
 from postroom.core.http.services import services_of
 from postroom.queue.todos.requests import Pages
+from postroom.runners.active.verifying import request_report
 from postroom.runners.report_requests import WorkReport
 from postroom.runners.service import Runners
-from postroom.runners.verifying import request_report
 
 
 async def verify(caller: Caller, context: Context) -> CallToolResult:

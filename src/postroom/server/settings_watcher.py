@@ -6,7 +6,7 @@ from pathlib import Path
 
 from postroom.core import settings_loader
 from postroom.queue.notifications.service import Notifications
-from postroom.runners.limits import MachineLimits
+from postroom.runners.configuration.limits import MachineLimits
 from postroom.runners.service import Runners
 from postroom.sources.registry import Sources
 from postroom.sources.settings_file import load_settings_file

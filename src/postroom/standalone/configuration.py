@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from postroom.core.address import data_folder
 from postroom.git.repository import GitError, Repository
-from postroom.runners.environment import Secrets, reserve_for_servers
-from postroom.runners.limits import MachineLimits
+from postroom.runners.configuration.environment import Secrets, reserve_for_servers
+from postroom.runners.configuration.limits import MachineLimits
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.verify.project import RUNNER_SETTINGS
 

@@ -10,8 +10,8 @@ from detect.projects import WORKFLOW
 from postroom.core.request import call
 from postroom.core.settings import Runner
 from postroom.onboarding.sharing import recipe_of
-from postroom.runners import reproving
-from postroom.runners.gaps import find_gaps
+from postroom.runners.configuration.gaps import find_gaps
+from postroom.runners.rechecks import reproving
 from postroom.verify.project import FILE
 from processes import wait_until
 from requirements import require

@@ -8,7 +8,7 @@ from cli.in_process import Keyboard
 from detect.projects import SHOP
 from postroom.core.settings import Runner
 from postroom.onboarding.sharing import recipe_of
-from postroom.runners.gaps import find_gaps
+from postroom.runners.configuration.gaps import find_gaps
 from postroom.verify.project import FILE
 from standins.forges.driver import git
 

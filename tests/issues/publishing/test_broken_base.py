@@ -4,7 +4,7 @@ import pytest
 
 from issues.marks import on
 from issues.publishing.project import Project, settle
-from postroom.runners import base_pauses
+from postroom.runners.rechecks import base_pauses
 from processes import until
 
 pytestmark = pytest.mark.real_run

@@ -205,7 +205,9 @@ async def test_a_killed_check_is_repeated_and_leaves_no_process(shop, hosted):
     await shop.work(ADD_CALL)
     await shop.push(RENAME)
     check = await shop.begin_slow_recheck()
-    [process] = [parent for parent in check.parents() if "postroom.runners.recheck_process" in parent.cmdline()]
+    [process] = [
+        parent for parent in check.parents() if "postroom.runners.rechecks.recheck_process" in parent.cmdline()
+    ]
     process.kill()
     assert "is not checked" in (await shop.recheck()).body
     pull = await shop.recheck(rechecks.RETRY_S)

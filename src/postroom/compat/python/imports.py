@@ -40,6 +40,11 @@ REGROUPED = {
     ("issues.", "issues.trackers"): "synced tracked",
     ("issues.", "issues.notices"): "replies wait_notices wording",
     ("issues.", "issues.decide"): "parts",
+    ("runners.", "runners.configuration"): "environment gaps permissions variants",
+    ("runners.", "runners.scheduling"): "lost_mail planning prompt scheduler",
+    ("runners.", "runners.rechecks"): "base_pauses proof_process recheck_process rechecking reproving",
+    ("runners.", "runners.active"): "reports run_secrets steering takes verifying",
+    ("runners.", "runners.status"): "logs obstacles views visibility",
 }
 MOVED_MODULES = {
     **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},

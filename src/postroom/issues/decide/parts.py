@@ -1,4 +1,4 @@
-"""The rules about work that takes several pull requests. Pure functions, like those of `decide/`."""
+"""The rules about work that takes several pull requests."""
 
 import re
 from collections.abc import Sequence

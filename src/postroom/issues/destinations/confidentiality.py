@@ -5,7 +5,7 @@ from postroom.issues.destinations.routing import read_lineage
 from postroom.issues.model import Record
 from postroom.issues.outlets import Outlet
 from postroom.queue.todos.model import Todo
-from postroom.runners.visibility import (
+from postroom.runners.status.visibility import (
     CONFIDENTIAL_ISSUE,
     CONFIDENTIAL_PROVIDERS,
     UNKNOWN_ORIGIN,

@@ -15,7 +15,7 @@ from postroom.issues.pulls.model import OwnPull
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
-from postroom.runners.visibility import Visibility
+from postroom.runners.status.visibility import Visibility
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"

@@ -11,7 +11,7 @@ from postroom.queue.todos.service import Todos
 from postroom.runners.gates.service import Gates
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import PauseCause
-from postroom.runners.obstacles import Obstacles
+from postroom.runners.status.obstacles import Obstacles
 from postroom.sources.registry import Sources
 
 FRONT = 10

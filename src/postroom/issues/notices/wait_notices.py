@@ -11,7 +11,7 @@ from postroom.issues.notices.replies import Replies
 from postroom.issues.origin import Origin, origin_of
 from postroom.issues.outlets import Outlets
 from postroom.queue.todos.model import Todo
-from postroom.runners.obstacles import Obstacle
+from postroom.runners.status.obstacles import Obstacle
 
 CHECK_EVERY_S = 20
 LINGER_S = 300

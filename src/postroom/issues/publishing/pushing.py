@@ -22,7 +22,7 @@ from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.requests import NewTodo
 from postroom.runners.checkout import BranchPusher, Checkout, Leaked, Pushed, PushRequest, remote_branch
 from postroom.runners.service import Runners
-from postroom.runners.visibility import Visibility
+from postroom.runners.status.visibility import Visibility
 from postroom.sources.connections import Connections
 
 MAX_LEAKS = 5

@@ -23,7 +23,7 @@ from postroom.issues.pulls.store import OwnPulls
 from postroom.issues.reconciling.pacing import Pacing
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.runners.recheck_model import RecheckRequest, RecheckResult
+from postroom.runners.rechecks.recheck_model import RecheckRequest, RecheckResult
 from postroom.runners.service import Runners
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources

@@ -35,7 +35,7 @@ from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import TAKE, Run, Section, StartDecision
-from postroom.runners.prompt import list_answers
+from postroom.runners.scheduling.prompt import list_answers
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
 from postroom.sources.service import proves_own_code

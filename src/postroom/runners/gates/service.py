@@ -5,7 +5,7 @@ from dataclasses import replace
 from postroom.core.db import Database, Transaction
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
-from postroom.runners.budget import MIN_BUDGET_USD
+from postroom.runners.configuration.budget import MIN_BUDGET_USD
 from postroom.runners.gates.model import MAX_PLAN, Gate, last_plan, needs_plan, read_approval
 from postroom.runners.model import Run, Section, StartDecision
 

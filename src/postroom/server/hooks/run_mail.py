@@ -14,7 +14,7 @@ from postroom.core.auth.service import Auth
 from postroom.errors import Forbidden, NotFound
 from postroom.issues.effects import DAEMON
 from postroom.issues.reconciling.conversation import MAIL_KIND
-from postroom.runners.reports import Reports
+from postroom.runners.active.reports import Reports
 from postroom.server.hooks.model import MailRequest
 
 SEPARATOR = "\n\n"

@@ -11,8 +11,8 @@ from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
 from postroom.errors import NotFound, Unauthenticated, Unavailable
 from postroom.issues.results import opinions_of, summary_of
-from postroom.runners.logs import LogChunk, readable
 from postroom.runners.model import Run, RunnerView
+from postroom.runners.status.logs import LogChunk, readable
 from postroom.server.pages.diff import MAX_DIFF_BYTES, read_changes
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
 

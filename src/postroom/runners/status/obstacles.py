@@ -7,7 +7,7 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.fleet import Member
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import Pause, PauseCause
-from postroom.runners.scheduler import Scheduler
+from postroom.runners.scheduling.scheduler import Scheduler
 
 
 @dataclass(frozen=True, kw_only=True)

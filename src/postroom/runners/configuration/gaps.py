@@ -8,8 +8,8 @@ from postroom.core.checks import TOOLS
 from postroom.core.settings import Runner
 from postroom.detect.model import FailedTrial
 from postroom.git.repository import Git
-from postroom.runners.environment import Secrets
-from postroom.runners.variants import commands_of, isolation_of, tried_commands
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.variants import commands_of, isolation_of, tried_commands
 from postroom.sandbox import services, toolchain
 from postroom.sandbox.tools import ToolProvider, requests_of
 from postroom.verify.ci_record import CiChange, CiProofs

@@ -12,11 +12,11 @@ from postroom.core.settings import Runner
 from postroom.git import places
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
+from postroom.runners.configuration.variants import agents_of, config_of
 from postroom.runners.fleet import RunnerProgram
 from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Take, Task
 from postroom.runners.model import Run, StartDecision
-from postroom.runners.prompt import list_rules, list_sections, summarize, write_prompt
-from postroom.runners.variants import agents_of, config_of
+from postroom.runners.scheduling.prompt import list_rules, list_sections, summarize, write_prompt
 from postroom.verify.evidence.model import PAGES, Finding
 
 

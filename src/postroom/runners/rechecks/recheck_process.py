@@ -15,7 +15,7 @@ from postroom.git import remotes
 from postroom.git.files import delete
 from postroom.git.repository import GitError, Repository
 from postroom.runners.job import RunFiles, RunnerConfig, marker_of
-from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
+from postroom.runners.rechecks.recheck_model import RecheckJob, RecheckRequest, RecheckResult
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.timeline import Timeline
 from postroom.runners.workspaces.disk import CheckFolder

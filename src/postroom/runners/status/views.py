@@ -3,12 +3,12 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from postroom.runners.configuration.permissions import describe_permissions
+from postroom.runners.configuration.variants import find_unasked_key, label_of, name_of
 from postroom.runners.fleet import Member
 from postroom.runners.machines.model import MachineRunner
 from postroom.runners.model import Pause, ProgramView, Run, RunnerStatus, RunnerView
-from postroom.runners.obstacles import obstacle_of
-from postroom.runners.permissions import describe_permissions
-from postroom.runners.variants import find_unasked_key, label_of, name_of
+from postroom.runners.status.obstacles import obstacle_of
 
 
 def view_of(

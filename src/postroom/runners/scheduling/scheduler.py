@@ -20,20 +20,20 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.runners import launch
-from postroom.runners.backlog import Backlog, Candidate
-from postroom.runners.environment import Secrets, reserve_for_servers
+from postroom.runners.configuration.environment import Secrets, reserve_for_servers
+from postroom.runners.configuration.variants import variants
 from postroom.runners.fleet import Fleet, Member, RunnerProgram
 from postroom.runners.gates.model import Gate
 from postroom.runners.gates.service import Gates
 from postroom.runners.job import Job, RunFiles, Take
-from postroom.runners.lost_mail import LostMail
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import Pause, Run, StartDecision
-from postroom.runners.planning import build_job, without_postponements
-from postroom.runners.prompt import save_images
-from postroom.runners.slots import Slots
+from postroom.runners.scheduling.backlog import Backlog, Candidate
+from postroom.runners.scheduling.lost_mail import LostMail
+from postroom.runners.scheduling.planning import build_job, without_postponements
+from postroom.runners.scheduling.prompt import save_images
+from postroom.runners.scheduling.slots import Slots
 from postroom.runners.store import RunStore
-from postroom.runners.variants import variants
 from postroom.sandbox.config import Environment
 from postroom.sandbox.wrapper import SHARED_SOCKET, share_socket
 

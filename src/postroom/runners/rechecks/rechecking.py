@@ -14,18 +14,18 @@ from pydantic_core import to_json
 
 from postroom.core.db import Transaction
 from postroom.core.settings import Runner
-from postroom.runners.environment import reserve_for_servers
+from postroom.runners.configuration.environment import reserve_for_servers
+from postroom.runners.configuration.variants import config_of, program_of, variants
 from postroom.runners.job import RunnerConfig
 from postroom.runners.launch import supervisor_variables
 from postroom.runners.model import Run
-from postroom.runners.recheck_model import RecheckJob, RecheckRequest, RecheckResult
-from postroom.runners.scheduler import Scheduler
-from postroom.runners.variants import config_of, program_of, variants
+from postroom.runners.rechecks.recheck_model import RecheckJob, RecheckRequest, RecheckResult
+from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.sandbox import child_process
 from postroom.sandbox.config import Environment
 from postroom.verify.evidence.model import Finding
 
-PROCESS = "postroom.runners.recheck_process"
+PROCESS = "postroom.runners.rechecks.recheck_process"
 POLL_S = 0.1
 
 

@@ -11,10 +11,10 @@ from postroom.errors import Conflict, Unavailable
 from postroom.git import remotes
 from postroom.git.repository import Repository
 from postroom.runners.job import base_holder_of
-from postroom.runners.recheck_model import RecheckRequest
-from postroom.runners.rechecking import Rechecker
-from postroom.runners.reproving import Credentials
-from postroom.runners.scheduler import Scheduler
+from postroom.runners.rechecks.recheck_model import RecheckRequest
+from postroom.runners.rechecks.rechecking import Rechecker
+from postroom.runners.rechecks.reproving import Credentials
+from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.verify.evidence.model import Base
 
 FETCH_EVERY_S = 30

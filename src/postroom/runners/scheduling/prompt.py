@@ -8,10 +8,10 @@ from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
 from postroom.programs.markdown import describe_payload, to_json
 from postroom.queue.todos.model import Question, Todo
+from postroom.runners.configuration.permissions import describe_permissions
+from postroom.runners.configuration.variants import program_of
 from postroom.runners.job import TASK_FOLLOWS
 from postroom.runners.model import Run, Section, StartDecision
-from postroom.runners.permissions import describe_permissions
-from postroom.runners.variants import program_of
 
 PROMPT = """\
 Work on one todo from Postroom's queue {todo.queue}. Nobody watches this session.

@@ -11,11 +11,11 @@ from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.git import remotes
 from postroom.git.repository import Git, Repository
+from postroom.runners.configuration.gaps import find_gaps
+from postroom.runners.configuration.variants import commands_of
 from postroom.runners.fleet import Member
-from postroom.runners.gaps import find_gaps
-from postroom.runners.rechecking import Rechecker, run_process
-from postroom.runners.scheduler import Scheduler
-from postroom.runners.variants import commands_of
+from postroom.runners.rechecks.rechecking import Rechecker, run_process
+from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.sandbox.variables import is_model_key
 from postroom.verify.ci_record import CiProofs
 from postroom.verify.recipe import Recipe
@@ -64,7 +64,9 @@ class Reprover:
         async with self._scheduler.slots.hold_for_check(self._scheduler.fleet) as has_slot:
             if not has_slot:
                 return
-            process = await run_process("postroom.runners.proof_process", request, lambda: self._may_prove(runner))
+            process = await run_process(
+                "postroom.runners.rechecks.proof_process", request, lambda: self._may_prove(runner)
+            )
         if process and process.returncode:
             self._retry_at[runner.name] = time.monotonic() + KEEP_FAILURE_S
         member.gaps = await asyncio.to_thread(find_gaps, runner, self._scheduler.data)

@@ -5,7 +5,7 @@ import math
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 
-from postroom.runners.budget import MIN_BUDGET_USD
+from postroom.runners.configuration.budget import MIN_BUDGET_USD
 from postroom.runners.fleet import Fleet
 from postroom.runners.machines.service import Machines
 from postroom.runners.store import RunStore

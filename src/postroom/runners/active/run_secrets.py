@@ -9,7 +9,7 @@ from postroom.core.settings import Runner
 from postroom.git.copies import check_copy_paths
 from postroom.git.repository import Repository
 from postroom.runners.model import Run
-from postroom.runners.scheduler import Scheduler
+from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox import secret_files
 from postroom.sandbox.redaction import Redactor

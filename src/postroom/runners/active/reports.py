@@ -12,13 +12,13 @@ from postroom.programs import program_for
 from postroom.queue.todos.leases import Refusals
 from postroom.queue.todos.requests import Lease, Outcome
 from postroom.review.answer import read_result
+from postroom.runners.active.run_secrets import RunSecrets
+from postroom.runners.active.takes import Takes
 from postroom.runners.gates.model import find_plan_fault
 from postroom.runners.gates.service import Gates
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
-from postroom.runners.run_secrets import RunSecrets
-from postroom.runners.scheduler import Scheduler
-from postroom.runners.takes import Takes
+from postroom.runners.scheduling.scheduler import Scheduler
 
 MAX_SUMMARY = 60_000
 

@@ -16,7 +16,7 @@ from postroom.runners.fleet import RunnerProgram
 from postroom.runners.job import RunFiles, Take
 from postroom.runners.launch import KEEP_S
 from postroom.runners.model import TAKE, Run
-from postroom.runners.scheduler import LEASE_S, Scheduler
+from postroom.runners.scheduling.scheduler import LEASE_S, Scheduler
 
 STOP_TIMEOUT_S = 50
 """How long the agent's run may take to end its processes and save."""

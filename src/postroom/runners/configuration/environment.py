@@ -127,7 +127,7 @@ def find_server_variables(runner: "Runner") -> dict[str, str]:
     if not (runner.sandbox and runner.mcp_servers):
         return {}
     from postroom.programs.personal.inventory import Inventory  # few runners need these
-    from postroom.runners.variants import program_of, variants
+    from postroom.runners.configuration.variants import program_of, variants
 
     names: list[str] = []
     for variant in variants(runner):

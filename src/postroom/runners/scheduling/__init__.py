@@ -1,0 +1,1 @@
+"""Gives waiting todos to idle runners, and turns each into the job of a run."""
