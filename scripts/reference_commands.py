@@ -8,16 +8,23 @@ from interface import console_scripts, walk_commands
 from postroom.cli.command import ALIASES
 from postroom.cli.main import SECTIONS
 
+JSON_OPTION = ("--json", "Print JSON.")
+"""Nearly every command has it, so the page explains it once."""
+
 
 def describe(context: click.Context) -> str:
     """Return a command's section: usage, help text and options."""
     command, name = context.command, context.command_path
     heading = "###" if name.count(" ") > 1 else "##"
-    blocks = [f"{heading} {name}", f"    {name} {' '.join(command.collect_usage_pieces(context))}"]
+    usage = [name, *command.collect_usage_pieces(context)]
+    records = [record for parameter in command.params if (record := parameter.get_help_record(context))]
+    if JSON_OPTION in records:
+        records.remove(JSON_OPTION)
+        usage.insert(2, "[--json]")  # after [OPTIONS]
+    blocks = [f"{heading} {name}", f"    {' '.join(usage)}"]
     for text in filter(None, (command.help, command.epilog)):
         for paragraph in inspect.cleandoc(text).split("\n\n"):
             blocks.append(f"```{paragraph[1:]}\n```" if paragraph.startswith("\b") else paragraph)
-    records = filter(None, (parameter.get_help_record(context) for parameter in command.params))
     cells = [[" ".join(cell.split()).replace("|", r"\|") for cell in record] for record in records]
     if rows := [f"| `{option}` | {help} |" for option, help in cells if help or option.startswith("-")]:
         blocks.append("\n".join(["| Option | Description |", "| --- | --- |", *rows]))

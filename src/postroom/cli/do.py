@@ -45,7 +45,7 @@ PHASES = {
 @click.option("--no-wait", is_flag=True, help="Return at once.")
 @click.option("--plan", is_flag=True, help="Get a plan first. No code is published until you approve it.")
 def do(words: tuple[str, ...], name: str | None, no_wait: bool, plan: bool = False) -> None:
-    """Give this repository's runner a task, and print its pull request. With - as TEXT, read stdin.
+    """Give this repository's agent a task, and print its pull request. With - as TEXT, read stdin.
 
     Without a forge, print the branch. Ctrl-C only stops watching.
     """
