@@ -11,6 +11,7 @@ import reference_upgrading
 
 DOCS = Path(__file__).parent.parent / "docs"
 MARK = "<!-- `make reference` writes what follows. -->\n\n"
+END_MARK = "\n<!-- `make reference` leaves the rest alone. -->\n"
 PAGES = {
     "reference/commands.md": reference_commands.render,
     "reference/http.md": reference_http.render,
@@ -24,7 +25,9 @@ def main() -> None:
     stale = []
     for name, render in PAGES.items():
         old = (DOCS / name).read_text()
-        new = old.partition(MARK)[0] + MARK + render()
+        introduction, _, rest = old.partition(MARK)
+        _, end_mark, appendix = rest.partition(END_MARK)
+        new = introduction + MARK + render() + end_mark + appendix
         if "--check" not in sys.argv:
             (DOCS / name).write_text(new)
         elif new != old:

@@ -3,8 +3,8 @@
 import ast
 import inspect
 import json
-from collections.abc import Iterator
-from dataclasses import fields, is_dataclass
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, fields, is_dataclass
 from itertools import pairwise
 from typing import Any, get_args
 
@@ -13,9 +13,45 @@ from pydantic import BaseModel, create_model
 from interface import setting_variables
 from postroom.agents.delivery.programs import Program
 from postroom.core.settings import Settings
+from postroom.onboarding.limits import PROPOSED
+from postroom.onboarding.plan import NEWER_FOR_SOURCE
+from postroom.onboarding.runner_plan import NEWER_FOR_RUNNER
 from postroom.sources.settings import Source
+from postroom.verify.project import RECIPE_SETTINGS
 
+COMMON = [
+    "at_once",
+    "daily_budget_usd",
+    "issue_budget_usd",
+    "runner.program",
+    "runner.arguments",
+    "runner.instructions",
+    "runner.setup",
+    "runner.check",
+    "runner.copy",
+    "runner.environment",
+    "runner.sandbox",
+    "runner.allow_hosts",
+    "runner.reviewer",
+    "runner.time_limit_s",
+    "source.trigger_label",
+    "source.trusted_authors",
+]
+"""The settings that people edit, which open the page."""
+FOUND_BY_INIT = [f"runner.{name}" for name in (*RECIPE_SETTINGS, "provisional", "allow_tools")]
+"""What `init` writes as its findings. One that is also common is described there."""
+CHOSEN_BY_INIT = {
+    **PROPOSED._asdict(),
+    **{f"runner.{name}": value for name, value in NEWER_FOR_RUNNER.items()},
+    **{f"source.{name}": value for name, value in NEWER_FOR_SOURCE.items()},
+}
+"""The fixed values that `init` writes in place of the defaults."""
+INIT_NOTE = (
+    "`init` writes these into the `[[runner]]` as it finds them, and `init --update` may rewrite them. "
+    "You should not need to edit them, or the tables of `checks` and `preview` below."
+)
 INTERNAL = {"origin"}
+PROGRAMS_TABLE = "`[NAME]` in `programs.toml`"
 COMPUTED_DEFAULTS = {"data": "see [Files](#files)", "config": "see [Files](#files)"}
 SEPARATELY_VALIDATED = {"source": Source}
 BOUNDS = {"minimum": "≥", "exclusiveMinimum": ">", "maximum": "≤", "exclusiveMaximum": "<"}
@@ -55,29 +91,75 @@ def describe_type(schema: dict[str, Any]) -> str:
     return f"{schema.get('format', schema.get('type', 'any'))} {bounds}".strip()
 
 
-def describe(model: type[BaseModel], title: str, prefix: str = "") -> Iterator[str]:
-    """Yield the section of a TOML table, then those of its nested tables."""
-    schemas, docstrings = model.model_json_schema()["properties"], attribute_docstrings(model)
+@dataclass(frozen=True, kw_only=True)
+class Setting:
+    """One row of the page."""
+
+    path: str
+    """Such as `runner.check`."""
+    table: str
+    """The heading of its TOML table."""
+    type: str
+    default: str
+    description: str
+
+
+def list_settings(model: type[BaseModel], table: str, prefix: str = "") -> Iterator[Setting]:
+    """Yield the settings of a TOML table, then those of its nested tables."""
+    schemas = model.model_json_schema()["properties"]
+    docstrings = attribute_docstrings(model)
     variables = setting_variables()
-    rows, nested = [], []
+    nested: list[Setting] = []
     for name, field in model.model_fields.items():
         key = field.alias or name
-        if (path := prefix + key) in INTERNAL:
+        path = prefix + key
+        if path in INTERNAL:
             continue
-        schema, text = schemas[key], docstrings.get(name) or field.description or ""
+        schema = schemas[key]
         default = "required" if field.is_required() else ""
-        if table := SEPARATELY_VALIDATED.get(path) or nested_model(field.annotation):
-            nested += describe(table, f"`[[{path}]]`" if schema.get("type") == "array" else f"`[{path}]`", f"{path}.")
+        if inner := SEPARATELY_VALIDATED.get(path) or nested_model(field.annotation):
+            heading = f"`[[{path}]]`" if schema.get("type") == "array" else f"`[{path}]`"
+            nested += list_settings(inner, heading, f"{path}.")
         elif schema.get("default") is not None:
-            default = f"`{json.dumps(schema['default'], ensure_ascii=False)}`"
+            default = format_value(schema["default"])
+        if path in CHOSEN_BY_INIT:
+            default = f"{default or 'none'}; `init` writes {format_value(CHOSEN_BY_INIT[path])}"
+        description = docstrings.get(name) or field.description or ""
         if path in variables:
-            text += f" Variable: `{variables[path]}`."
-        cells = [f"`{key}`", describe_type(schema), COMPUTED_DEFAULTS.get(path, default), text]
-        rows.append("| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |")
-    yield "\n".join([f"## {title}\n", "| Key | Type | Default | Description |", "| --- | --- | --- | --- |", *rows])
+            description += f" Variable: `{variables[path]}`."
+        default = COMPUTED_DEFAULTS.get(path, default)
+        yield Setting(path=path, table=table, type=describe_type(schema), default=default, description=description)
     yield from nested
 
 
+def format_value(value: object) -> str:
+    return f"`{json.dumps(value, ensure_ascii=False)}`"
+
+
+def format_table(settings: Iterable[Setting], *, with_paths: bool = False) -> str:
+    rows = ["| Key | Type | Default | Description |", "| --- | --- | --- | --- |"]
+    for setting in settings:
+        key = setting.path if with_paths else setting.path.rpartition(".")[2]
+        cells = [f"`{key}`", setting.type, setting.default, setting.description]
+        rows.append("| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |")
+    return "\n".join(rows)
+
+
 def render() -> str:
-    sections = [*describe(Settings, "`postroom.toml`"), *describe(Program, "`[NAME]` in `programs.toml`", "NAME.")]
-    return "\n\n".join(sections) + "\n"
+    listed = [*list_settings(Settings, "`postroom.toml`"), *list_settings(Program, PROGRAMS_TABLE, "NAME.")]
+    settings = {setting.path: setting for setting in listed}
+    unknown = [path for path in (*COMMON, *FOUND_BY_INIT, *CHOSEN_BY_INIT) if path not in settings]
+    if unknown:
+        raise SystemExit(f"scripts/reference_settings.py lists settings that do not exist: {', '.join(unknown)}")
+    common = [settings.pop(path) for path in COMMON]
+    found = [settings.pop(path) for path in FOUND_BY_INIT if path not in COMMON]
+
+    tables: dict[str, list[Setting]] = {}
+    for setting in settings.values():
+        tables.setdefault(setting.table, []).append(setting)
+    blocks = ["## Common settings", format_table(common, with_paths=True)]
+    for heading, rows in tables.items():
+        blocks += [f"## {heading}", format_table(rows)]
+        if heading == found[0].table:
+            blocks += ["### Settings that `init` owns", INIT_NOTE, format_table(found)]
+    return "\n\n".join(blocks) + "\n"

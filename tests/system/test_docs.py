@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+import reference_settings
 from patience import PATIENCE_S
 from postgres import find_programs
 from processes import free_port
@@ -131,3 +132,18 @@ def test_links_lead_somewhere() -> None:
                 linked.add(target)
     assert broken == []
     assert set(ROOT.glob("docs/*/*.md")) - linked == set(), "the index lacks a page"
+
+
+def test_the_settings_reference_begins_with_the_common_settings_and_describes_each_once() -> None:
+    page = reference_settings.render()
+    assert page.startswith("## Common settings")
+    assert page.count("Ignored files or folders") == 1
+    assert page.index("`runner.copy`") < page.index("## `postroom.toml`")
+    assert page.index("`init` owns") < page.index("`from_ci`") < page.index("## `[[runner.fallback]]`")
+
+
+@pytest.mark.parametrize("names", ["COMMON", "FOUND_BY_INIT"])
+def test_the_settings_reference_refuses_a_name_that_is_no_setting(names: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(reference_settings, names, ["runner.renamed"])
+    with pytest.raises(SystemExit, match=r"do not exist: runner\.renamed"):
+        reference_settings.render()

@@ -146,7 +146,7 @@ class Runner(Table):
     program: str
     """`claude`, `codex`, `opencode`, `gemini`, `copilot`, `qwen`, or any executable that reads the task from stdin."""
     arguments: list[str] = []
-    """Extra command-line arguments, such as permission flags."""
+    """Extra command-line arguments for the program, such as `["--model", "opus"]` or permission flags."""
     protocol: Protocol | None = None
     """`acp` for the Agent Client Protocol, or `stdin`. With `arguments`, `gemini`, `copilot` and `qwen` need it too."""
     allow_tools: list[Annotated[str, AfterValidator(_check_rule)]] = []
@@ -176,9 +176,9 @@ class Runner(Table):
     disk_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] = 20
     """Disk space for idle workspaces and the sandbox's package caches. The least recently used are deleted first."""
     setup: str = ""
-    """Shell command that prepares each workspace, such as `npm ci`."""
+    """Shell command that installs the dependencies, such as `npm ci`. `init` finds it."""
     check: Annotated[str, AfterValidator(check_command)] = ""
-    """Shell command that must pass before a todo is done, such as `npm test`."""
+    """Shell command that a change must pass, such as `npm test`. `init` finds it, or writes several as `checks`."""
     only: Annotated[str, AfterValidator(check_only)] = ""
     """Shell command that runs just the test files `{files}`, for a test runner that is not watched."""
     coverage: Annotated[str, AfterValidator(check_coverage)] = ""
@@ -190,9 +190,9 @@ class Runner(Table):
     left_out: dict[str, str] = {}
     """Test files and steps of CI that the checks do not run, as patterns, each with its reason."""
     from_ci: Annotated[dict[str, str], AfterValidator(check_from_ci)] = {}
-    """Written by `init`: the CI files that the checks were proved against. If they change, the proof is repeated."""
+    """The CI files that the checks were proved against. If they change, the proof is repeated."""
     provisional: str = ""
-    """Written by `init`: a newer recipe in `.postroom.toml` replaces the runner's commands, unless you edited them."""
+    """A mark that lets a newer recipe in `.postroom.toml` replace the runner's commands, unless you edited them."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False
@@ -226,7 +226,7 @@ class Runner(Table):
     sandbox: bool = False
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
     allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []
-    """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`."""
+    """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`. `init` adds to them."""
     registry_logins: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts of package registries to which Postroom adds your login, outside the sandbox and for downloads only."""
     personal_files: bool = False

@@ -71,7 +71,7 @@ class ApiSettings(BaseModel):
     poll: bool = False
     """Whether to poll the repositories or projects, so that no public URL is needed."""
     poll_interval_s: Annotated[float, Field(ge=0.05, le=86_400)] = 60
-    """Seconds between two polls of a repository or project."""
+    """Seconds between two polls of a repository or project. For GitLab, Linear and Jira, `init` writes 25."""
     replies: bool = False
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
