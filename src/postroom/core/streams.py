@@ -4,6 +4,8 @@ The values of such a dictionary are read in order, so a stream may still add to 
 """
 
 from collections.abc import AsyncIterator, Callable
+from contextvars import ContextVar
+from dataclasses import dataclass
 from types import AsyncGeneratorType
 from typing import Any, TypeVar
 
@@ -14,6 +16,18 @@ from postroom.core.operations import render
 T = TypeVar("T")
 Stream = AsyncIterator[list[T]]
 """A list that an asynchronous generator yields in chunks, none of which is empty."""
+
+
+@dataclass
+class Delivery:
+    """The sending of one response."""
+
+    on_cut_off: Callable[[], None] | None = None
+    """Called if the connection ends so early that the client cannot have the whole response."""
+
+
+current_delivery: ContextVar[Delivery | None] = ContextVar("current_delivery", default=None)
+"""The response to the HTTP request that is being handled, if any."""
 
 
 def has_streams(result: object) -> bool:

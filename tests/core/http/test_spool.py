@@ -1,5 +1,6 @@
 """Large responses wait on disk for their readers."""
 
+import asyncio
 import errno
 import io
 import tracemalloc
@@ -26,7 +27,7 @@ async def read(app):
 
     tracemalloc.start()
     try:
-        await app({"type": "http"}, None, send)
+        await app({"type": "http"}, asyncio.Event().wait, send)
     finally:
         tracemalloc.stop()
     return sum(sizes), max(used)

@@ -8,7 +8,7 @@ import pytest
 
 from postroom.core.http import spool
 from postroom.errors import Unavailable
-from postroom.queue.todos import chunks, store
+from postroom.queue.todos import chunks, claims, store
 from processes import until
 
 LARGE = "x" * 50_000
@@ -189,3 +189,45 @@ async def test_a_caller_that_leaves_midway_gives_its_whole_claim_back(post, http
     claiming = asyncio.create_task(call(http, "claim", limit=COUNT))
     await until(claiming.cancelled)
     assert [todo.attempt for todo in await bob.claim_next(limit=COUNT, wait_s=50)] == [1] * COUNT
+
+
+async def assert_all_return_whole(client, payload):
+    """The todos have one attempt each, so an expired lease would make them dead letters."""
+    todos = await client.claim_next(limit=COUNT, wait_s=50)
+    assert [todo.attempt for todo in todos] == [1] * COUNT
+    assert all(todo.payload == payload for todo in todos)
+
+
+async def test_a_claim_that_gets_a_503_is_given_back_once_the_database_answers(post, http, bob, monkeypatch):
+    undo_claim = store.TodoStore.undo_claim
+
+    async def fail():
+        raise Unavailable("the database is overloaded")
+
+    async def fail_once(*arguments):
+        monkeypatch.setattr(store.TodoStore, "undo_claim", undo_claim)
+        await fail()
+
+    leases = await claim_new(http, payload=LARGE, max_attempts=1)
+    await call(http, "outcomes", outcomes=[lease | {"outcome": "released", "note": NOTE} for lease in leases])
+    before_second_chunk(post, monkeypatch, fail)
+    monkeypatch.setattr(store.TodoStore, "undo_claim", fail_once)
+    monkeypatch.setattr(claims, "UNDO_PAUSE_S", 0)
+    response = await http.post("/v1/todos/claim", json={"limit": COUNT})
+    assert response.status_code == 503
+    await assert_all_return_whole(bob, LARGE)
+
+
+async def test_a_claim_whose_response_is_cut_off_is_given_back(http, bob):
+    payload = "x" * 500_000  # together far more than the socket's buffers hold
+    await call(http, "batch", todos=new(payload=payload, max_attempts=1))
+    async with http.stream("POST", "/v1/todos/claim", json={"limit": COUNT}) as response:
+        assert response.status_code == 200
+    await assert_all_return_whole(bob, payload)
+
+
+async def test_a_caller_that_hangs_up_after_a_large_response_keeps_its_claim(http):
+    http.headers["connection"] = "close"
+    leases = await claim_new(http, payload="x" * 500_000)
+    finished = await call(http, "outcomes", outcomes=leases)
+    assert finished["results"] == [None] * COUNT

@@ -5,11 +5,12 @@ from contextlib import closing, suppress
 from tempfile import TemporaryFile
 from typing import IO
 
+from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from postroom.core.http.limits import KIB
-from postroom.core.streams import write_json
+from postroom.core.streams import Delivery, current_delivery, write_json
 
 SPOOLED_BYTES = 512 * KIB
 CHUNK_BYTES = 64 * KIB
@@ -97,9 +98,24 @@ class SpoolResponses:
             else:
                 await send(message)
 
-        await self.app(scope, receive, hold_back)
+        delivery = Delivery()
+        token = current_delivery.set(delivery)
+        try:
+            await self.app(scope, receive, hold_back)
+        finally:
+            current_delivery.reset(token)
         if spool:
             with closing(spool):
-                for chunk in spool.read():
-                    await send({"type": "http.response.body", "body": chunk, "more_body": True})
-            await send({"type": "http.response.body"})
+                is_sent = await _send_spool(spool, Request(scope, receive), send)
+            if not is_sent and delivery.on_cut_off:
+                delivery.on_cut_off()
+
+
+async def _send_spool(spool: Spool, request: Request, send: Send) -> bool:
+    """Return False if the connection ended before the last chunk. After that chunk, the client may have everything."""
+    for chunk in spool.read():
+        if await request.is_disconnected():
+            return False
+        await send({"type": "http.response.body", "body": chunk, "more_body": True})
+    await send({"type": "http.response.body"})
+    return True

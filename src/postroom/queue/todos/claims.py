@@ -1,12 +1,14 @@
 """The start and the end of attempts. Callers have checked who may use which queue."""
 
 import asyncio
+import time
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from postroom.core.db import Batch, Row, Transaction, UniqueViolation
-from postroom.core.streams import Stream
+from postroom.core.streams import Stream, current_delivery
+from postroom.errors import Unavailable
 from postroom.queue.todos import metrics
 from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.dependencies import Dependencies
@@ -14,6 +16,9 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Claim, Lease, Outcome
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction, Transition, Transitions
+
+UNDO_LIMIT_S = 600
+UNDO_PAUSE_S = 1
 
 
 @dataclass(eq=False, kw_only=True)
@@ -80,23 +85,40 @@ class Claims:
         await self._undo([todo.id for todo in claimed], claimed[0].lease_id)
 
     async def _undo(self, ids: Sequence[str], lease_id: str | None) -> None:
-        self.transitions.publish(await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(ids, lease_id)))
+        """Keep trying while the database is unavailable, since an expired lease would cost each todo an attempt."""
+        deadline = time.monotonic() + UNDO_LIMIT_S
+        while True:
+            try:
+                returned = await self.transitions.apply(lambda tx: TodoStore(tx).undo_claim(ids, lease_id))
+            except Unavailable:
+                if self.transitions.db.signals.ending or time.monotonic() > deadline:
+                    raise
+                await asyncio.sleep(UNDO_PAUSE_S)
+            else:
+                self.transitions.publish(returned)
+                return
 
     async def stream(self, claimed: list[Todo], wanted: Claim) -> Stream[Todo]:
-        """Yield the todos of a claim with their history. If the caller leaves meanwhile, give them all back."""
+        """Yield the todos of a claim with their history. If they do not reach the caller, give them all back."""
         if not claimed:
             return
+        ids = [todo.id for todo in claimed]
+        lease_id = claimed[0].lease_id
+
+        def give_back() -> None:
+            self.transitions.db.signals.undo_later(self._undo(ids, lease_id))
+
+        if delivery := current_delivery.get():
+            delivery.on_cut_off = give_back
         to_read = [todo.id if todo.linked or todo.note is not None else None for todo in claimed]
         if not any(to_read):
             yield claimed
             return
-        ids = [todo.id for todo in claimed]
-        lease_id = claimed[0].lease_id
         try:
             async for chunk in self.chunks.stream(claimed, to_read, lambda todos: self._with_history(todos, wanted)):
                 yield chunk
-        except asyncio.CancelledError:
-            self.transitions.db.signals.undo_later(self._undo(ids, lease_id))
+        except (asyncio.CancelledError, Unavailable):
+            give_back()
             raise
 
     async def renew(self, leases: Sequence[Lease]) -> set[str]:
