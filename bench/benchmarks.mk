@@ -14,6 +14,9 @@ bench-%:
 bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready $(BASELINES) tests/payloads/node_modules ## Measure latency, and throughput against other work queues (20 minutes)
 	@PYTHONPATH=tests $(BIN)/python -W ignore bench/speed.py $(ARGS)
 
+bench-starts: .venv/ready postgresql ## Measure the daemon's start, a run's start, and label to pull request, beside 0.5 and 0.6 (10 minutes)
+	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/starts.py $(ARGS)
+
 bench-release: .venv/ready postgresql tests/payloads/node_modules ## Compare the queue's throughput with that of release 0.5 (15 minutes)
 	@PYTHONPATH=scripts:tests $(BIN)/python -W ignore bench/release_speed.py $(ARGS)
 
