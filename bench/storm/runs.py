@@ -42,7 +42,9 @@ def find_processes(folder: Path) -> dict[int, str]:
         with suppress(OSError):
             command = (process / "cmdline").read_text(errors="replace").replace("\0", " ")
             environment = (process / "environ").read_bytes()
-            is_of_run = b"POSTROOM_RUN=" in environment or "postroom.runners.supervisor" in command
+            # The server from which supervisors are forked has their command line, but no run's log as its output.
+            is_supervisor = "postroom.runners.supervisor" in command and (process / "fd/1").readlink().suffix == ".log"
+            is_of_run = is_supervisor or b"POSTROOM_RUN=" in environment
             if is_of_run and f"STORM_CLOCK={folder}/".encode() in environment:
                 found[int(process.name)] = command
     return found

@@ -6,10 +6,9 @@ TESTS = """
 import subprocess, sys, pytest
 
 DAEMON = '''
-import os, pathlib, sys
+import pathlib, sys
 from postroom.runners.launch import Environment, ensure_supervisor
 ensure_supervisor(pathlib.Path(sys.argv[1]), "run_1", lambda: Environment(variables={}, secrets={}))
-os.wait()
 '''
 
 def start_supervisor(data):

@@ -53,9 +53,15 @@ def run_command(data: Path, *words: str) -> str:
 
 def kill_supervisor(data: Path) -> None:
     [job] = data.glob("runs/*.json")
-    commands = {process: " ".join(process.info["cmdline"] or ()) for process in psutil.process_iter(["cmdline"])}
-    [supervisor] = [process for process, command in commands.items() if f"supervisor {job.stem}" in command]
+    [supervisor] = [process for process in psutil.process_iter() if _supervises(process, job)]
     supervisor.kill()
+
+
+def _supervises(process: psutil.Process, job: Path) -> bool:
+    with suppress(psutil.Error):
+        if "postroom.runners.supervisor" in process.cmdline():
+            return any(job.samefile(file.path) for file in process.open_files() if file.path.endswith(job.name))
+    return False
 
 
 async def create(data: Path, title: str = "Fix it", **more: Any) -> str:

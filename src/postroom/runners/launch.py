@@ -4,8 +4,6 @@ import fcntl
 import json
 import os
 import shutil
-import subprocess
-import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -13,6 +11,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 from postroom.core.caller import SESSIONS
+from postroom.runners.fork_server import Descriptors, ForkServer
 from postroom.runners.job import RunFiles
 from postroom.sandbox.config import Environment
 
@@ -21,6 +20,8 @@ KEEP_S = 14 * 86_400
 Launcher = Callable[[Path, str, Callable[[], Environment]], None]
 """Has a run executed, as `ensure_supervisor` does. It is called in a thread, repeatedly until the run has ended."""
 
+_supervisors = ForkServer("postroom.runners.supervisor")
+
 
 def ensure_supervisor(data: Path, run_id: str, environment: Callable[[], Environment]) -> None:
     """Start a run's supervisor unless it has one. The supervisor inherits the lock on the job file."""
@@ -28,22 +29,16 @@ def ensure_supervisor(data: Path, run_id: str, environment: Callable[[], Environ
     with suppress(FileNotFoundError, BlockingIOError, BrokenPipeError), files.job.open() as job:
         fcntl.flock(job, fcntl.LOCK_EX | fcntl.LOCK_NB)
         files.job.stat()  # the last holder of the lock may have finished
-        command = [sys.executable, "-P", "-m", "postroom.runners.supervisor", run_id]
+        arguments = [run_id]
         if files.started.exists():  # an earlier supervisor was killed
-            command.append("lost")
-        with files.log.open("ab") as log:
-            supervisor = subprocess.Popen(
-                command,
-                env=supervisor_variables() | {"POSTROOM_DATA": str(data)},
-                stdin=subprocess.PIPE,
-                stdout=log,
-                stderr=log,
-                pass_fds=[job.fileno()],
-                start_new_session=True,
-            )
-        assert supervisor.stdin
-        with supervisor.stdin as pipe:
-            pipe.write(json.dumps(asdict(environment())).encode())
+            arguments.append("lost")
+        variables = supervisor_variables() | {"POSTROOM_DATA": str(data)}
+        read_end, write_end = os.pipe()
+        with open(write_end, "w") as pipe:
+            with open(read_end) as stdin, files.log.open("ab") as log:
+                descriptors = Descriptors(input=stdin.fileno(), output=log.fileno(), lock=job.fileno())
+                _supervisors.fork(arguments, descriptors, variables)
+            json.dump(asdict(environment()), pipe)
 
 
 def supervisor_variables() -> dict[str, str]:

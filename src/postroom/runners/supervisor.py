@@ -20,6 +20,7 @@ from postroom.core.request import call
 from postroom.git.files import locked
 from postroom.programs import TroubleKind, program_for
 from postroom.programs.turn import read_own_budget
+from postroom.runners import fork_server
 from postroom.runners.job import Job, RunFiles, marker_of, side_marker_of
 from postroom.runners.supervision.heartbeat import Connection, Heartbeat
 from postroom.runners.supervision.journal import Journal
@@ -194,4 +195,5 @@ def _verdict_for_error(error: Exception, journal: Journal) -> Verdict:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], was_killed="lost" in sys.argv)
+    arguments = sys.argv[1:] or fork_server.serve()  # a daemon of an earlier release starts each supervisor anew
+    main(arguments[0], was_killed="lost" in arguments)
