@@ -105,3 +105,25 @@ def test_a_package_manager_may_start_other_programs(tmp_path, setup, files, is_p
     commit = sh(tmp_path, f"git init -q {FILES} {files}; {COMMIT}")
     recipe = Recipe.of(Project(setup=setup, check="pytest"))
     assert runs_only_package_managers(recipe, Listings(Git(tmp_path)), commit) is is_plain
+
+
+@pytest.mark.parametrize(
+    ("setup", "added", "read", "holds"),
+    [
+        ("npm ci", "src/tax.js", ["", "package.json"], True),
+        ("npm ci", "src/tax.js", ["src"], False),
+        ("npm ci", "src/shop.js", ["package.json"], False),
+        ("npm ci", "README.md", [], False),
+        ("npm ci", "tests/LICENSE", [], False),
+        ("npm ci", "src/binding.gyp", [], False),
+        ("npm ci", "src/.npmignore", [], False),
+        ("uv sync", "src/__init__.py", [], False),
+        ("npm ci && npm run index", "src/tax.js", [], False),
+    ],
+)
+def test_a_package_manager_runs_again_only_for_a_new_file_that_it_may_look_for(tmp_path, setup, added, read, holds):
+    manifests = """echo '{"bin": "src/shop"}' > package.json; echo {} > tests/package.json"""
+    old = sh(tmp_path, f"git init -q {FILES} {manifests}; {COMMIT}")
+    new = sh(tmp_path, f"echo new > {added}; {COMMIT}")
+    recipe = Recipe.of(Project(setup=setup, check="npm test"))
+    assert setup_holds(recipe, Listings(Git(tmp_path)), old=old, new=new, read=read) is holds

@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections.abc import Collection, Iterable
 from fnmatch import translate
+from pathlib import PurePosixPath
 
 from postroom.git.listings import Listings, TreeEntry
 from postroom.verify.inventory import parents
@@ -63,10 +64,11 @@ def setup_holds(recipe: Recipe, listings: Listings, *, old: str, new: str, read:
     if parents(before) != parents(after):
         return False
     probed = [path for path in changed if _metadata(before.get(path)) != _metadata(after.get(path))]
-    if not all(is_test_module(path, recipe) for path in probed):
+    sources = [path for path in probed if not is_test_module(path, recipe)]
+    if sources and _may_look_for(recipe, listings, new, sources):
         return False
 
-    return not _may_have_asked(recipe, listings, old, read=read, changed=changed, test_modules=probed)
+    return not _may_have_asked(recipe, listings, old, read=read, changed=changed, probed=probed)
 
 
 def differs_in_unread_tests(
@@ -92,6 +94,21 @@ def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) 
     return not _may_match(listings, commit, files=packages, patterns=[_INSTALL_HOOK])
 
 
+def _may_look_for(recipe: Recipe, listings: Listings, commit: str, paths: Collection[str]) -> bool:
+    """Return whether setup may ask for one of the paths by convention, without having read or listed its name.
+
+    Any program may. A package manager's conventions end with the files beside a manifest, and with Python's packages.
+    """
+    if not runs_only_package_managers(recipe, listings, commit):
+        return True
+    package_roots = {""} | {posixpath.dirname(path) for path in listings.files(commit) if is_manifest(path)}
+    for path in paths:
+        folder, name = posixpath.split(path)
+        if folder in package_roots or name.startswith((".", "__init__.")):
+            return True
+    return False
+
+
 def _may_have_asked(
     recipe: Recipe,
     listings: Listings,
@@ -99,17 +116,17 @@ def _may_have_asked(
     *,
     read: Collection[str],
     changed: Collection[str],
-    test_modules: Collection[str],
+    probed: Collection[str],
 ) -> bool:
-    """Return whether setup may have asked for the size of a `changed` file, or for one of the `test_modules`.
+    """Return whether setup may have asked for the size of a `changed` file, or whether a `probed` one exists.
 
     There are countless ways to ask, but each needs the path. So it counts if setup can have learned that.
     """
     script = recipe.setup_script
     is_installer = only_installs(script)
-    if any(posixpath.dirname(path) in read for path in (test_modules if is_installer else changed)):
+    if any(posixpath.dirname(path) in read for path in (probed if is_installer else changed)):
         return True
-    in_any_file = [_UNTRACED_QUERY, *(_as_word(posixpath.basename(path)) for path in test_modules)]
+    in_any_file = [_UNTRACED_QUERY, *(_as_word(PurePosixPath(path).stem) for path in probed)]
     in_programs = [_as_word(posixpath.basename(path)) for path in changed]
     if not is_installer:  # a program can put a path together
         in_programs += [_as_word(part) for path in changed for part in posixpath.splitext(path)[0].split("/")]
