@@ -11,6 +11,7 @@ AGENT = """#!/bin/sh
 cat > /dev/null
 seen=$(cat ~/.claude/CLAUDE.md CLAUDE.md 2> /dev/null; ls /run/postroom/personal 2> /dev/null)
 echo "seen: [$(echo $seen)]" | tee cart
+test -e CLAUDE.md && echo rule >> CLAUDE.md
 echo '{"type": "result", "is_error": false, "result": "NO REMARKS"}'
 """
 
@@ -34,3 +35,4 @@ async def test_setup_checks_and_the_reviewer_get_nothing_of_the_home_or_the_brid
     assert "seen: []" in [entry.text for entry in site.transcript(run)]
     assert site.home.run(f"git ls-tree --name-only {run['branch']}") == "cart\n"
     assert "does not get the MCP server gone" in str(run["warnings"])
+    assert "The changes to 'CLAUDE.md' are kept in" in str(run["warnings"])

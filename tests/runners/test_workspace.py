@@ -194,6 +194,35 @@ def test_copied_files_never_reach_the_branch(shop, add):
     assert "secret" not in sh(shop, f"git log -p {BRANCH}")
 
 
+@pytest.mark.parametrize("reuse", [False, True])
+def test_the_agents_changes_to_copies_are_kept_beside_the_workspace(shop, reuse):
+    sh(shop, "mkdir local; echo mine | tee CLAUDE.md local/old local/same local/db")
+    space = workspace(shop, copy=["local"], reuse=reuse)
+    space.prepare(personal=["CLAUDE.md"])
+    sh(space.folder, "echo rule >> CLAUDE.md; echo new > local/new; rm local/old; mkdir local/.cache")
+    space.begin_command(is_saved=False)
+    sh(space.folder, "echo by setup >> local/db")
+    space.end_command()
+    sh(space.folder, "touch local/.cache/entry")
+    warnings = space.prepare(personal=["CLAUDE.md"]).warnings  # as after a kill
+    assert space.remove() == []
+    [kept] = space.folder.parent.iterdir()
+    assert sh(kept, "grep -r . | sort").splitlines() == ["CLAUDE.md:mine", "CLAUDE.md:rule", "local/new:new"]
+    assert warnings == [
+        f"Copied files are never committed. The changes to 'CLAUDE.md', 'local/new' are kept in {kept}.",
+        "Copied files were deleted in the workspace, but not in your clone: 'local/old'.",
+    ]
+    assert (shop / "CLAUDE.md").read_text() == "mine\n"
+
+
+def test_what_a_check_of_another_commit_writes_to_a_copy_is_not_kept(shop):
+    sh(shop, "touch db")
+    space = workspace(shop, copy=["db"])
+    space.temporary_checkout.begin(space.prepare().commit)
+    sh(space.folder, "echo row >> db")
+    assert space.remove() == []
+
+
 def test_copy_stays_inside_the_repository_and_the_workspace(shop, tmp_path):
     attempt(shop, f"ln -s {tmp_path} config")
     sh(shop, "ln -s .. up; mkdir config; touch config/key")

@@ -4,7 +4,7 @@ import os
 import re
 import shutil
 import stat
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -115,24 +115,38 @@ def ignored_paths(clone: Clone) -> list[str]:
 
 def list_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[str]:
     """Return the ignored files that were modified since a time, without installed packages and caches of tools."""
-    pending = ignored_paths(clone)
-    modified = set()
-    omitted = set(omit)
+    files = _walk_without_caches(clone.folder, ignored_paths(clone), omit=set(omit))
+    return sorted({path for path, status in files if status.st_mtime_ns >= since_ns})
+
+
+def stamp_files(folder: Path, paths: Iterable[str]) -> dict[str, str]:
+    """Return the stamps of the regular files and links at or below these paths, without packages and caches."""
+    return {
+        path: stamp_of(status)
+        for path, status in _walk_without_caches(folder, paths)
+        if stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)
+    }
+
+
+def _walk_without_caches(
+    folder: Path, paths: Iterable[str], *, omit: Container[str] = ()
+) -> Iterator[tuple[str, os.stat_result]]:
+    """Yield the files at or below these paths, except for installed packages and caches of tools."""
+    work_tree = UntrustedFolder(folder)
+    pending = list(paths)
     while pending:
         path = pending.pop()
-        file = clone.folder / path
+        file = folder / path
         with suppress(OSError):
-            if path in omitted or _CACHE.fullmatch(file.name):
+            if path in omit or _CACHE.fullmatch(file.name):
                 continue
-            status = clone.work_tree.stat(path)
+            status = work_tree.stat(path)
             if status is None:
                 continue
             if not stat.S_ISDIR(status.st_mode):
-                if status.st_mtime_ns >= since_ns:
-                    modified.add(path)
-            elif not (is_environment(file) or clone.work_tree.stat(f"{path}/CACHEDIR.TAG")):
-                pending += [f"{path}/{name}" for name in clone.work_tree.entries(path)]
-    return sorted(modified)
+                yield path, status
+            elif not (is_environment(file) or work_tree.stat(f"{path}/CACHEDIR.TAG")):
+                pending += [f"{path}/{name}" for name in work_tree.entries(path)]
 
 
 def _list_changes(git: Git, index: Path, submodules: Iterable[str]) -> dict[str, str]:

@@ -191,7 +191,7 @@ MOVED_NAMES = {
         "runners.supervision.conversation": "EXIT_TIMEOUT_S SILENCE_LIMIT_S",
         "runners.supervision.shell": "Interrupted MAX_COMMAND_OUTPUT MAX_TAIL",
         "runners.supervision.turn": "MAX_PROGRAM_OUTPUT MODEL_PATIENCE_S=MODEL_TIMEOUT_S",
-        "runners.verification.in_place": "MAX_NAMED",
+        "runners.workspaces.naming": "MAX_NAMED",
     },
     # 0.4 and 0.5
     "core.settings": {
@@ -204,6 +204,7 @@ MOVED_NAMES = {
     },
     # 0.6
     "cli.serve": {"cli.config": "config"},
+    "runners.supervision.in_place": {"runners.workspaces.naming": "MAX_NAMED"},
 }
 """For a module that still exists: the new homes of the names that left it. `OLD=NEW` is a renamed one."""
 

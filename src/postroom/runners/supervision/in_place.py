@@ -6,6 +6,7 @@ from contextlib import contextmanager
 
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
+from postroom.runners.workspaces.naming import list_paths
 from postroom.runners.workspaces.setups import SetupKey
 from postroom.runners.workspaces.state import Setup
 from postroom.runners.workspaces.workspace import Workspace
@@ -13,8 +14,6 @@ from postroom.sandbox.isolation import Area
 from postroom.verify.inputs import CLOCK_TICK_S, ReadWatcher
 from postroom.verify.recipe import Recipe
 from postroom.verify.setups import setup_holds
-
-MAX_NAMED = 5
 
 
 class InPlaceWorkspace:
@@ -159,7 +158,7 @@ class InPlaceWorkspace:
         if not self._files_of_prepare:
             return
         if paths := sorted(self._files_of_prepare & self._listings.changed(old, new)):
-            names = _list_paths(paths)
+            names = list_paths(paths)
             self._warn([f"The check has overwritten files of prepare, with any edit by the agent: {names}."])
 
     def wants_base_check(self, commit: str) -> bool:
@@ -195,11 +194,4 @@ class InPlaceWorkspace:
 
 
 def describe_unsaved(step: str, paths: Sequence[str]) -> str:
-    return f"Changes by {step} to unignored files are not saved: {_list_paths(paths)}."
-
-
-def _list_paths(paths: Sequence[str]) -> str:
-    names = ", ".join(map(repr, paths[:MAX_NAMED]))
-    if len(paths) > MAX_NAMED:
-        names += f" and {len(paths) - MAX_NAMED} more"
-    return names
+    return f"Changes by {step} to unignored files are not saved: {list_paths(paths)}."

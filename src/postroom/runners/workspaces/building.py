@@ -9,7 +9,7 @@ from postroom.git.clone import Clone, Settings, ignore
 from postroom.git.copies import copy_files
 from postroom.git.files import delete
 from postroom.git.repository import GitError
-from postroom.runners.workspaces import rewrites
+from postroom.runners.workspaces import copy_edits, rewrites
 from postroom.runners.workspaces.starting_point import StartingPoint
 from postroom.runners.workspaces.state import WorkspaceState
 from postroom.runners.workspaces.warm import Leftover
@@ -113,6 +113,7 @@ class WorkspaceBuilder:
             delete(self.scratch)
         missing = [path for path in copy if path not in state.copied]
         state.copied += copy_files(clone.source.folder, clone.folder, missing, warnings)
+        copy_edits.disregard(clone.folder, state)
 
     def _merge(self, start: StartingPoint, warnings: list[str]) -> str | None:
         """Merge commits until one has conflicts, and return a sentence about those."""

@@ -7,6 +7,7 @@ from pathlib import Path
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import generated
 from postroom.git.clone import Clone
+from postroom.runners.workspaces import copy_edits
 from postroom.runners.workspaces.state import WorkspaceState
 
 
@@ -24,6 +25,7 @@ class CommandFiles:
         state.generated = generated.untouched(self.clone.folder, state.generated)
         state.in_command = True
         state.unsaved = [] if is_saved else sorted(self.clone.relative(generated.Unstaged().search(self.clone).files))
+        state.unsaved += copy_edits.find(self.clone.folder, state)
         state.write(self.state_file)
 
     def end(self, *, keep_edits: bool, is_shared: bool) -> list[str]:
@@ -41,6 +43,7 @@ class CommandFiles:
         paths = self.clone.relative(unstaged.files) - {*state.generated, *state.unsaved}
         new = sorted(path for path in paths if not f"{path}/".startswith(omitted))
         state.generated = {path: generated.stamp(self.clone.folder / path) for path in (*state.generated, *new)}
+        copy_edits.disregard(self.clone.folder, state)
         state.in_command = False
         state.write(self.state_file)
         return new

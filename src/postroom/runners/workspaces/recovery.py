@@ -11,6 +11,7 @@ from postroom.runners.workspaces.state import WorkspaceState
 def restore_vanished(clone: Clone, state: WorkspaceState) -> None:
     """Check out the agent's last commit in place of a folder that is empty or gone."""
     state.warnings.append(f"{clone.folder} had vanished; only committed work is saved.")
+    state.copy_stamps = {}
     clone.work_tree.delete("")
     clone.work_tree.make_folder("")
     clone.reclaim()

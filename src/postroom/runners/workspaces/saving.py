@@ -15,6 +15,7 @@ from postroom.git.objects import revisions
 from postroom.git.repository import GitError
 from postroom.git.snapshot import Snapshot
 from postroom.git.submodules import source_of
+from postroom.runners.workspaces import copy_edits
 from postroom.runners.workspaces.rescue import MAX_BRANCHES, rescue
 from postroom.runners.workspaces.state import WorkspaceState
 
@@ -104,6 +105,10 @@ class Saver:
                 state.warnings.append(f"The workspace's HEAD could not be moved to the saved work: {error}")
         self._save_named_branches(work.refs)
         self._rescue(clone, work.refs, work.commit, known=[state.base, state.tip, *state.refs.values()])
+        try:
+            copy_edits.keep(clone.folder, state)
+        except OSError as error:
+            self._keep_folder(f"Changes to copied files are not saved: {error}")
         state.other_branches = list(dict.fromkeys(state.other_branches))
         state.warnings = list(dict.fromkeys(state.warnings))
         state.write(self.state_file)

@@ -39,6 +39,10 @@ class WorkspaceState:
     objects: list[str] = field(default_factory=list)
     """Object directories that the submodules borrow from."""
     copied: list[str] = field(default_factory=list)
+    copy_stamps: dict[str, str] | None = None
+    """The stamps of the copied files while they have no unkept change by the agent. Release 0.6 recorded none."""
+    kept_copies: str = ""
+    """The folder with the copied files that the agent has changed."""
     generated: dict[str, str] = field(default_factory=dict)
     """The stamps of the files that setup, `prepare` and check wrote, by path."""
     in_command: bool = False

@@ -10,6 +10,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.git import generated
 from postroom.git.clone import Clone
 from postroom.git.snapshot import Snapshot
+from postroom.runners.workspaces import copy_edits
 from postroom.runners.workspaces.state import WorkspaceState
 
 
@@ -24,7 +25,9 @@ class TemporaryCheckout:
         """Check out a commit in place of the last save."""
         state = WorkspaceState.read(self.state_file)
         self.clone.reclaim()
-        state.own_head = state.own_head or self.clone.files.read("HEAD") or state.tip
+        if not state.own_head:
+            state.own_head = self.clone.files.read("HEAD") or state.tip
+            state.unsaved = copy_edits.find(self.clone.folder, state)
         if repeats_setup:
             state.setup = None
         state.write(self.state_file)
@@ -36,6 +39,7 @@ class TemporaryCheckout:
         if state.own_head:
             self.clone.reclaim()
             self._switch(state, state.tip, head=state.own_head)
+            copy_edits.disregard(self.clone.folder, state)
             state.own_head = ""
             state.write(self.state_file)
 
