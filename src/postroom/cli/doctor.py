@@ -26,6 +26,7 @@ from postroom.core.request import call
 
 if TYPE_CHECKING:
     from postroom.core.settings import Runner
+    from postroom.onboarding.remarks import Remark
 
 DEADLINE_S = 60.0
 """How long a check may take. Some start programs, which is slow on a busy machine."""
@@ -46,6 +47,8 @@ class Finding(NamedTuple):
     """A command that helps if it is not ok, or has a warning."""
     warns: bool = False
     """Whether it works, but deserves attention. That does not change the exit code."""
+    tried: bool = True
+    """False for what is only configured, and so gets no tick."""
 
 
 def daemon() -> Iterator[Finding]:
@@ -136,7 +139,20 @@ def personal() -> Iterator[Finding]:
         from postroom.onboarding.personal import examine
 
         for remark in examine(runner):
-            yield Finding("personal", True, f"{runner.name}: {remark.text}", remark.fix, warns=bool(remark.fix))
+            yield _from_remark("personal", runner, remark)
+
+
+def registries() -> Iterator[Finding]:
+    """Name the logins for private registries that each runner is to use."""
+    for runner in _configured_runners():
+        from postroom.onboarding.registries import examine
+
+        for remark in examine(runner):
+            yield _from_remark("registry", runner, remark)
+
+
+def _from_remark(check: str, runner: "Runner", remark: "Remark") -> Finding:
+    return Finding(check, True, f"{runner.name}: {remark.text}", remark.fix, warns=bool(remark.fix), tried=remark.tried)
 
 
 def _judge_account(runner: str, label: str, account: str, unasked_key: str | None) -> Finding:
@@ -367,7 +383,7 @@ def diagnose() -> tuple[list[Finding], int]:
     is_up = findings[0].ok
     chosen = [status, sources, runners, accounts, mcp] if is_up else [accounts_from_here]
     chosen += [disk, privacy] * data_folder().exists()
-    findings += examine(*chosen, programs, personal, agents, tmux, sandbox, limits, checks)
+    findings += examine(*chosen, programs, personal, registries, agents, tmux, sandbox, limits, checks)
     # A running daemon has its own environment, and reports missing secrets in its status.
     findings += check_settings(resolve_secrets=not is_up)
     wrong = sum(not finding.ok for finding in findings)
@@ -376,6 +392,8 @@ def diagnose() -> tuple[list[Finding], int]:
 
 def _describe(finding: Finding) -> str:
     mark = click.style("✓", fg="green") if finding.ok else click.style("✗", fg="red", bold=True)
+    if not finding.tried:
+        mark = "?"
     mark = click.style("!", fg="yellow", bold=True) if finding.warns else mark
     fix = f"\n{'fix: ':>17}{output.clean(finding.fix)}" if finding.fix and (finding.warns or not finding.ok) else ""
     return f"{mark} {finding.check:9} {output.clean(finding.what)}{fix}"

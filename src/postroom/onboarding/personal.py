@@ -1,11 +1,11 @@
 """Offer to give a runner's agent the user's own files and MCP servers, and say what does not reach it."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.onboarding.dialog import Dialog, Rows
+from postroom.onboarding.remarks import TERMINAL_CAVEAT, Remark, untried
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.programs.personal.files import Item
 from postroom.programs.personal.inventory import Inventory
@@ -18,13 +18,6 @@ SERVER_RISK = (
 )
 _BRING_FILES = "postroom init --update --personal-files"
 _ADD_SERVER = "postroom init --update --mcp-server NAME"
-
-
-class Remark(NamedTuple):
-    """A line for `doctor`. One with a `fix` is a warning."""
-
-    text: str
-    fix: str = ""
 
 
 def offer_files(plan: RunnerPlan, wanted: bool | None, *, dialog: Dialog) -> None:
@@ -114,10 +107,10 @@ def _examine_servers(runner: Runner, inventory: Inventory) -> Iterator[Remark]:
         return
     for name in runner.mcp_servers:
         if problem := inventory.find_server_problem(name):
-            caveat = " That was judged by this terminal's variables, not the daemon's." if name in servers else ""
+            caveat = f" {TERMINAL_CAVEAT}" if name in servers else ""
             yield Remark(problem + caveat, f"{program} mcp list  # or edit mcp_servers in postroom.toml")
         else:
-            yield Remark(f"{program} may use the MCP server {name}, outside the sandbox; only a run starts it")
+            yield untried(f"the MCP server {name} of {program}", servers[name].references)
     if others := ", ".join(name for name in servers if name not in runner.mcp_servers):
         is_declined = "mcp_servers" in runner.model_fields_set
         fix = "" if is_declined else _ADD_SERVER

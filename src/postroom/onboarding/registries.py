@@ -1,13 +1,15 @@
 """Ask for the user's consent to add a registry's login to the sandbox's downloads."""
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from postroom.core.hosts import Host
+from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.onboarding.dialog import Dialog
-from postroom.runners.configuration.environment import Secrets
+from postroom.onboarding.remarks import TERMINAL_CAVEAT, Remark, untried
+from postroom.runners.configuration.environment import Secrets, variables_outside
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.diagnosis import PLACES
 
@@ -54,6 +56,17 @@ def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[s
             raise Invalid(message, hint=hint)
         hosts.append(host)
     return hosts
+
+
+def examine(runner: Runner) -> Iterator[Remark]:
+    """Say which of a runner's `registry_logins` have a login. No registry is asked."""
+    for host in runner.registry_logins:
+        logins = RegistryAccess(outside=variables_outside(runner), hosts=[host]).granted
+        if logins:
+            yield untried(f"the login for {host}", [name for login in logins for name in login.variables])
+        else:
+            fix = f"postroom service install  # once it is in {PLACES}, and its variables are exported"
+            yield Remark(f"there is no login for {host}. {TERMINAL_CAVEAT}", fix)
 
 
 def _ask(access: RegistryAccess, dialog: Dialog) -> list[str]:

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from postroom.cli import service_environment
+from postroom.cli import doctor, service_environment
 from postroom.core.settings import Settings
 from postroom.errors import Invalid
 from postroom.onboarding import personal
@@ -55,7 +55,7 @@ def test_a_server_that_cannot_be_bridged_is_refused(plan, name):
 
 
 def test_doctor_names_what_an_existing_runner_lacks(plan):
-    assert list(personal.examine(plan.planned_runner)) == [
+    assert [(remark.text, remark.fix) for remark in personal.examine(plan.planned_runner)] == [
         ("claude does not get ~/.claude/skills/tax, CLAUDE.md", "postroom init --update --personal-files"),
         (
             "these MCP servers of claude are not chosen for runs: wiki, shell",
@@ -63,6 +63,18 @@ def test_doctor_names_what_an_existing_runner_lacks(plan):
         ),
         ("claude does not get your settings hooks", ""),
     ]
+
+
+def test_doctor_ticks_no_server_and_no_login(plan, tmp_path, monkeypatch):
+    (tmp_path / ".claude.json").write_text(json.dumps({"mcpServers": {"wiki": {"command": "false"}}}))
+    (tmp_path / ".npmrc").write_text("//npm.shop.test/:_authToken=${SHOP}\n//npm.other.test/:_authToken=${OTHER}")
+    monkeypatch.setenv("SHOP", "sesame")
+    plan.set_runner(mcp_servers=["wiki"], registry_logins=["npm.shop.test", "npm.other.test"])
+    monkeypatch.setattr(doctor, "_configured_runners", lambda: [plan.planned_runner])
+    text = "\n".join(map(doctor._describe, doctor.examine(doctor.personal, doctor.registries)))
+    assert "? personal  fixer: the MCP server wiki of claude is configured, but was not tried\n" in text
+    assert "? registry  fixer: the login for npm.shop.test is configured, but was not tried; it takes SHOP" in text
+    assert "there is no login for npm.other.test. That was judged by this terminal's variables" in text
 
 
 def test_the_service_gets_the_variables_of_chosen_servers_and_registries(plan, tmp_path, monkeypatch):

@@ -33,6 +33,7 @@ def doctor(context: click.Context, config: str | None) -> int:
     rows = [
         {"check": it.check, "state": "ok" if it.ok else "fail", "found": it.what, "fix": None if it.ok else it.fix}
         for it in findings
+        if it.tried  # this format has no state for the others
     ]
     click.echo(json.dumps(rows))
     return code
