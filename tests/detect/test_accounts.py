@@ -166,6 +166,14 @@ def test_the_sources_to_break_are_those_that_tests_import(test, text, imported):
     assert find_importers({test: text}, sources).keys() == imported
 
 
+def test_a_step_for_another_shell_is_a_gap_unless_it_has_a_reason(read_ci):
+    steps = [{"run": name, "shell": "pwsh", "continue-on-error": name == "Try"} for name in ("Gate", "Sign", "Try")]
+    root, jobs = read_ci(steps)
+    result = account_for_steps(jobs, Recipe([], left_out={"pwsh: Sign": "needs a key"}), root, directory="")
+    assert result.gaps == {UNEXPLAINED: ["`pwsh: Gate`"]}
+    assert result.excused == {"needs a key": ["`pwsh: Sign`"], "CI lets it fail": ["`pwsh: Try`"]}
+
+
 def test_a_step_counts_if_a_later_one_fails_in_its_place(read_ci):
     linters = [{"id": name, "run": f"{name} .", "continue-on-error": True} for name in ("mypy", "flake8")]
     root, jobs = read_ci([*linters, {"if": "steps.mypy.outcome == 'failure'", "run": "exit 1"}])

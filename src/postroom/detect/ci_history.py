@@ -94,9 +94,10 @@ def digest_checks(git: Git, commit: str) -> str:
 
 def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) -> CiState:
     folder = _CiFolder(root.path, root.root, root.is_installed, earlier)
-    scripts = set()
+    scripts: set[tuple[str, str]] = set()
     copies = []
     for job in ci.read_all(folder, tracked, Notes()):
+        scripts.update((step.directory, step.script) for step in job.definition.foreign_steps)
         for command in job.commands:
             if command.purpose.role != "skip" or not provisions(command):
                 variables = " ".join([*map("=".join, command.environment.items()), *command.exports])

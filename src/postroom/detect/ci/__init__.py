@@ -62,7 +62,8 @@ def find_tested(jobs: Iterable[ResolvedJob]) -> set[tuple[str, str]]:
 
 
 def _only_runs_postroom(job: ResolvedJob) -> bool:
-    return job.runs_postroom and not job.definition.actions and all(map(provisions, job.commands))
+    has_unread_checks = job.definition.actions or job.definition.foreign_steps
+    return job.runs_postroom and not has_unread_checks and all(map(provisions, job.commands))
 
 
 def _checks_changes(job: ResolvedJob) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import product
 from math import prod
-from posixpath import join, normpath
+from posixpath import basename, join, normpath
 from typing import Any
 
 from postroom.core.checks import SERVICE_PORTS, TOOLS, Service
@@ -120,21 +120,26 @@ class _Reader:
         for step in steps:
             if any(f"steps.{text(step.get('id'))}.outcome" in verdict for verdict in verdicts):
                 step.pop("continue-on-error", None)  # a later step fails in its place
-            if len(job.steps) > MAX_STEPS:
+            if len(job.steps) + len(job.foreign_steps) > MAX_STEPS:
                 raise Unusable(f"it has more than {MAX_STEPS} steps")
             reader = self._with_variables(step)
             if not may_hold(step.get("if"), reader.contexts):
                 continue
             if uses := _read_uses(step).partition("@")[0]:
                 reader._add_action(job, uses, step)
-            elif re.match(r"$|(ba)?sh\b", text(step.get("shell"))):
-                folder = reader._fill(step.get("working-directory")) or directory
-                reader._add_script(job, reader._fill(step.get("run")), folder, step)
+                continue
+            script = reader._fill(step.get("run"))
+            folder = reader._fill(step.get("working-directory")) or directory
+            shell = basename(reader._fill(step.get("shell")).partition(" ")[0])
+            if shell in ("", "sh", "bash"):
+                job.steps.append(reader._read_step(script, folder, step))
+            else:
+                job.foreign_steps.append(reader._read_step(f"{shell}: {script}", folder, step))
 
-    def _add_script(self, job: CiJob, script: str, directory: str, step: dict[str, Any]) -> None:
+    def _read_step(self, script: str, directory: str, step: dict[str, Any]) -> CiStep:
         directory = normpath(directory.replace(ROOT, ".") or ".")
         may_fail = self._fill(step.get("continue-on-error")) == "true"
-        job.steps.append(CiStep(script, "" if directory == "." else directory, self.contexts["env"], may_fail))
+        return CiStep(script, "" if directory == "." else directory, self.contexts["env"], may_fail)
 
     def _add_action(self, job: CiJob, uses: str, step: dict[str, Any]) -> None:
         inputs = {name: self._fill(value) for name, value in table(step, "with").items()}
@@ -150,7 +155,7 @@ class _Reader:
             action = self._load(manifest or uses)
             self._call(action, step)._add_steps(job, table(action, "runs"), "")
         elif script := _script_of_action(uses):
-            self._add_script(job, script, inputs.get("working-directory", ""), step)
+            job.steps.append(self._read_step(script, inputs.get("working-directory", ""), step))
         elif kind := services.kind_of(uses):
             job.services.append(_service_of_action(kind, inputs))
         elif inputs.get("push") == "true" or (_DEPLOYS.search(uses) and not _REPORTS.search(uses)):

@@ -48,6 +48,8 @@ class CiJob:
     file: str
     name: str
     steps: list[CiStep] = field(default_factory=list)
+    foreign_steps: list[CiStep] = field(default_factory=list)
+    """Those for another shell than sh or bash, which are only named. Each script begins like `pwsh: `."""
     services: list[Service] = field(default_factory=list)
     tools: dict[str, str] = field(default_factory=dict)
     """The versions of Python and Node, as they are written."""

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.commands import Command, ResolvedJob
+from postroom.detect.ci.model import CiStep
 from postroom.detect.ci.roles import examine, has_browser_tests, without_calls
 from postroom.detect.ci.steps import is_side_check, is_threshold, provisions, runs_in_container
 from postroom.detect.parts import folder_of, is_within
@@ -39,14 +40,21 @@ def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder,
                     account.excused[reason].append(f"`{linter}`")
                 continue
             name = name_of(command.text)
-            reason = reason_to_leave_out(recipe, name) or _find_reason(command, job)
-            if reason:
-                account.excused[reason].append(f"`{name}`")
-            else:
-                account.gaps[UNEXPLAINED].append(f"`{name}`")
+            _enter(account, f"`{name}`", reason_to_leave_out(recipe, name) or _find_reason(command, job))
+        for step in job.definition.foreign_steps:
+            if not is_elsewhere(step, directory):
+                name = name_of(step.script)
+                _enter(account, f"`{name}`", reason_to_leave_out(recipe, name) or _excuse_foreign_step(step, job))
         for name in job.definition.omitted:
             account.excused[reason_to_leave_out(recipe, name) or "it has no counterpart here"].append(name)
     return account
+
+
+def _enter(account: Account, name: str, reason: str) -> None:
+    if reason:
+        account.excused[reason].append(name)
+    else:
+        account.gaps[UNEXPLAINED].append(name)
 
 
 def name_of(command: str) -> str:
@@ -80,7 +88,7 @@ def find_opaque_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder)
                 yield command
 
 
-def is_elsewhere(command: Command, directory: str) -> bool:
+def is_elsewhere(command: Command | CiStep, directory: str) -> bool:
     """Return whether a command belongs to another project of the repository than the one in `directory`."""
     return not (is_within(command.directory, directory) or is_within(directory, command.directory))
 
@@ -98,7 +106,7 @@ def checks_changes(job: ResolvedJob) -> bool:
     commands = [command for command in job.commands if not provisions(command)]
     if any(_may_check(command) or command.purpose.role == "browser" for command in commands):
         return True
-    return not deploys(job) and any(map(is_unknown, commands))
+    return not deploys(job) and (bool(job.definition.foreign_steps) or any(map(is_unknown, commands)))
 
 
 def deploys(job: ResolvedJob) -> bool:
@@ -141,6 +149,12 @@ def is_used(command: Command, recipe: Recipe, root: Folder) -> bool:
 def find_unused_linters(command: Command, recipe: Recipe, root: Folder) -> list[str]:
     used = "\n".join(examine(check.command, folder_of(root, check.directory)).text for check in recipe.checks)
     return sorted(linter for linter in scripts.find_linters(command.purpose.text) if linter not in used)
+
+
+def _excuse_foreign_step(step: CiStep, job: ResolvedJob) -> str:
+    if step.may_fail:
+        return "CI lets it fail"
+    return "its job deploys or publishes" if job.definition.deploys else ""
 
 
 def _find_reason(command: Command, job: ResolvedJob) -> str:

@@ -49,6 +49,9 @@ def _list_in_job(job: ResolvedJob, recipe: Recipe, root: Folder) -> Iterator[str
             yield from ci_steps.find_unused_linters(command, recipe, root)
         else:
             yield ci_steps.name_of(command.text)
+    for step in job.definition.foreign_steps:
+        if not ci_steps.is_elsewhere(step, recipe.directory):
+            yield ci_steps.name_of(step.script)
     yield from job.definition.actions
 
 
