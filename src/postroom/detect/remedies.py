@@ -5,6 +5,7 @@ import subprocess
 from collections.abc import Sequence
 
 from postroom.detect.model import PartResult
+from postroom.verify.causes import find_cause
 
 QUERY_TIMEOUT_S = 10
 _NO_COMMAND = re.compile(
@@ -76,18 +77,8 @@ def as_sentence(clause: str) -> str:
 
 
 def find_error(output: str) -> str:
-    """Return the line that most likely says why a command has failed."""
-    lines = [line.strip() for line in output.splitlines() if line.strip()]
-    return " ".join(_choose_error_line(lines).split())[:200]
-
-
-def _choose_error_line(lines: list[str]) -> str:
-    """Return the first line that looks like an error, or else the last one that is not make's own complaint."""
-    for pattern in (r"^\W*(npm )?(\w*error|\w*exception|fatal|ERR_\w+)\b.{15}", r"\berror:|not found"):
-        for line in lines:
-            if re.search(pattern, line, re.IGNORECASE):
-                return line
-    return next((line for line in reversed(lines) if not re.match(r"make.*\*\*\*", line, re.IGNORECASE)), "no output")
+    """Return why a command has most likely failed, on one line that is never empty."""
+    return find_cause(output) or "no output"
 
 
 def _suggest_installation(output: str) -> str:

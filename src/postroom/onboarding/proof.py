@@ -18,6 +18,7 @@ from postroom.onboarding.trial_agent import TrialAgent
 from postroom.onboarding.trial_process import run_trial
 from postroom.runners.configuration.environment import Secrets, reserve_for_servers
 from postroom.runners.configuration.variants import config_of, tried_commands, variants
+from postroom.verify.causes import end_with_cause
 from postroom.verify.project import FILE
 from postroom.verify.project_file import render
 from postroom.verify.recipe import Recipe
@@ -191,4 +192,4 @@ def _show_output(outcome: TrialOutcome, dialog: Dialog) -> None:
         subject = f"The output of {result.name}" if result.name else "The output"
         dialog.say()
         dialog.say(f"{subject} ends with:")
-        dialog.quote("\n".join(result.output.splitlines()[-line_count:]))
+        dialog.quote(end_with_cause(result.output, line_count))

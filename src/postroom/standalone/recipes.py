@@ -16,6 +16,7 @@ from postroom.standalone.memory import RecipeMemory, Remembered
 from postroom.standalone.model import CannotCheck
 from postroom.standalone.transcript import Transcript
 from postroom.verify.api import lock_workspace
+from postroom.verify.causes import end_with_cause
 from postroom.verify.ci_record import CiProofs, read_ids
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE
@@ -164,7 +165,7 @@ class RecipeChooser:
             return
         for result in outcome.results:
             if result.output:
-                self.dialog.quote("\n".join(result.output.splitlines()[-SHOWN_LINES:]))
+                self.dialog.quote(end_with_cause(result.output, SHOWN_LINES))
         for advice in self.transcript.login_advice:
             self.dialog.say(advice)
         hint = f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base"

@@ -1,5 +1,6 @@
 """Decide whether the base is so broken that its checks can say nothing about a change."""
 
+from postroom.verify.causes import find_cause
 from postroom.verify.evidence.comparison import FEW_FAILURES_SHARE, has_many_failures
 from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.tally import Tally
@@ -41,7 +42,7 @@ def find_breakage(verification: Verification) -> str:
 def _describe(name: str, result: CheckResult) -> str:
     is_missing = result.command.code == NOT_FOUND and not result.report
     if result.step != "check" or result.command.was_cut_off or result.report_problem or is_missing:
-        return _with_cause(result.reason, result.command.tail.strip().rpartition("\n")[2])
+        return _with_cause(result.reason, find_cause(result.command.tail))
     if not result.report:  # an exit code does not tell one failure from many
         return ""
     tally = Tally(result.report, {})

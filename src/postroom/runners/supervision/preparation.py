@@ -284,7 +284,7 @@ class Preparation:
         """Warn of failed setups. Unless the agent may repair them, end the run instead."""
         if failures and not self._may_repair(prepared):
             command = failures[0].command
-            return obstructed(failures[0].reason, output=f"{command.tail}\n{command.refusal}".strip())
+            return obstructed(failures[0].reason, output=command.tail, advice=command.refusal)
         self._journal.warn([f"{failure.reason}." for failure in failures])
         return None
 

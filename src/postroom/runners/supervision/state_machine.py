@@ -28,6 +28,7 @@ from postroom.runners.supervision.feedback import (
 )
 from postroom.runners.supervision.person import Decision
 from postroom.runners.workspaces.workspace import Saved
+from postroom.verify.causes import find_cause
 
 MAX_TARGET_MERGES = 3
 REFUSED = "the agent was not allowed a tool that it needs"
@@ -243,12 +244,14 @@ def next_step(state: RunState, result: StepResult) -> Transition:
 
 
 def obstructed(
-    reason: str, cause: TroubleKind = TroubleKind.CONFIGURATION, *, output: str = "", holder: str = ""
+    reason: str, cause: TroubleKind = TroubleKind.CONFIGURATION, *, output: str = "", advice: str = "", holder: str = ""
 ) -> Verdict:
     """Release the todo without using an attempt, and pause the runner, or only the `holder`."""
-    last_line = output.rpartition("\n")[2][:300]
-    pause = Obstacle(cause=cause, reason=f"{reason}: {last_line}" if output else reason, holder=holder)
-    return Verdict(outcome="released", note=f"{reason}\n{output}".strip(), pause=pause)
+    summary = f"{reason}: {find_cause(output)}" if output else reason
+    if advice:
+        summary = f"{summary.removesuffix('.')}. {' '.join(advice.split())}"
+    note = "\n".join(filter(None, [reason, output, advice])).strip()
+    return Verdict(outcome="released", note=note, pause=Obstacle(cause=cause, reason=summary, holder=holder))
 
 
 def awaiting_repair(job: Job, reason: str) -> Verdict:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from postroom.verify.causes import end_with_cause
 from postroom.verify.evidence.declarations import Body, Declarations
 from postroom.verify.evidence.linter_findings import LinterComparison, compare_linter
 from postroom.verify.evidence.tally import Tally, Test
@@ -208,4 +209,4 @@ def has_many_failures(tally: Tally) -> bool:
 
 
 def end_of(output: str) -> str:
-    return "\n".join(output.splitlines()[-SHOWN_LINES:])
+    return end_with_cause(output, SHOWN_LINES)
