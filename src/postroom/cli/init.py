@@ -84,7 +84,7 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], database: str | None, **flags: Any) -> int:
     """Connect this repository: labelled issues become pull requests.
 
-    Without a git remote, it sets up a runner for `postroom do`.
+    Without a forge, it sets up a runner for `postroom do`.
     Says what it will do and what the agent may do, and asks before it changes anything. Idempotent.
     On a terminal without --yes, the exit code is 1 if the trial finds no working check, or the agent cannot start.
     """

@@ -2,16 +2,16 @@
 
 import asyncio
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
 
 from postroom.core.files import expand_path
-from postroom.core.settings import Settings
+from postroom.core.settings import Runner, Settings
 from postroom.detect.model import TrialOutcome
 from postroom.errors import Forbidden, Invalid, NotFound, PostroomError
 from postroom.forges.connect import FORGES, connect, locate
-from postroom.forges.errors import ForgeError
+from postroom.forges.errors import ForgeError, UnknownForge
 from postroom.forges.model import Access, ForgeKind, Location
 from postroom.onboarding import credentials, document, forks, notifications
 from postroom.onboarding.checkout import Checkout
@@ -23,6 +23,7 @@ from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.runner_steps import RunnerSteps
 from postroom.onboarding.team import Team
 from postroom.onboarding.trackers import TrackerSteps
+from postroom.sources.settings_file import SettingsFile
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,6 +40,10 @@ class Connected:
     notes: list[str] = field(default_factory=list)
 
 
+class _NoForge(NotFound):
+    """A remote is a path, or its host has answered and is no forge."""
+
+
 def connect_repository(
     folder: Path, options: Options, settings: Settings, dialog: Dialog, team: Team | None = None
 ) -> Connected:
@@ -47,7 +52,18 @@ def connect_repository(
     team = team or Team()
     try:
         if checkout.remote:
-            return _connect_to_forge(checkout, options, settings, dialog, team)
+            try:
+                plan = _plan_for_remote(checkout, options, settings, dialog)
+            except _NoForge:
+                if _needs_forge(options) or options.remote or _is_publishing(checkout, settings):
+                    raise
+                dialog.say(
+                    f"The remote {checkout.remote} is on no known forge, so init goes on as without a remote; "
+                    "if that is wrong, give --forge and --url."
+                )
+                checkout = replace(checkout, remote="", url="", base="HEAD")
+            else:
+                return _connect_to_forge(checkout, plan, options, settings, dialog, team)
         return _connect_locally(checkout, options, settings, dialog, team)
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
@@ -63,14 +79,28 @@ def find_forge(checkout: Checkout, options: Options, settings: Settings, dialog:
     return plan, find_credential()
 
 
-def _connect_locally(checkout: Checkout, options: Options, settings: Settings, dialog: Dialog, team: Team) -> Connected:
-    """Set up a runner for `postroom do`, in a repository without a remote."""
-    root = checkout.root
+def _needs_forge(options: Options) -> bool:
     remote_only = (options.token_file, options.app_id, options.app_key, options.forge, options.url, options.notify)
-    if any(remote_only) or options.tracker:
+    return any(remote_only) or bool(options.tracker)
+
+
+def _find_runner(checkout: Checkout, existing: SettingsFile) -> Runner | None:
+    return next((runner for runner in existing.runner if runner.repository.resolve() == checkout.root.resolve()), None)
+
+
+def _is_publishing(checkout: Checkout, settings: Settings) -> bool:
+    """Return whether the clone is connected to a forge already, as with `--forge` and `--url`."""
+    runner = _find_runner(checkout, read_settings(settings.config))
+    return bool(runner and runner.publish_to)
+
+
+def _connect_locally(checkout: Checkout, options: Options, settings: Settings, dialog: Dialog, team: Team) -> Connected:
+    """Set up a runner for `postroom do`, in a repository without a remote on a forge."""
+    root = checkout.root
+    if _needs_forge(options):
         raise NotFound(f"{root} has no git remote, which these options need", hint="git remote add origin URL")
     existing = read_settings(settings.config)
-    runner = next((runner for runner in existing.runner if runner.repository.resolve() == root.resolve()), None)
+    runner = _find_runner(checkout, existing)
     name = team.name_runner(free_name(root.name, existing))
     plan = RunnerPlan(file=settings.config, name=name, queue=name, runner=runner)
     steps = RunnerSteps(plan=plan, options=options, settings=settings, dialog=dialog, has_settings=plan.has_runner)
@@ -79,8 +109,8 @@ def _connect_locally(checkout: Checkout, options: Options, settings: Settings, d
 
     action = "Updating" if runner else "Setting up"
     purpose = "For each `postroom do`, Postroom runs the agent, and saves its work to a new local branch."
-    steps.confirm(f"{action} {root}, which has no git remote", purpose=[("tasks", purpose)])
-    notes = ["For pull requests, add a remote on a forge, and run `postroom init` again."]
+    steps.confirm(f"{action} {root}, which has no remote on a forge", purpose=[("tasks", purpose)])
+    notes = ["For pull requests, add a remote on a forge, and run `postroom init --remote NAME`."]
     outcome, notes = steps.prove(notes, fetch_variables={}, token="")
 
     if plan.changes:
@@ -96,10 +126,9 @@ def _connect_locally(checkout: Checkout, options: Options, settings: Settings, d
 
 
 def _connect_to_forge(
-    checkout: Checkout, options: Options, settings: Settings, dialog: Dialog, team: Team
+    checkout: Checkout, plan: Plan, options: Options, settings: Settings, dialog: Dialog, team: Team
 ) -> Connected:
     """Set up a source and a runner, so that a labelled issue becomes a pull request."""
-    plan = _plan_for_remote(checkout, options, settings, dialog)
     app = _app_reference(options.app_id, options.app_key, plan.location)
     notify_url = options.notify
     if notify_url:
@@ -224,7 +253,8 @@ def _locate(checkout: Checkout, kind: ForgeKind | None, url: str | None) -> Loca
     try:
         return asyncio.run(locate(checkout.url, kind=kind, url=url))
     except ForgeError as error:
-        raise NotFound(f"the forge of the remote {checkout.remote} was not found: {error}", hint=hint) from None
+        kind_of_error = _NoForge if isinstance(error, UnknownForge) else NotFound
+        raise kind_of_error(f"the forge of the remote {checkout.remote} was not found: {error}", hint=hint) from None
 
 
 def _app_reference(app_id: str | None, key_file: str | None, location: Location) -> str:

@@ -48,6 +48,20 @@ def test_a_task_becomes_a_pull_request(github, init, daemon, tmp_path):
         assert f"branch {pull.head} pull request http" in init(shop, "show", id, name="todo")[1]
 
 
+def test_a_remote_that_is_no_forge_counts_as_none(local, init, tmp_path):
+    git(tmp_path, "clone", "--quiet", "--bare", local, "backup.git")
+    git(local, "remote", "add", "origin", tmp_path / "backup.git")
+    code, said = init(local, *FLAGS, "--no-trial", "--forge", "gitea")
+    assert code == 1, said
+    assert "the forge of the remote origin was not found" in said
+    code, said = init(local, *FLAGS, "--no-trial")
+    assert code == 0, said
+    assert "The remote origin is on no known forge" in said
+    [runner] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["runner"]
+    assert runner["repository"] == str(local)
+    assert "base" not in runner
+
+
 def test_without_a_remote_the_work_is_on_a_branch(local, init, daemon, tmp_path):
     code, said = init(local, *FLAGS, "--setup", "", "--check", f"{sys.executable} -SB -c 'import total'", "--strict")
     assert code == 0, said
