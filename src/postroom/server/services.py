@@ -182,7 +182,7 @@ class Services(CoreServices):
 
     async def tick(self) -> None:
         """Do what time does in every part."""
-        async with self.ticker.lock:
+        async with self.ticker.exclusive():
             for part in self.ticks:
                 await part()
 

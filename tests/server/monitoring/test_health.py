@@ -39,6 +39,14 @@ async def test_readiness_follows_a_tick_that_fails_or_hangs(post, anna, monkeypa
     assert "ready" in await until_ready_is(anna, 200)
 
 
+async def test_a_tick_does_not_wait_forever_for_one_that_hangs(post, monkeypatch):
+    services = post.app.state.services
+    async with services.ticker.exclusive():
+        monkeypatch.setattr(health, "STALE_AFTER_S", 0.01)
+        with pytest.raises(Unavailable, match="maintenance has not finished"):
+            await services.tick()
+
+
 @pytest.mark.parametrize("error", [ZeroDivisionError, asyncio.CancelledError])
 async def test_a_background_task_that_dies_is_reported(post, anna, caplog, error):
     async def work():

@@ -3,7 +3,8 @@
 import asyncio
 import logging
 import time
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager, suppress
 
 from postroom.core import metrics
 from postroom.core.db import Database
@@ -22,8 +23,7 @@ class Ticker:
     def __init__(self, db: Database, parts: Sequence[Callable[[], Awaitable[None]]]) -> None:
         self.db = db
         self.parts = parts
-        self.lock = asyncio.Lock()
-        """Held during a round, since no part expects to run beside itself."""
+        self._lock = asyncio.Lock()
         self.error: str | None = None
         self.finished_at = time.monotonic()
 
@@ -34,13 +34,27 @@ class Ticker:
         stale = f"periodic maintenance has not finished for {age:.0f} s" if age > STALE_AFTER_S else None
         return self.db.fault or self.error or stale
 
+    @asynccontextmanager
+    async def exclusive(self) -> AsyncIterator[None]:
+        """Keep other rounds out, since no part expects to run beside itself. Raise Unavailable if one hangs."""
+        try:
+            async with asyncio.timeout(STALE_AFTER_S):
+                await self._lock.acquire()
+        except TimeoutError:
+            raise Unavailable(f"periodic maintenance has not finished for {STALE_AFTER_S:.0f} s") from None
+        try:
+            yield
+        finally:
+            self._lock.release()
+
     async def run(self) -> None:
         """Tick until cancelled."""
         while True:
             await asyncio.sleep(TICK_S)
-            async with self.lock:
-                with metrics.TICK_SECONDS.time():
-                    await self._tick()
+            with suppress(Unavailable):  # `fault` reports the round that hangs
+                async with self.exclusive():
+                    with metrics.TICK_SECONDS.time():
+                        await self._tick()
 
     async def _tick(self) -> None:
         problem = None
