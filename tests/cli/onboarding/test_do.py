@@ -6,6 +6,7 @@ import subprocess
 import sys
 import tomllib
 from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 
@@ -67,13 +68,20 @@ def test_without_a_remote_the_work_is_on_a_branch(local, init, daemon, tmp_path)
     assert code == 0, said
     assert "postroom do" in said
     assert "Already set up" in init(local, *FLAGS)[1]
+    (local / "CLAUDE.md").write_text("mine\n")
+    settings = tmp_path / "d/postroom.toml"
+    settings.write_text(settings.read_text().replace("[[runner]]", '[[runner]]\ncopy = ["CLAUDE.md"]'))
     assert init(local, "Fix it", name="do")[0] == 3
     with daemon():
+        act(tmp_path, "echo fixed > cart; echo rule >> CLAUDE.md")
         code, said = init(local, "Fix", "the", "cart", name="do")
         [branch] = git(local, "branch", "--list", "postroom/*").split()
         assert code == 0, said
         assert branch in said
         assert git(local, "show", f"{branch}:cart") == "fixed\n"
+        kept = re.search(r"The changes to 'CLAUDE.md' are kept in (\S+)\.", said)[1]
+        assert Path(kept, "CLAUDE.md").read_text() == "mine\nrule\n"
+        assert "To read the run's log: postroom runner log" in said
 
         act(tmp_path, f"{sys.executable} -m postroom todo ask $(grep -o 'td_[^ ]*' {tmp_path}/task | head -1) Why")
         code, said = init(local, "Paint it", name="do")
