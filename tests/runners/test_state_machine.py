@@ -8,7 +8,7 @@ from postroom.programs import ProgramResult, Trouble, TroubleKind, Usage
 from postroom.programs.turn import Turn
 from postroom.runners.job import Directive, Job, Policy, RunnerConfig, Slot, Start, Take, Task
 from postroom.runners.supervision import state_machine
-from postroom.runners.supervision.state_machine import (
+from postroom.runners.supervision.step_types import (
     Edited,
     FailedEarly,
     Inspected,

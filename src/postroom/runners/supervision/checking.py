@@ -10,7 +10,7 @@ from postroom.runners.supervision.feedback import FAILED_EARLY
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
-from postroom.runners.supervision.state_machine import Verified
+from postroom.runners.supervision.step_types import Verified
 from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts

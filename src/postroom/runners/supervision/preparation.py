@@ -19,7 +19,8 @@ from postroom.runners.supervision.lookahead import Lookahead
 from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.runners.supervision.recipe_rules import describe_recipe
-from postroom.runners.supervision.state_machine import Verdict, awaiting_repair, obstructed
+from postroom.runners.supervision.state_machine import awaiting_repair, obstructed
+from postroom.runners.supervision.step_types import Verdict
 from postroom.runners.supervision.target import Target
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.workspace import Prepared, Workspace

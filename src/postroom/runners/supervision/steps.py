@@ -19,7 +19,8 @@ from postroom.runners.supervision.person import Decision, InteractiveSession, Te
 from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.runners.supervision.preparation import Preparation, PreparedRun
 from postroom.runners.supervision.reviews import PullRequestReview, WorkReview, discarding_edits
-from postroom.runners.supervision.state_machine import (
+from postroom.runners.supervision.state_machine import RunState, awaiting_repair, next_step, obstructed, proposal_for
+from postroom.runners.supervision.step_types import (
     AgentTurn,
     Edited,
     FailedEarly,
@@ -30,17 +31,12 @@ from postroom.runners.supervision.state_machine import (
     PersonTurn,
     Prepare,
     Ready,
-    RunState,
     Step,
     StepResult,
     TurnResult,
     Verdict,
     Verified,
     Verify,
-    awaiting_repair,
-    next_step,
-    obstructed,
-    proposal_for,
 )
 from postroom.runners.workspaces.workspace import Saved, Workspace
 from postroom.sandbox.config import Environment

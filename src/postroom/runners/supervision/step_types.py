@@ -1,0 +1,154 @@
+"""The steps of a run, and their results. `state_machine.py` has the rules that connect them."""
+
+from dataclasses import dataclass
+from typing import Literal
+
+from postroom.programs import Trouble, TroubleKind
+from postroom.programs.turn import Turn
+from postroom.runners.job import Directive, Ending, Job
+from postroom.runners.workspaces.workspace import Saved
+
+
+@dataclass(frozen=True, kw_only=True)
+class Obstacle:
+    """Trouble that would hit any todo, and so pauses the runner, or one of its programs."""
+
+    cause: TroubleKind | Literal["broken_base"]
+    reason: str
+    resets_at: float | None = None
+    holder: str = ""
+    """What is paused, if not the whole runner."""
+
+    @classmethod
+    def of(cls, trouble: Trouble, job: Job) -> "Obstacle":
+        """Return the obstacle for a program's trouble. Only a full disk would stop the next program too."""
+        holders = {TroubleKind.DISK_FULL: "", TroubleKind.CONFIGURATION: job.slot.own_holder}
+        holder = holders.get(trouble.kind, job.slot.account_holder)
+        return cls(cause=trouble.kind, reason=trouble.reason, resets_at=trouble.resets_at, holder=holder)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Verdict:
+    """How the run ends. Any step may have this as its result."""
+
+    outcome: Ending
+    note: str
+    retry: bool = True
+    pause: Obstacle | None = None
+
+
+@dataclass(frozen=True)
+class Prepare:
+    """Check the branch out, merge, and run setup."""
+
+    merges_target: bool = False
+
+
+@dataclass(frozen=True)
+class AgentTurn:
+    """Give the agent a turn, with the task or with `feedback`, and save its work."""
+
+    feedback: str = ""
+
+
+@dataclass(frozen=True)
+class PersonTurn:
+    """Let the person work and decide, and save their work. With a `problem`, they decide first."""
+
+    problem: str = ""
+
+
+@dataclass(frozen=True)
+class Verify:
+    """Run the checks on the last save."""
+
+    keep_edits: bool
+    may_end_early: bool = False
+    """Whether a failure in the changed test files may go back to the agent before the rest has run."""
+
+
+@dataclass(frozen=True)
+class Observe:
+    """Gather the evidence for a commit that the agent has not made. A failure is only reported."""
+
+
+@dataclass(frozen=True)
+class Inspect:
+    """Gather the evidence, search for secrets, and ask the reviewer."""
+
+    description: str
+    review_failure: str = ""
+    """Why the reviewer of a pull request has given no answer."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Ready:
+    """The workspace is prepared."""
+
+    has_checks: bool
+    is_known_program: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class TurnResult:
+    """A turn has ended, and its work is saved."""
+
+    turn: Turn
+    saved: Saved
+    directive: Directive
+    """The state of the claim, and the outcome that was last proposed."""
+    has_proposed: bool
+    """Whether the outcome in `directive` is from this turn."""
+    summary: str = ""
+    changed: bool = False
+    """Whether any turn of this run has added to the branch."""
+    missing: tuple[str, ...] = ()
+    """The branches of predecessors that the save lacks."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Edited:
+    """The checks have changed files, as formatters do, and those are saved."""
+
+    saved: Saved
+
+
+@dataclass(frozen=True)
+class FailedEarly:
+    """The changed test files have new failures. That is no verdict, and uses up no round."""
+
+    objection: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Verified:
+    """The checks have run on the last save."""
+
+    objection: str = ""
+    """Why the commit does not pass."""
+    base_failure: str | None = None
+    """The output on the base, if every check that fails does so there too."""
+    has_new_failures: bool = False
+    """Whether the change has failed tests or linter findings that the base's failure does not explain."""
+    is_inherited: bool = False
+    """Whether the person's commit that the work builds on fails in the same way."""
+    was_seen: bool = False
+    """Whether the agent knew of the failure when it completed."""
+    needs_target: str = ""
+    """Why the target branch has to be merged into this run's work."""
+
+
+@dataclass(frozen=True)
+class Observed:
+    """The evidence is recorded."""
+
+
+@dataclass(frozen=True)
+class Inspected:
+    """The work is inspected. Its author should read the `remarks` before it is published."""
+
+    remarks: tuple[str, ...] = ()
+
+
+Step = Prepare | AgentTurn | PersonTurn | Verify | Observe | Inspect
+StepResult = Ready | TurnResult | Edited | FailedEarly | Verified | Observed | Inspected | Verdict
