@@ -10,7 +10,8 @@ from postroom.review.execution import open_side
 from postroom.review.findings import test_of
 from postroom.review.intake import ReviewTest
 from postroom.review.opinions import shorten
-from postroom.verify.evidence.model import SHOWN_REMARK, Finding
+from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.wording import SHOWN_REMARK
 from postroom.verify.verifier import Verifier
 
 ADVICE = (

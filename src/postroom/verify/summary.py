@@ -3,7 +3,8 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from postroom.verify.evidence.model import SHOWN_REMARK, VERDICTS, Finding, Level
+from postroom.verify.evidence.model import VERDICTS, Finding, Level
+from postroom.verify.evidence.wording import SHOWN_REMARK
 
 Quote = Callable[[str], str]
 """Sets untrusted text apart."""

@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from postroom.verify.coverage.model import FileLines, Landmark, LineRange, count_lines
-from postroom.verify.evidence.model import SHOWN_CHARACTERS, SHOWN_PATHS, Finding, Kind
+from postroom.verify.evidence.model import Finding, Kind
+from postroom.verify.evidence.wording import SHOWN_CHARACTERS, SHOWN_PATHS
 
 MAX_LISTED = 200
 

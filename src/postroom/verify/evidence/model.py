@@ -1,11 +1,10 @@
-"""One observation about a change, and its words."""
+"""One observation about a change. Its words are in `wording.py`."""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, NamedTuple, get_args
-from urllib.parse import unquote
 
-from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
+from postroom.verify.evidence import wording
 
 Kind = Literal[
     "merged", "clean_checkout", "check_passes", "check_fails", "check_excused", "base_passes", "base_fails", "flaky",
@@ -38,160 +37,8 @@ PAGES = (
 REVIEWS = tuple(kind for kind in get_args(Kind) if kind.startswith("review_"))
 FAILING_REVIEW_TESTS = ("review_reproduced", "review_example")
 Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
-OMISSIONS: dict[Omission, str] = {
-    "bottom": "the bottom of a page that is too long",
-    "side": "the side of a page that is too wide",
-    "overflow": "content that is scrolled or cut off inside an element",
-    "frame": "a frame from outside the application",
-    "loading": "data that was still loading",
-}
-"""What a screenshot may leave out."""
 MAX_PATHS = 50
-SHOWN_PATHS = 5
-SHOWN_CHARACTERS = 200
 MAX_NAME = 200
-SHOWN_REMARK = 600
-_WORDS: dict[Kind, tuple[Level, str]] = {
-    "merged": ("note", "The change was checked as merged into {base} at {commit}"),
-    "clean_checkout": ("note", "The checks ran in a clean checkout"),
-    "setup_reused": (
-        "note",
-        "Setup was not repeated, because none of the files that it read has changed. Setup may also depend "
-        "on files in ways that Postroom cannot observe",
-    ),
-    "check_passes": ("good", "{check} passes"),
-    "check_fails": ("failure", "{check} fails"),
-    "check_killed": ("failure", "{check} did not finish: {reason}"),
-    "check_excused": ("note", "{check}: {number} {tests_pass}{skipped}, and every failing test also fails on {base}"),
-    "base_passes": ("good", "{check} passes on {base}"),
-    "base_fails": ("note", "{check} fails on {base}"),
-    "flaky": ("warning", "{check} failed and then passed on the same files"),
-    "new_failures": ("failure", "{tests} {fails} here, and not on {base}"),
-    "different_failures": ("failure", "{tests} {fails} differently here than on {base}"),
-    "dropped_failures": ("warning", "{tests} failed on {base}, and {is} now gone or skipped"),
-    "old_failures": ("note", "{tests} {fails} here and on {base}"),
-    "ignored_failures": ("warning", "{tests} {fails}, although {check} exits with 0"),
-    "mended_tests": ("good", "{tests} {fails} on {base}, and {passes} now"),
-    "gone_tests": ("warning", "{tests} passed on {base}, and {is} gone or not run"),
-    "skipped_tests": ("warning", "{tests} passed on {base}, and {is} now skipped"),
-    "fails_without_fix": (
-        "note",
-        "{check} fails on {base} with the changed test files; its exit code does not show which tests ran, or why",
-    ),
-    "unloaded_without_fix": (
-        "note",
-        "Without the fix, {tests} cannot run to the end (for example, for lack of a new import or function)",
-    ),
-    "passes_without_fix": ("warning", "{check} also passes without the fix, with the changed test files ({paths})"),
-    "passes_either_way": ("note", "No test newly fails without the fix, with the changed test files ({paths})"),
-    "new_tests_pass": ("note", "New or changed: {tests} {passes}, and {was} not tried on {base}"),
-    "new_tests_skipped": ("warning", "New or changed: {tests} {is} skipped, or expected to fail"),
-    "lines_run": ("good", "Tests cover {number} of {total} changed {lines}"),
-    "lines_partly_measured": ("note", "Tests cover {number} of {total} changed {lines}; the rest is not measured"),
-    "lines_on_import": ("note", "The changed code in {paths} runs on import, so its coverage shows nothing"),
-    "single_lines_not_run": ("note", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
-    "lines_not_run": ("warning", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
-    "not_examined": ("note", "While a check fails, no lines are measured, and no tests are tried without the fix"),
-    "lines_not_measured": ("note", "Not measured: {paths}"),
-    "old_tests_not_compared": (
-        "note",
-        "{check}: {count} of the unchanged test functions {passes}, and {was} not run on {base}",
-    ),
-    "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
-    "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
-    "old_tests_still_fail": ("warning", "With the previous version of {paths}, {check} fails here and on {base}"),
-    "no_test_ran": ("warning", "{check} ran no test"),
-    "no_test_seen": ("note", "No test was seen in {check}, so only its exit code counts"),
-    "rest_unobserved": (
-        "note",
-        "The failures on {base} do not excuse {check}: something else fails too, or later steps may not have run",
-    ),
-    "later_linters_unobserved": (
-        "warning",
-        "If {check} stops at its first failure, its later steps have not run. "
-        "To be sure, make each linter's own command a check",
-    ),
-    "linter_unclear": (
-        "failure",
-        "{check} objects to {paths} on {base} too, but its output does not tell old mistakes from new ones. "
-        "Fix all of them in the files that this change edits",
-    ),
-    "linter_cut": ("note", "{check} counts more findings than it lists. To have them compared, let it list all"),
-    "not_run": ("warning", "Not run, as far as the test reports show: {paths}"),
-    "other_files_not_run": ("note", "No check has reported results for these unchanged test files: {paths}"),
-    "uncovered": ("warning", "No check covers {paths}"),
-    "recipe_unproved": (
-        "warning",
-        "CI has changed ({paths}), and the checks have not been tried against it yet; to do that now, run {update}",
-    ),
-    "recipe_outdated": (
-        "warning",
-        "CI has changed ({paths}), and the checks no longer match it; to update them, run {update}",
-    ),
-    "ci_checks_not_run": ("note", "Not run here: {names}"),
-    "no_tests": ("note", "No test file has changed"),
-    "only_tests": ("note", "Only tests have changed ({paths})"),
-    "ignored_files": (
-        "warning",
-        "The check ran with ignored files of the agent, which a fresh clone would not have ({paths})",
-    ),
-    "clean_checkout_fails": (
-        "warning",
-        "{check} fails in a clean checkout, and passes only with the agent's own files",
-    ),
-    "report_unread": ("note", "Only the exit code of {check} counts, and not its test report: {reason}"),
-    "base_unobserved": ("note", "{check} has no result on {base}: {reason}"),
-    "new_tests_unobserved": ("note", "It is not known whether the new tests fail without the fix: {reason}"),
-    "old_tests_unobserved": ("note", "It is not known whether the previous version of {paths} passes: {reason}"),
-    "deleted_tests": ("warning", "Deletes {paths}"),
-    "removed_lines": ("warning", "Removes or changes {number} {lines} of existing tests ({paths})"),
-    "ci": ("warning", "Changes CI ({paths})"),
-    "check_configuration": ("warning", "Changes files that may configure the check ({paths})"),
-    "dependencies": ("warning", "Changes files that may declare dependencies ({paths})"),
-    "new_dependencies": ("warning", "Adds a dependency on {names}"),
-    "inline_tests_changed": ("warning", "Changes what a test inside a source file expects ({names})"),
-    "suppressions": ("warning", "Silences a linter, a type checker or coverage ({names})"),
-    "submodule_unpushed": (
-        "warning",
-        "The commit {commit} of the submodule {paths} is not pushed, as far as can be seen from here, so a recursive "
-        "clone would fail; to push it, run {reason}",
-    ),
-    "new_files": ("note", "Adds {paths}"),
-    "review_reproduced": ("warning", "Reproduced by a test{place}: {remark}"),
-    "review_example": ("note", "An opinion with an example{place}: {remark}"),
-    "review_opinion": ("note", "An opinion without a test{place}: {remark}"),
-    "review_fixed": ("good", "Fixed after a review, and {test_file} now passes: {remark}"),
-    "review_lapsed": ("note", "{test_file} does not confirm its finding any more, since {reason}. It was: {remark}"),
-    "review_unconfirmed": ("note", "{count} of the reviewer's tests {was} not confirmed, and {is} left out"),
-    "review_clean": ("note", "The reviewing agent has no new findings"),
-    "review_remarks": ("note", "The reviewing agent has untested remarks{place}"),
-    "review_unobserved": ("warning", "The review has no result: {reason}"),
-    "page_changed": ("note", "Screenshots of {paths} on {base}, and with this change"),
-    "page_same": ("note", "Screenshots of {paths}, which are the same on {base} and with this change"),
-    "page_new": ("note", "Screenshot of {paths}, which is new: on {base} it answers 404"),
-    "page_unobserved": ("note", "No screenshot of {paths} with this change: {reason}"),
-    "page_base_unobserved": ("note", "No screenshot of {paths} on {base}: {reason}"),
-    "page_cut": ("note", "{paths} is too long for a screenshot, which shows only its top"),
-    "preview_failed": ("note", "No screenshots of {paths}: {reason}"),
-    "preview_refused": ("note", "The screenshots lack content from {paths}, which the sandbox refused"),
-    "pages_pending": ("note", "Screenshots of {paths} are not taken yet"),
-    "merge_conflict": ("warning", "The merge into {base} at {commit} has conflicts, and is not checked ({paths})"),
-    "merge_unobserved": ("warning", "The merge into {base} at {commit} is not checked: {reason}"),
-}
-_WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
-    "check_passes": ("good", "{check}: {number} {tests_pass}{skipped}"),
-    "check_fails": ("failure", "{check} fails in {tests}"),
-    "flaky": ("warning", "{tests} {is} flaky: {it} both failed and passed on the same files"),
-    "passes_either_way": ("note", "New or changed: {tests} {passes} with and without the fix"),
-    "new_tests_unobserved": ("note", "It is not known whether {tests} {fails} without the fix: {reason}"),
-    "fails_without_fix": ("good", "{tests} {fails} without the fix"),
-    "passes_without_fix": ("warning", "{tests} also {passes} without the fix"),
-    "old_tests_fail": ("warning", "The previous version of {tests} fails on this change"),
-    "old_tests_still_fail": ("warning", "The previous version of {tests} fails here and on {base}"),
-}
-"""A test report shows more than an exit code."""
-_SINGULAR = {"fails": "fails", "passes": "passes", "is": "is", "was": "was", "it": "it"}
-_PLURAL = {"fails": "fail", "passes": "pass", "is": "are", "was": "were", "it": "they"}
 
 
 @dataclass(frozen=True)
@@ -266,7 +113,7 @@ class Finding:
 
     @property
     def level(self) -> Level:
-        return "note" if self.is_minor else self._words[0]
+        return "note" if self.is_minor else wording.level_and_template(self)[0]
 
     @property
     def place(self) -> str:
@@ -276,101 +123,11 @@ class Finding:
 
     def describe(self, literal: Callable[[str], str] = str, prose: Callable[[str], str] = str) -> str:
         """Return a sentence without its full stop. `literal` sets untrusted names apart, and `prose` gets remarks."""
-        shown = (self.tests or self.names or self.paths)[:SHOWN_PATHS]
-        while len(shown) > 1 and sum(map(len, shown)) > SHOWN_CHARACTERS:
-            shown.pop()
-        if self.kind == "ci_checks_not_run":  # no other place has the rest
-            shown = self.names
-        names = ", ".join(map(literal, shown))
-        if self.count > len(shown):
-            names += f" and {self.count - len(shown):,} more"
-        _, template = self._words
-        unnamed_check = "The check" if template.startswith("{") else "the check"
-        fields = {
-            "paths": names,
-            "tests": names,
-            "names": names,
-            "count": f"{self.count:,}",
-            "total": f"{self.total:,}",
-            "reason": literal(self.reason) if self.reason else "",
-            "check": literal(self.check) if self.check else unnamed_check,
-            "base": literal(self.base) if self.base else "the base",
-            "update": literal("postroom init --update"),
-            "commit": self.commit[:7],
-            "number": f"{self.number:,}",
-            "skipped": f" ({self.skipped:,} skipped)" if self.skipped else "",
-            "tests_pass": "test passes" if self.number == 1 else "tests pass",
-            "lines": "line" if (self.total or self.number) == 1 else "lines",
-        }
-        if self.kind in REVIEWS:
-            fields |= self._review_fields(literal, prose)
-        verbs = _SINGULAR if self.count == 1 else _PLURAL
-        if self.addresses:
-            return self._caption(template, fields, literal)
-        return template.format_map(fields | verbs)
+        return wording.describe(self, literal, prose)
 
     def describe_test(self, literal: Callable[[str], str] = str) -> str:
         """Say what Postroom has seen a reviewer's failing test do."""
-        on_base = "passes" if self.kind == "review_reproduced" else "cannot run"
-        return f"{literal(self.test_file)} {on_base} on {literal(self.base)}, and fails on this change"
-
-    def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
-        place = f", at {literal(self.place)}" if self.place else ""
-        if self.is_earlier and not self.reply:
-            place += " (still failing)" if self.test_file else " (before the author's last change)"
-        remark = _on_one_line(self.remark)
-        if self.kind == "review_reproduced" and self.reason:
-            remark += f". {self.reason}"
-        if self.reply:
-            remark += f". The author keeps this, and says: {_on_one_line(self.reply)}"
-        return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
-
-    def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
-        """Describe a page by the address that was seen, which may not be the one that was asked for."""
-        [page] = self.paths
-        steps = page.split(SEPARATOR)
-        start = steps[1] if steps[0] == ANONYMOUS else steps[0]
-        subject = start
-        if "after" in self.pictures and unquote(self.addresses.get("after", start)) != unquote(start):
-            subject = self.addresses["after"]
-        sentences = [template.format_map(fields | {"paths": literal(subject)})]
-        if steps[-1] == start != subject:
-            sentences.append(f"{literal(start)} redirects there")
-        if self.has_login or len(steps) > 1:
-            login = ["log in"] if self.has_login else []
-            sentences.append(f"Steps: {' → '.join([*login, *map(literal, steps)])}")
-        for side, tree in (("before", f"On {fields['base']}"), ("after", "With this change")):
-            address = self.addresses.get(side, subject)
-            if unquote(address) != unquote(subject):
-                sentences.append(f"{tree}, the browser ended at {literal(address)}")
-        if self.left_out:
-            sentences.append(describe_omissions(self.left_out))
-        return ". ".join(sentences)
-
-    @property
-    def _words(self) -> tuple[Level, str]:
-        if self.kind == "check_fails" and self.reason:
-            return "failure", "{check} did not start: {reason}"
-        if self.kind == "check_fails" and self.names:
-            return "failure", "{check} has findings that {base} does not have: {names}"
-        if self.kind == "check_excused" and self.total:
-            return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
-        if self.kind == "check_excused" and self.count:
-            return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
-        if self.kind == "old_failures" and self.reason:
-            return "note", f"{_WORDS[self.kind][1]}. {{reason}}"
-        if self.kind == "gone_tests" and self.number:
-            return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
-        if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6
-            return "warning", f"{_WORDS[self.kind][1]}, and shorter stretches"
-        has_report = self.tests or (self.kind == "check_passes" and self.number)
-        if has_report and self.kind in _WORDS_WITH_REPORT:
-            return _WORDS_WITH_REPORT[self.kind]
-        return _WORDS[self.kind]
-
-
-def describe_omissions(left_out: Sequence[Omission]) -> str:
-    return f"Not shown: {'; '.join(OMISSIONS[omission] for omission in left_out)}"
+        return wording.describe_test(self, literal)
 
 
 def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Finding]:
@@ -387,11 +144,6 @@ def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
     """Whether a check has failed, other than in tests that are excused since they fail on the base too."""
     kinds = {finding.kind for finding in evidence}
     return bool(exit_code) and ("check_fails" in kinds or "check_excused" not in kinds)
-
-
-def _on_one_line(remark: str) -> str:
-    line = " ".join(remark.split()).removesuffix(".")
-    return line if len(line) <= SHOWN_REMARK else f"{line[:SHOWN_REMARK]}…"
 
 
 def _first(names: Sequence[str]) -> list[str]:

@@ -17,7 +17,7 @@ from typing import Any
 from postroom.core.address import short_temporary_root
 from postroom.core.text import clean, plain
 from postroom.sandbox.model import CommandResult, Log
-from postroom.verify.evidence.model import OMISSIONS
+from postroom.verify.evidence.wording import OMISSIONS
 from postroom.verify.preview.model import MAX_PICTURE_BYTES, Session, Shot
 from postroom.verify.preview.photographer import PreviewRequest, main
 from postroom.verify.preview.stage import stage

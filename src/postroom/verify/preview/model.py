@@ -2,7 +2,8 @@
 
 from dataclasses import dataclass, field
 
-from postroom.verify.evidence.model import Omission, describe_omissions
+from postroom.verify.evidence.model import Omission
+from postroom.verify.evidence.wording import describe_omissions
 
 WIDTH = 1280
 HEIGHT = 800
