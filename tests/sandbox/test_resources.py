@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+from types import SimpleNamespace
 
 import psutil
 import pytest
@@ -92,6 +93,7 @@ def test_a_command_is_watched_and_ended_although_psutil_fails_as_on_macos(tmp_pa
 
     with monkeypatch.context() as patch:
         patch.setattr(psutil.Process, "environ", fail)
+        patch.setattr("postroom.sandbox.cleanup.sys", SimpleNamespace(platform="darwin"))
         shell = open_shell(tmp_path, sandbox=False, process_limit=2)
         result = shell.run("sleep 600 & sleep 600 & wait")
     assert result.is_over_limit

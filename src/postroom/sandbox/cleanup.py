@@ -35,6 +35,9 @@ class Marker(NamedTuple):
     def is_on(self, process: "psutil.Process") -> bool:
         """Whether a process has the variable. False if it has exited, or is another user's or the kernel's."""
         with suppress(*inspection_errors()):
+            if sys.platform == "linux":  # every process is asked after every command, and psutil's parser is slow
+                with open(f"/proc/{process.pid}/environ", "rb", buffering=0) as file:
+                    return os.fsencode(f"\0{self.name}={self.value}\0") in b"\0" + file.readall()
             return process.environ().get(self.name) == self.value
         return False
 
