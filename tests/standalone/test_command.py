@@ -97,6 +97,7 @@ def test_a_detected_recipe_is_remembered_until_ci_changes(shop, verify):
     assert "Looking for the checks" in first.stderr
     sh(shop, "commit requirements.txt; git switch main; echo >> Makefile; git commit -am more")
     assert "Looking for the checks" not in verify("fix").stderr
+    sh(shop, "git switch fix; git reset --hard HEAD~; git switch main")  # or each new guess would install Python
     sh(shop, "commit .gitlab-ci.yml 'test: {script: make test}'")
     assert "Looking for the checks" in verify("fix").stderr
     sh(shop, "commit .gitlab-ci.yml '{test: {script: make test}, ship: {script: npm publish}}'")
