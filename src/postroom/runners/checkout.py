@@ -1,4 +1,4 @@
-"""All that other parts do with a runner's clone of a repository. Every call blocks, so callers use a thread."""
+"""Pushes and other work of the daemon in a runner's clone. Every call blocks, so callers use a thread."""
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
