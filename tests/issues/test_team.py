@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from asgi_server import serve_app
+from cli import in_process
 from conftest import Post
 from issues import agent
 from issues.marks import on
@@ -21,6 +22,7 @@ from postroom.forges.errors import Temporary
 from postroom.issues.effects import DAEMON
 from postroom.queue.outbox import worker
 from postroom.queue.outbox.model import EffectFailed
+from postroom.queue.todos.requests import NewTodo
 from postroom.runners.machines import logs, service
 from postroom.server.app import create_app
 from processes import until
@@ -291,6 +293,43 @@ async def test_two_installations_report_each_other(machine, hosted, issue):
         assert await problems(first) == expected
         await first.let_pass(2 * 86_400)
         assert await problems(first) == []
+
+
+@pytest.mark.parametrize(
+    ("is_polled_first", "database_url"),
+    [(True, "sqlite"), (False, "sqlite"), (True, "postgresql")],
+    indirect=["database_url"],
+)
+async def test_a_restored_backup_edits_its_status_comment_and_still_notices_others(
+    machine, hosted, issue, database_url, tmp_path, is_polled_first
+):
+    def command(*words):
+        in_process.postroom(tmp_path / "first", *words, POSTROOM_DATABASE=database_url)
+
+    async def work(post):
+        new = NewTodo(queue="desk", title="Fix", subject=f"{hosted.kind}:{hosted.name}{issue}")
+        await post.app.state.todos.create(DAEMON, [new], source="forge")
+        assert await settle(post) == []
+
+    hosted.unlabel(issue)
+    async with machine("first") as first:
+        command("backup", tmp_path / "backup")
+        hosted.label(issue)
+        await first.app.state.polling.poll_now("forge")
+        await settle(first)
+    if not is_polled_first:  # polls pass over the status comment of an issue without the label
+        hosted.unlabel(issue)
+    command("restore", tmp_path / "backup", "--replace")
+    async with machine("first") as restored:
+        await work(restored)
+        [status] = hosted.comments(issue)
+        assert "queued" in status.body
+        assert await problems(restored) == []
+
+        hosted.server.let_pass(120)
+        hosted.label(later := hosted.open_issue())
+        hosted.comment(later, f"Postroom: queued.\n\n{STATUS_MARKER}", by="bot")
+        assert await problems(restored) == [f"another installation of Postroom also works on {hosted.name}"]
 
 
 @on_postgres

@@ -63,7 +63,7 @@ def restore(file: Path, replace: bool) -> None:
     """
     from postroom.cli.salvage import salvage_settings, set_aside
     from postroom.compat.data.backup import copy, prepare_target
-    from postroom.core.db.copy import clear_damaged_database, open_side, read_files
+    from postroom.core.db.copy import clear_damaged_database, note_restore, open_side, read_files
     from postroom.core.settings_loader import set_database, write
 
     files = read_files(file)
@@ -77,6 +77,7 @@ def restore(file: Path, replace: bool) -> None:
     prepare_target(settings.database_url, replace=replace)
     with open_side(_to_url(file), shared=True) as source, open_side(settings.database_url) as target:
         counts = copy(source, target, replace)
+        note_restore(target)
     if damaged and settings.config.exists():
         set_aside(settings.config)
     for name, place in _list_files(settings, files).items():

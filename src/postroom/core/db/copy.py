@@ -63,6 +63,15 @@ def copy(source: Side, target: Side, replace: bool = False) -> dict[str, int]:
     return counts
 
 
+def note_restore(side: Side) -> None:
+    """Record that the data is from a backup. One of an earlier release is first migrated, as a daemon would do."""
+    version = read_version_blocking(side.connection, side.dialect)
+    for number, sql in load_migrations(side.dialect, side.marks).items():
+        if number > version:
+            side.connection.execute(sql)
+    write(side, "restores", ["restored_at"], [(int(1000 * time.time()),)])
+
+
 def _read(side: Side, table: str, columns: dict[str, str]) -> Iterator[Row]:
     """Return the rows of a table, of which only a few are in memory at a time."""
     if side.dialect == "sqlite":

@@ -3,13 +3,15 @@
 import hashlib
 from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 from uuid import uuid4
 
 from postroom.core.db import Database, Transaction
 from postroom.forges.errors import Missing, Moved, Permanent, RateLimited
 from postroom.issues.effects import STATUS, Message
+from postroom.issues.model import milliseconds
 from postroom.issues.origin import Origin, open_tracker
-from postroom.issues.publishing.threads.base import Reply, ReplyThread
+from postroom.issues.publishing.threads.base import Posted, Reply, ReplyThread
 from postroom.issues.publishing.threads.forge import ForgeThread
 from postroom.issues.publishing.threads.linear import LinearThread
 from postroom.issues.publishing.threads.slack import SlackThread
@@ -41,10 +43,10 @@ class PostedReply:
             if id and await self._edit(thread, id, reply):
                 return "edited"
             may_be_posted = bool(rows) and not id
-            posted_id = await thread.find(reply) if may_be_posted or thread.finds_by_marker else None
-            if posted_id and not may_be_posted and not await self._is_ours(posted_id):
-                posted_id = None
-            if posted_id and await self._edit(thread, posted_id, reply):
+            posted = await thread.find(reply) if may_be_posted or thread.finds_by_marker else None
+            if posted and not may_be_posted and not await self._is_ours(posted):
+                posted = None
+            if posted and await self._edit(thread, posted.id, reply):
                 return "edited"
             await self._post(thread, reply if may_be_posted else replace(reply, nonce=str(uuid4())))
         except (Missing, Moved) as error:
@@ -54,9 +56,13 @@ class PostedReply:
     async def forget(self) -> None:
         await self._db.run("replies.forget", **self._key)
 
-    async def _is_ours(self, id: str) -> bool:
+    async def _is_ours(self, posted: Posted) -> bool:
         """Return False for another installation's status comment. Each keeps its own, and so notices the other."""
-        return self._marker != STATUS or bool(await self._db.run("replies.is_known", id=id))
+        if self._marker != STATUS:
+            return True
+        if posted.at:
+            await reclaim_status(self._db, self._origin.source, self._origin.thread, id=posted.id, posted_at=posted.at)
+        return bool(await self._db.run("replies.is_known", id=posted.id))
 
     async def _open(self, connections: Connections) -> ReplyThread:
         origin = self._origin
@@ -85,6 +91,18 @@ class PostedReply:
 
     async def _save(self, reply: Reply, *, id: str | None = None, digest: str | None = None) -> None:
         await self._db.run("replies.save", **self._key, nonce=reply.nonce, id=id, digest=digest)
+
+
+async def reclaim_status(db: Database | Transaction, source: str, thread: str, *, id: str, posted_at: datetime) -> None:
+    """Store a status comment by our account as ours, if a restored backup may have lost the record of it."""
+    await db.run(
+        "replies.reclaim_status",
+        source=source,
+        thread=thread,
+        nonce=str(uuid4()),
+        id=id,
+        posted_at=milliseconds(posted_at),
+    )
 
 
 def _digest(message: Message) -> str:

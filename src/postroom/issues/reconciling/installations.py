@@ -8,6 +8,7 @@ from postroom.core.problem import Problem
 from postroom.forges.model import Action, Activity
 from postroom.issues.effects import STATUS
 from postroom.issues.model import milliseconds
+from postroom.issues.publishing.delivery import reclaim_status
 from postroom.issues.state import item_of
 from postroom.sources.polling.model import Poll
 
@@ -22,12 +23,16 @@ async def note_others(db: Database, poll: Poll, activities: Iterable[Activity]) 
         if await db.run("replies.is_known", id=activity.key):
             continue
         actor = activity.actor
-        if actor == await poll.tracker.account() or await poll.trusts(actor) or await poll.tracker.is_bot(actor):
+        thread = poll.repository + item_of(poll.source, activity.issue.ref)
+        is_by_our_account = actor == await poll.tracker.account()
+        if is_by_our_account:
+            await reclaim_status(db, poll.source.name, thread, id=activity.key, posted_at=activity.at)
+        if is_by_our_account or await poll.trusts(actor) or await poll.tracker.is_bot(actor):
             await db.run(
                 "installations.note",
                 source=poll.source.name,
                 repository=poll.repository,
-                thread=poll.repository + item_of(poll.source, activity.issue.ref),
+                thread=thread,
                 id=activity.key,
                 url=activity.url or activity.issue.url,
                 posted_at=milliseconds(activity.at),
@@ -44,8 +49,7 @@ async def list_problems(db: Database, sources: Collection[str]) -> list[Problem]
             what=f"another installation of Postroom also works on {repository}",
             why=(
                 f"it has posted {url}. With separate databases, both pay for every issue and mix their commits. "
-                "If it is stopped already, or you have restored an older backup, "
-                "this notice ends a day after that comment"
+                "If it is stopped already, this notice ends a day after that comment"
             ),
             since=posted_at,
             fix="postroom init --database URL  # to share one database; or stop one with: postroom init --remove",

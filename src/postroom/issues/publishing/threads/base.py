@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, ClassVar, Protocol
 
 from postroom.forges.errors import BadToken
@@ -21,14 +22,23 @@ class Reply:
     message: Message
 
 
+@dataclass(frozen=True)
+class Posted:
+    """A reply that was found in its thread."""
+
+    id: str
+    at: datetime | None = None
+    """When it was posted, if only its marker has identified it."""
+
+
 class ReplyThread(Protocol):
     """A conversation. Methods raise ForgeError; Missing means that the thread or the reply was deleted."""
 
     finds_by_marker: ClassVar[bool]
     """Whether `find` works without a stored nonce, as after restoring a backup."""
 
-    async def find(self, reply: Reply) -> str | None:
-        """Return the reply's id if it has been posted."""
+    async def find(self, reply: Reply) -> Posted | None:
+        """Return the reply if it has been posted."""
 
     async def post(self, reply: Reply) -> str:
         """Post a reply and return its id."""

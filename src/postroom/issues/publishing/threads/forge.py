@@ -5,7 +5,7 @@ from typing import ClassVar
 from postroom.forges.forge import Forge
 from postroom.forges.model import Ref
 from postroom.forges.tracker import Tracker
-from postroom.issues.publishing.threads.base import Reply
+from postroom.issues.publishing.threads.base import Posted, Reply
 from postroom.issues.publishing.wording import markdown
 
 
@@ -18,9 +18,9 @@ class ForgeThread:
         self._tracker = tracker
         self._ref = ref
 
-    async def find(self, reply: Reply) -> str | None:
+    async def find(self, reply: Reply) -> Posted | None:
         comment = await self._tracker.find_comment(self._ref, reply.marker)
-        return str(comment.id) if comment else None
+        return Posted(str(comment.id), comment.created_at) if comment else None
 
     async def post(self, reply: Reply) -> str:
         return str((await self._tracker.create_comment(self._ref, self._body(reply), marker=reply.marker)).id)

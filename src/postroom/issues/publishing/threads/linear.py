@@ -7,7 +7,7 @@ from postroom.forges import errors
 from postroom.forges.linear.api import Api
 from postroom.forges.linear.comments import OWN_ID_PREFIX, without_mentions
 from postroom.issues.origin import Origin
-from postroom.issues.publishing.threads.base import Reply
+from postroom.issues.publishing.threads.base import Posted, Reply
 from postroom.issues.publishing.wording import markdown
 
 T = TypeVar("T")
@@ -29,9 +29,9 @@ class LinearThread:
         self._url = url
         self._token = token
 
-    async def find(self, reply: Reply) -> str | None:
+    async def find(self, reply: Reply) -> Posted | None:
         comments = await self._call(FIND, lambda data: data["comments"]["nodes"], id=_id(reply))
-        return _id(reply) if comments else None
+        return Posted(_id(reply)) if comments else None
 
     async def post(self, reply: Reply) -> str:
         comment = {"id": _id(reply), "issueId": self._issue, "body": _body(reply)}

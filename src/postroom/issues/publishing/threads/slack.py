@@ -7,7 +7,7 @@ from postroom.core.markup import plain
 from postroom.forges import errors
 from postroom.forges.responses import Response
 from postroom.issues.origin import Origin
-from postroom.issues.publishing.threads.base import Reply, send
+from postroom.issues.publishing.threads.base import Posted, Reply, send
 from postroom.issues.results import clip
 from postroom.sources.providers.provider import OWN_REPLY
 
@@ -30,7 +30,7 @@ class SlackThread:
         self._url = url.removesuffix("/api")
         self._token = token
 
-    async def find(self, reply: Reply) -> str | None:
+    async def find(self, reply: Reply) -> Posted | None:
         query = {"channel": self._channel, "ts": self._ts, "include_all_metadata": "true", "limit": "200"}
         while True:
             try:
@@ -41,7 +41,7 @@ class SlackThread:
                 page = response.json()
                 for message in page["messages"]:
                     if message.get("metadata") == _metadata(reply):
-                        return str(message["ts"])
+                        return Posted(str(message["ts"]))
                 query["cursor"] = page.get("response_metadata", {}).get("next_cursor")
             if not query["cursor"]:
                 return None

@@ -1,0 +1,2 @@
+-- When a backup was restored into this database, which may have forgotten what was posted until then.
+create table restores (restored_at bigint not null);
