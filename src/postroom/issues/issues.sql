@@ -134,6 +134,9 @@ set disposition = :disposition, reason = :reason, todo_id = :todo_id, is_pending
     message_id = :message_id, decided_at = {now}, digest = :digest
 where requests.is_pending;
 
+-- name: mark_drops_handled
+update requests set is_drop_handled = true where source = :source and key {in keys};
+
 -- name: pending
 select key, message_id from requests where todo_id = :todo_id and is_pending;
 

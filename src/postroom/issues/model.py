@@ -116,6 +116,8 @@ class WorkRequest:
     """What the person did, if known: an `Action`, or `approved` for such a review."""
     digest: str = ""
     """The hash of a remark's text when it was read."""
+    is_drop_handled: bool = False
+    """Its todo was cancelled, and its author was told so if that was called for."""
 
     @property
     def action_phrase(self) -> str:

@@ -11,6 +11,7 @@ from postroom.issues.effects import COMMENT, PUBLISH, Message, NewComment, Publi
 from postroom.issues.ledger.model import SECRET
 from postroom.issues.ledger.standing import is_reported
 from postroom.issues.ledger.store import Ledger
+from postroom.issues.model import CATCH_UP, FEEDBACK, MENTION, REVIEW
 from postroom.issues.notices.replies import Replies, reply_target
 from postroom.issues.origin import Origin, facts_of, origin_of, parse_origin
 from postroom.issues.outlets import Outlet, Outlets
@@ -74,6 +75,8 @@ class _Effects:
         assert outlet
         if kind != "created" and any(other.responds for other in self.outlets.all()):
             await _pass_on_requests(tx, origin, transition)
+        if kind == "cancelled" and todo.kind in (FEEDBACK, CATCH_UP, MENTION, REVIEW):
+            await request_reconcile(tx, origin.subject)  # which tells those who asked for it
         if not is_reported(todo):
             return
         if self._is_host(origin):

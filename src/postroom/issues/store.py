@@ -139,6 +139,9 @@ class IssueStore:
     async def set_disposition(self, request: WorkRequest) -> None:
         await self._db.run("issues.set_disposition", **vars(request))
 
+    async def mark_drops_handled(self, keys: Collection[str]) -> None:
+        await self._run("mark_drops_handled", keys=sorted(keys))
+
     async def pending(self, todo_id: str) -> list[tuple[str, str | None]]:
         """Return key and message id of the requests that have not reached a todo's agent."""
         return await self._run("pending", todo_id=todo_id)
@@ -193,4 +196,4 @@ def _work(row: Row) -> Work:
 
 def _request(row: Row) -> WorkRequest:
     values = {field.name: value for field, value in zip(fields(WorkRequest), row, strict=True)}
-    return WorkRequest(**values | {name: bool(values[name]) for name in ("on_pull", "is_pending")})
+    return WorkRequest(**values | {name: bool(values[name]) for name in ("on_pull", "is_pending", "is_drop_handled")})

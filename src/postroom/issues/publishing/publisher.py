@@ -11,11 +11,13 @@ from postroom.forges.model import PullRequest
 from postroom.issues import decide, results, state
 from postroom.issues.continuation import redoing
 from postroom.issues.decide import parts
+from postroom.issues.decide.dropped import requests_in
 from postroom.issues.decide.plan_first import lacks_plan
 from postroom.issues.destinations import confidentiality, routing
 from postroom.issues.effects import DAEMON, Message, NewComment, Publication, Submission
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record
+from postroom.issues.notices import dropped
 from postroom.issues.notices.replies import reply_target
 from postroom.issues.notices.wording import IGNORE_CHECKS, unfinished
 from postroom.issues.origin import Origin, open_forge
@@ -98,8 +100,9 @@ class Publisher:
                 return await self._writer.announce(work, pull, pull.head_sha)
         await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
         if reason := decide.withdrawal(record, record.work_of(todo)):
-            notice = await _unpushed_notice(work, record) if is_here else None
-            return Publication(outcome="withdrawn", reason=reason, comment=notice)
+            if is_here and record.forge.pull_state == "merged" and work.run.changed:
+                return Publication(outcome="withdrawn", reason=reason, comment=await _unpushed_notice(work, record))
+            return _withdrawn(work, record, reason)
         if not is_here:
             return await self._redo(work, REDONE)
         if work.run.branch and not work.run.taken_by and await lacks_plan(self._todos.db, record, todo):
@@ -233,10 +236,16 @@ class Publisher:
         return Publication(outcome="unchanged", comment=comment, notices=notices)
 
 
+def _withdrawn(work: DoneWork, record: Record, reason: str) -> Publication:
+    """Leave finished work unpublished, and tell those who asked for it."""
+    notices = dropped.write_notices(record, requests_in(record, record.work_of(work.todo)), reason)
+    return Publication(outcome="withdrawn", reason=reason, notices=notices)
+
+
 async def _post_review(work: DoneWork, record: Record) -> Publication:
     request = record.work_of(work.todo)
     if reason := decide.withdrawal(record, request):
-        return Publication(outcome="withdrawn", reason=reason)
+        return _withdrawn(work, record, reason)
     pull = record.reviewed_by(request)
     if not pull:
         return Publication(outcome="skipped", reason="reviews were turned off")
@@ -285,10 +294,11 @@ async def _unpushed_notice(work: DoneWork, record: Record) -> NewComment | None:
     """Say if the merge came first, as it does while a merge queue locks the branch."""
     pull = record.destination.pull
     run = work.run
-    if not (pull and pull.merged and run.changed and run.commit):
+    if not (pull and run.commit):
         return None
     is_ahead = await asyncio.to_thread(Checkout(run.repository or "").is_ahead, run.commit, of=pull.head_sha)
-    return NewComment(origin=work.origin.at_pull(pull.number), message=wording.unpushed()) if is_ahead else None
+    message = wording.unpushed(dropped.advice(record))
+    return NewComment(origin=work.origin.at_pull(pull.number), message=message) if is_ahead else None
 
 
 async def _missed_merge(work: DoneWork, pull: PullRequest, pushed: Pushed) -> Publication | None:

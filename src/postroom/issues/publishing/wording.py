@@ -114,9 +114,9 @@ def too_late(commit: str, branch: str) -> Message:
     return Message(text=f"This was merged just before Postroom pushed {commit}, and lacks that change. {where}")
 
 
-def unpushed() -> Message:
-    advice = "It stays on a branch of the runner's clone."
-    return Message(text=f"This was merged before Postroom could push its last work, and lacks that change. {advice}")
+def unpushed(advice: str) -> Message:
+    text = "This was merged before Postroom could push its last work, and lacks that change."
+    return Message(text=f"{text} It stays on a branch of the runner's clone. {advice}")
 
 
 def settled(url: str) -> Message:

@@ -9,6 +9,7 @@ from postroom.forges.model import Activity
 from postroom.issues import decide, state
 from postroom.issues.continuation import merges
 from postroom.issues.continuation.follow_ups import FollowUps, queue_of, unaddressed_review_key
+from postroom.issues.decide.dropped import find_cut_off
 from postroom.issues.decide.turns import next_turn
 from postroom.issues.destinations import confidentiality
 from postroom.issues.effects import DAEMON, Submission, cleanup_effect
@@ -22,7 +23,7 @@ from postroom.issues.origin import Origin
 from postroom.issues.publishing.evidence_store import EvidenceStore
 from postroom.issues.pulls.model import OwnPull, PullState, Turn
 from postroom.issues.pulls.store import OwnPulls
-from postroom.issues.reconciling import installations
+from postroom.issues.reconciling import drops, installations
 from postroom.issues.reconciling.conversation import RemarkHandler, request_for
 from postroom.issues.store import IssueStore, KnownEvent, request_reconcile
 from postroom.issues.trackers import tracked
@@ -47,6 +48,7 @@ class _Snapshot:
 
     view: View
     wakes: int
+    read_at: int
     missed: Sequence[Arrival]
     """The events that no poll has brought. They go through the rules."""
     past_requests: Sequence[WorkRequest]
@@ -103,7 +105,8 @@ class Reconciler:
             await self.recorder.record(tx, snapshot.missed)
             for request in snapshot.past_requests:
                 await store.set_disposition(request)
-            record = await self._handle_remarks(tx, poll, origin, snapshot)
+            record, cut_off = await self._handle_remarks(tx, poll, origin, snapshot)
+            await drops.report(tx, self.replies, record, cut_off=cut_off, read_at=snapshot.read_at)
             if is_current:
                 await self.follow_ups.for_next_part(tx, record)
             decision = decide.repair(record) if is_current else Wait()
@@ -135,7 +138,7 @@ class Reconciler:
         db = self.outbox.db
         source = poll.source
         store = IssueStore(db, source.name)
-        _, wakes, _ = await store.get(origin.subject)
+        _, wakes, read_at = await store.get(origin.subject)
         view = await self._read_view(poll, origin)
         record = await state.load(db, source, origin, view)
         await confidentiality.note_issue(db, record)
@@ -171,6 +174,7 @@ class Reconciler:
         return _Snapshot(
             view=view,
             wakes=wakes,
+            read_at=read_at,
             missed=missed_events,
             past_requests=past_requests,
             remarks=list(zip(remarks, arrivals, strict=True)),
@@ -251,12 +255,15 @@ class Reconciler:
         if pull.turn in ("waiting", "repairing"):  # the status comment may still say that it waits
             await self.replies.refresh(tx, record.origin)
 
-    async def _handle_remarks(self, tx: TodoTransaction, poll: Poll, origin: Origin, snapshot: _Snapshot) -> Record:
-        """Give each remark its disposition, and return the record after that."""
+    async def _handle_remarks(
+        self, tx: TodoTransaction, poll: Poll, origin: Origin, snapshot: _Snapshot
+    ) -> tuple[Record, list[WorkRequest]]:
+        """Give each remark its disposition. Return the record after that, and the requests that were cut off."""
         store = IssueStore(tx, origin.source)
         record = await state.load(tx, poll.source, origin, snapshot.view)
+        cut_off: list[WorkRequest] = []
         if not snapshot.remarks:
-            return record
+            return record, cut_off
         still_open = {activity.id for activity in await state.open_remarks(tx, record)}
         events = await store.events([arrival.genuine.key for _, arrival in snapshot.remarks])
         for remark, arrival in snapshot.remarks:
@@ -271,9 +278,13 @@ class Reconciler:
             event_id = event.id if event else ""
             if not event and (remark.on_pull or isinstance(decide.remark(record, remark), FollowUp | Review)):
                 [(event_id, _)] = await self.recorder.record(tx, [arrival])
+            if reason := find_cut_off(record, remark):
+                earlier = record.requests.get(remark.key)
+                todo_id = earlier.todo_id if earlier else None
+                cut_off.append(request_for(record, remark, "declined", reason=reason, todo_id=todo_id))
             if await self.remark_handler.handle(tx, record, remark, event_id=event_id):
                 record = await state.load(tx, poll.source, origin, snapshot.view)
-        return record
+        return record, cut_off
 
 
 async def _unhandled_label(store: IssueStore, poll: Poll, record: Record) -> Activity | None:
