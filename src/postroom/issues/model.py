@@ -1,5 +1,6 @@
 """One record of everything about an issue, and the named decisions about it."""
 
+import math
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -80,6 +81,11 @@ class Work:
     def is_started(self) -> bool:
         """Whether somebody works on it, or may still finish it late."""
         return self.todo.lease_id is not None
+
+    @property
+    def completed_at(self) -> int:
+        """When it was done, or 0."""
+        return self.todo.completed_at or 0
 
     def is_waiting(self, kind: str) -> bool:
         """Return whether it is of this kind, and its payload can still change."""
@@ -307,11 +313,25 @@ class Record:
         return None
 
     def overtaken_by(self, todo: Todo) -> list[Work]:
-        """Return the work that a catch-up brings to the forge, newest first."""
-        if todo.kind != CATCH_UP:
+        """Return the work that a catch-up brings to the forge, the last to finish first.
+
+        That is the todo that it was made for, and all of its source that have added to the branch since.
+        """
+        first = self.work_of(todo)
+        while first.todo.kind == CATCH_UP and (earlier := self.find_work(first.facts.get("follow_up_of"))):
+            first = earlier
+        if first.todo.id == todo.id:
             return []
-        earlier = self.find_work(self.work_of(todo).facts.get("follow_up_of"))
-        return [earlier, *self.overtaken_by(earlier.todo)] if earlier else []
+        until = (todo.completed_at or todo.updated_at) if todo.is_finished else math.inf
+        later = [
+            work
+            for work in self.work
+            if first.completed_at < work.completed_at <= until
+            and work.todo.id != todo.id
+            and work.todo.source == todo.source
+            and not self.reviewed_by(work)
+        ]
+        return [*sorted(later, key=lambda work: work.completed_at, reverse=True), first]
 
     def work_of(self, todo: Todo) -> Work:
         """Return a todo's entry. One without a subject has none stored."""

@@ -3,13 +3,14 @@
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC
+from itertools import takewhile
 
 from postroom.forges.model import Issue
 from postroom.issues import state
 from postroom.issues.briefing.thread import ShownRemark, VisibleThread
-from postroom.issues.model import FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
+from postroom.issues.model import CATCH_UP, FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
 from postroom.issues.notices import wording
-from postroom.issues.results import read_review
+from postroom.issues.results import clip, read_review, summary_of
 from postroom.issues.state import UNTRUSTED
 from postroom.programs.markdown import describe_payload, fenced, quoted
 from postroom.runners.model import Section
@@ -24,12 +25,22 @@ _SHOWN_ELSEWHERE = ("title", "repository", "number", "kind", "action", "item", "
 
 def write_request(record: Record, work: Work) -> str:
     """Return what a todo asks for. That is empty for an issue's own todo, since the issue is its request."""
+    if work.todo.kind == CATCH_UP:
+        return "\n\n".join([prose(work.facts, "text"), *_later_results(record, work)])
     if work.todo.source not in (record.source.name, record.at_issue.source.name):
         return describe_payload(json.loads(work.todo.payload or "null"))
     if work.todo.kind in FOLLOW_UPS:
         return prose(work.facts, "text")
     shown = {name: value for name, value in work.facts.items() if name not in _SHOWN_ELSEWHERE}
     return "" if work.todo.kind == ISSUE else describe_payload(shown)
+
+
+def _later_results(record: Record, work: Work) -> list[str]:
+    """Quote the results that a catch-up has to report besides the one in its own text, oldest first."""
+    quoted_id = work.facts.get("follow_up_of")
+    later = takewhile(lambda other: other.todo.id != quoted_id, record.overtaken_by(work.todo))
+    lead = "Nobody has seen this later result either, so include it too:"
+    return [f"{lead}\n\n{quoted(clip(summary_of(other.todo)))}" for other in reversed(list(later))]
 
 
 def write_context(

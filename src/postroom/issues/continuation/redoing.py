@@ -10,13 +10,13 @@ from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 
 
-async def redo(todos: Todos, todo_id: str, *, cause: str) -> str:
-    """Create a todo's copy, once for each `cause`, and return its id.
+async def redo(todos: Todos, todo_id: str) -> str:
+    """Create a todo's copy, unless it has one, and return its id.
 
     The copy takes over the requests and the answered questions, and comes before the subject's later todos.
     """
     todo = await todos.get(DAEMON, todo_id)
-    suffix = hashlib.sha256(cause.encode()).hexdigest()[:6]
+    suffix = hashlib.sha256(todo.id.encode()).hexdigest()[:6]
     copy = NewTodo(
         id=f"{todo.id[:100]}-{suffix}",  # a subject's todos take turns in the order of their ids
         queue=todo.queue,

@@ -13,8 +13,8 @@ from postroom.sources.trust import has_name
 def requests_in(record: Record, work: Work) -> list[WorkRequest]:
     """Return the requests that are lost if a todo's work is never published."""
     last_published = record.find_work(record.pull.todo_id) if record.pull else None
-    published_until = (last_published.todo.completed_at or 0) if last_published else 0
-    overtaken = [other for other in record.overtaken_by(work.todo) if (other.todo.completed_at or 0) > published_until]
+    published_until = last_published.completed_at if last_published else 0
+    overtaken = [other for other in record.overtaken_by(work.todo) if other.completed_at > published_until]
     return [request for other in [*reversed(overtaken), work] for request in record.requests_of(other.todo.id)]
 
 

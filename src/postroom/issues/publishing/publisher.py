@@ -117,7 +117,7 @@ class Publisher:
                 f"Push {work.run.commit} from there."
             )
         await work.attempt.confirm()
-        todo_id = await redoing.redo(self._todos, work.todo.id, cause=work.effect_id)
+        todo_id = await redoing.redo(self._todos, work.todo.id)
         target = await reply_target(self._pulls, work.origin, work.todo)
         comment = NewComment(origin=target, message=Message(text=notice))
         return Publication(outcome="redone", reason=f"{todo_id} does the work again", comment=comment)
@@ -193,7 +193,7 @@ class Publisher:
             return await self._unchanged(work, record)
         pushed = await self._pusher.push(work, record)
         if pushed.state == "diverged":
-            return await self._pusher.catch_up(work, pushed, destination)
+            return await self._pusher.catch_up(work, pushed, record)
         if pushed.state == "empty" or (destination.mode is PushMode.APPEND and not pushed.is_sent):
             return await self._unchanged(work, record)
         await self._pusher.note(work, pushed)

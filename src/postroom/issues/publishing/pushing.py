@@ -12,7 +12,7 @@ from postroom.issues.destinations import routing
 from postroom.issues.effects import DAEMON, Publication
 from postroom.issues.ledger.model import AUTO_MERGE, CONFIDENTIAL, SECRET, kind_of_hold
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import CATCH_UP, Destination, PushMode, Record
+from postroom.issues.model import CATCH_UP, PushMode, Record
 from postroom.issues.origin import facts_of
 from postroom.issues.publishing.work import DoneWork, default_title
 from postroom.issues.store import IssueStore
@@ -125,10 +125,14 @@ class Pusher:
         command = shlex.join(["postroom", "issues", "release", work.origin.name])
         return PermanentFailure(f"it is held, since {reason}. To publish it as it is: {command}")
 
-    async def catch_up(self, work: DoneWork, pushed: Pushed, destination: Destination) -> Publication:
-        """Have a new run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
+    async def catch_up(self, work: DoneWork, pushed: Pushed, record: Record) -> Publication:
+        """Have a later run take in and check the branch. Only once for a head: the runner may be unable to fetch."""
         todo = work.todo
+        destination = record.destination
         branch = destination.branch or remote_branch(work.run)
+        for other in record.work:  # one run does it for all the results that have waited together
+            if not other.todo.reason and record.work_of(todo) in record.overtaken_by(other.todo):
+                return Publication(outcome="diverged", reason=f"{other.todo.id} merges the new commits of {branch}")
         if todo.kind == CATCH_UP and facts_of(todo).get("ref", pushed.head) == pushed.head:
             raise PermanentFailure(
                 f"{branch} has commits on the forge that the run lacks. Check that `git fetch` works in "

@@ -21,7 +21,7 @@ from postroom.issues.decide.plan_first import read_plan_request
 from postroom.issues.destinations import confidentiality, fetching, routing
 from postroom.issues.effects import DAEMON, describe
 from postroom.issues.ledger.store import Ledger
-from postroom.issues.model import FEEDBACK, ISSUE, PART, REPAIR, Decline, PushMode, Record, Work
+from postroom.issues.model import CATCH_UP, FEEDBACK, ISSUE, PART, REPAIR, Decline, PushMode, Record, Work
 from postroom.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
 from postroom.issues.reconciling.conversation import RemarkHandler
 from postroom.issues.start.admission import Admission
@@ -233,16 +233,14 @@ class Starter:
         return await self._veto_changed_request(sides, work) if _is_for_agent(todo) else None
 
     async def _redo_missing_work(self, record: Record, todo: Todo) -> str:
-        """Replace a catch-up whose work this machine lacks with a copy of the original todo, and return why."""
-        overtaken = record.overtaken_by(todo)
-        if not overtaken:
-            return ""
-        original = overtaken[-1].todo
-        rows = await self.todos.db.run("takeover.last_run", todo_id=original.id, lease_id=original.lease_id)
-        if not (rows and Run(*rows[0]).is_missing_at(self.daemon)):
-            return ""
-        todo_id = await redoing.redo(self.todos, original.id, cause=todo.id)
-        return f"the work to merge is on another machine, so {todo_id} does it again"
+        """Replace a catch-up whose work this machine lacks with copies of the original todos, and return why."""
+        originals = [work.todo for work in reversed(record.overtaken_by(todo)) if work.todo.kind != CATCH_UP]
+        copies = []
+        for original in originals:
+            rows = await self.todos.db.run("takeover.last_run", todo_id=original.id, lease_id=original.lease_id)
+            if rows and Run(*rows[0]).is_missing_at(self.daemon):
+                copies.append(await redoing.redo(self.todos, original.id))
+        return f"the work to merge is on another machine, and is done again by {', '.join(copies)}" if copies else ""
 
     async def _veto_changed_request(self, sides: Sequence[_Side], work: Work) -> StartDecision | None:
         """Veto a run whose comments were deleted or edited. After an edit, the next claim has the new payload."""
