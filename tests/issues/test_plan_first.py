@@ -1,8 +1,12 @@
 """With the second label, no code is published before a plan is approved, whatever the agent does."""
 
 from engines import on_sqlite
-from issues.publishing.project import FIX
+from issues.publishing.project import FIX, settle
+from postroom.issues.effects import DAEMON
+from postroom.issues.origin import facts_of
+from postroom.queue.notifications.model import Digest
 from postroom.runners.gates.model import MAX_PLAN
+from postroom.server.pages.timeline import describe
 
 
 async def reply(talk, text, **author):
@@ -50,3 +54,29 @@ async def test_the_comment_has_all_of_the_longest_plan(talk, hosted):
     await talk.begin(f"echo '{plan}'")
     await talk.rest()
     assert plan in talk.comments()[-1].replace("\u200b", "")
+
+
+@on_sqlite
+async def test_a_plan_is_called_a_plan(talk, hosted):
+    hosted.label(talk.issue, "postroom-plan")
+    await talk.begin("echo Use cents.")
+    await talk.rest()
+    await talk.subscribe()
+    await talk.next_second()
+    hosted.comment(talk.issue, "Round them too")
+    await talk.poll()
+    await settle(talk.post)
+
+    [todo] = await talk.todos()
+    [notification] = [facts_of(each) for each in await talk.todos("_outbox") if each.kind == "notification"]
+    digest = Digest.model_validate(notification)
+    assert digest.title() == "Postroom: 1 plan"
+    assert digest.body("", 4000).startswith("Plan in inbox")
+    assert digest.body("", 4000).endswith(f"Read the whole plan here:\n/todos/{todo.id}")
+    trace = await talk.state.tracer.trace(DAEMON, todo.id)
+    told = [moment.what for moment in describe(trace.steps, todo, todo.updated_at) if "plan" in moment.what]
+    assert told == ["proposed a plan", "replied to the plan", "proposed a plan"]
+    assert todo.waits_for == "approval of its plan"
+    prompt = max(talk.data.glob("prompt-*")).read_text()
+    assert "You proposed this plan: Use cents." in prompt
+    assert "This comment answers your plan." in prompt

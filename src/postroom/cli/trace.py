@@ -22,7 +22,7 @@ def trace(id: str) -> None:
     found = _find(id)
     columns = [
         Column("TIME", lambda step: f"{datetime.fromisoformat(step['at']).astimezone():%H:%M:%S}"),
-        Column("WHAT", lambda step: step["what"]),
+        Column("WHAT", lambda step: f"{step['what']} (plan)" if step.get("is_plan") else step["what"]),
         Column("WHO", lambda step: step["who"] or " "),
         Column("DETAILS", lambda step: step["text"] or " ", text=True),
         Column("ID", lambda step: short(step["id"]), rank=1),

@@ -69,6 +69,7 @@ class Question(Record):
     answer: str | None
     answered_by: str | None
     answered_time: datetime | None
+    kind: str
 
 
 class Predecessor(Record):

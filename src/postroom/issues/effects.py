@@ -30,6 +30,8 @@ class Message(Record):
     text: str
     quote: str = ""
     log: str = ""
+    todo_id: str = ""
+    """The todo that has the whole quote, for a place that has to shorten it."""
 
 
 class NewComment(Record):

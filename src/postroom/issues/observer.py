@@ -99,7 +99,7 @@ class _Effects:
         on_forge = self._is_host(target) and bool(target.item)
         if transition.kind == "asked":
             gate = await Gates(tx).find_open(todo)
-            message = wording.gate(gate) if gate else wording.question(todo, on_forge=on_forge)
+            message = wording.gate(gate, todo) if gate else wording.question(todo, on_forge=on_forge)
         else:
             responds = (self.outlets.get(target.source) or outlet).responds
             needs_mention = target == origin and facts_of(todo).get("ref")  # the subject itself is a pull request

@@ -74,3 +74,14 @@ async def test_a_reply_in_doubt_is_not_repeated_without_access_to_the_history(se
     [problem] = await settle(post)
     assert "may have been sent" in problem
     assert len(service.posted) == 1
+
+
+@pytest.mark.parametrize("service", [Slack], indirect=True)
+@pytest.mark.parametrize("length", [100, 9000])
+async def test_slack_says_where_the_rest_of_a_shortened_text_is(service, post, anna, length):
+    [id] = await write(service, "Paint the cart")
+    await claim_and(anna, "ask", question="x" * length)
+    assert await settle(post) == []
+    _, question = service.texts()
+    assert len(question) < 4000
+    assert (f"postroom todo show {id}" in question) == (length == 9000)

@@ -168,8 +168,10 @@ def _point_to(record: Record, work: Work, entry: ShownRemark) -> str:
     todo = work.todo
     if not (request and request.todo_id == todo.id):
         return ""
-    if any(question.answer == wording.body(entry.activity) for question in todo.questions):
-        return "[This comment answers your question. Its text is further below, after the question.]"
+    for question in todo.questions:
+        if question.answer == wording.body(entry.activity):
+            noun = "plan" if question.kind == "plan" else "question"
+            return f"[This comment answers your {noun}. Its text is further below, after the {noun}.]"
     is_above = todo.kind == FEEDBACK and wording.body(entry.activity) in prose(work.facts, "text")
     return "[The text of this comment is at the top of the task.]" if is_above else ""
 

@@ -123,7 +123,7 @@ class Lifecycle:
         decision = decide.answer(record, remark)
         if decision and await self.changes.answer(decision.work.todo.id, answer, by=self.actor):
             todo = decision.work.todo
-            self.notes.append(f"answers the question of {todo.id}")
+            self.notes.append(f"answers {todo.id}")
             await self._set_disposition("answered", todo_id=todo.id, subject=todo.subject)
             origin = parse_origin(source, facts.subject)
             if source.respond_to and origin:

@@ -120,6 +120,8 @@ class IssueView:
     """Why its last publication was given up."""
     wait_cause: WaitCause | None = None
     """Why its next run has not started."""
+    is_ready_for_review: bool = False
+    """Whether its state says so, and it waits for nothing else."""
 
 
 @dataclass(frozen=True, kw_only=True)

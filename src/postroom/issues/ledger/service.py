@@ -9,7 +9,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.text import clean
 from postroom.errors import Conflict, Invalid, NotFound
 from postroom.issues.ledger.model import IssuePage, IssueView, LedgerEntry, Round, Total, kind_of_hold
-from postroom.issues.ledger.standing import Standing, standing_of
+from postroom.issues.ledger.standing import READY, Standing, standing_of
 from postroom.issues.ledger.waits import Waits
 from postroom.issues.pulls.model import OwnPull
 from postroom.queue.queues.model import OUTBOX
@@ -19,6 +19,7 @@ from postroom.runners.status.visibility import Visibility
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"
+_A_REVIEW = "a review"
 _ADDRESS = r"https?://[^/]+/(.+?)(?:/-)?/(issues|work_items|pulls?|merge_requests)/(\d+)(?:[/#?].*|\W*)"
 _KEY_ADDRESS = r"https?://[^?#]+/(?:issue|browse)/(\w+-\d+)\b.*"
 _FIRST = "999999999999999-"
@@ -136,6 +137,7 @@ def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: 
         waits_for=waits_for or "",
         wait_cause=None if blocked else standing.wait_cause,
         is_held=standing.is_held,
+        is_ready_for_review=standing.state == READY and waits_for == _A_REVIEW,
         todo_id=todo.id if todo else None,
         pull=pull,
         evidence=next((round.evidence for round in reversed(rounds) if round.evidence), []),
@@ -161,7 +163,7 @@ def _waits_for(standing: Standing, work: Sequence[Todo]) -> str:
             return "a fix, which a comment on the pull request can ask for"
         if pull.verdict == "fails_with_base":
             return f"a repair of {pull.base}"
-        return "a person, since its automatic follow-ups are used up" if pull.stopped_at else "a review"
+        return "a person, since its automatic follow-ups are used up" if pull.stopped_at else _A_REVIEW
     return ""
 
 

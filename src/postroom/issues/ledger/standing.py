@@ -13,9 +13,10 @@ from postroom.queue.todos.model import Todo
 from postroom.runners.model import TAKE
 
 UNFINISHED = "a part is merged, and the rest is not begun"
+READY = "ready for review"
 _VERDICTS = {
-    "": "ready for review",
-    "passes": "ready for review",
+    "": READY,
+    "passes": READY,
     "fails": "published, but the check fails on its merge",
     "fails_with_base": "published, but the check fails, and the base fails too",
 }

@@ -106,4 +106,4 @@ async def reclaim_status(db: Database | Transaction, source: str, thread: str, *
 
 
 def _digest(message: Message) -> str:
-    return hashlib.sha256(message.model_dump_json().encode()).hexdigest()
+    return hashlib.sha256(message.model_dump_json(exclude={"todo_id"}).encode()).hexdigest()

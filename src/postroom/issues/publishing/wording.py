@@ -72,14 +72,16 @@ def question(todo: Todo, *, on_forge: bool) -> Message:
         text = "A person has taken this work over, and left it unfinished. Reply here to have the agent continue."
     if on_forge:
         text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
-    return Message(text=text, quote=todo.note or "")
+    return Message(text=text, quote=todo.note or "", todo_id=todo.id)
 
 
-def gate(gate: Gate) -> Message:
+def gate(gate: Gate, todo: Todo) -> Message:
     if gate.kind == "budget":
         return Message(text=gate.question)
     plan = gate.text.replace("<!--", "<\u200b!--")  # an HTML comment would be approved unseen
-    return Message(text=f"{gate.instructions} Editing this comment does not change the plan.", quote=plan)
+    return Message(
+        text=f"{gate.instructions} Editing this comment does not change the plan.", quote=plan, todo_id=todo.id
+    )
 
 
 def failure(todo: Todo, *, responds: bool, on_forge: bool = False) -> Message:

@@ -292,11 +292,13 @@ class Starter:
             if other.todo.trusted and other.todo.id != todo.id:
                 questions += (await self.todos.get(DAEMON, other.todo.id)).questions
         own = list_answers(todo.questions)
-        return [
-            Section(f"## A question from earlier work\n\n{answer.text}", answer.identity)
-            for answer in list_answers(questions)
-            if answer not in own
-        ]
+        plans = list_answers([question for question in questions if question.kind == "plan"])
+        sections = []
+        for answer in list_answers(questions):
+            if answer not in own:
+                noun = "plan" if answer in plans else "question"
+                sections.append(Section(f"## A {noun} from earlier work\n\n{answer.text}", answer.identity))
+        return sections
 
     async def _await_push(self, origin: Origin) -> None:
         """Wait a little while for the subject's publication to end.

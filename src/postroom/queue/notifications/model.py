@@ -3,6 +3,7 @@
 import json
 from collections import Counter
 from dataclasses import dataclass
+from typing import Literal
 
 from pydantic import BaseModel
 
@@ -12,8 +13,11 @@ from postroom.core.text import printable
 MAX_LISTED = 10
 MAX_ESCAPED_BYTES = 3000
 """ntfy refuses more than 4,096 bytes of JSON, title included, in which an emoji takes 12."""
-NOUNS: dict[NotifyEvent, str] = {
+Topic = NotifyEvent | Literal["plan"]
+"""A plan goes to the targets that want the event `question`."""
+NOUNS: dict[Topic, str] = {
     "question": "question",
+    "plan": "plan",
     "approval": "approval request",
     "runner": "paused runner",
     "dead": "dead letter",
@@ -28,7 +32,7 @@ NOUNS: dict[NotifyEvent, str] = {
 class Item:
     """One event."""
 
-    event: NotifyEvent
+    event: Topic
     headline: str
     detail: str
     path: str
@@ -41,7 +45,7 @@ class Digest(BaseModel):
 
     target: str
     items: list[Item]
-    counts: Counter[NotifyEvent]
+    counts: Counter[Topic]
 
     @classmethod
     def of(cls, target: str, items: list[Item]) -> "Digest":

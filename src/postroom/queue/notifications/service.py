@@ -9,17 +9,19 @@ from postroom.core.auth.model import Caller
 from postroom.core.problem import Problem
 from postroom.core.settings import NotifyEvent, NotifyTarget, Settings
 from postroom.errors import Invalid, NotFound
-from postroom.queue.notifications.model import Digest, Item, NotifyResult, excerpt
+from postroom.queue.notifications.model import Digest, Item, NotifyResult, Topic, excerpt
 from postroom.queue.notifications.sender import Sender
 from postroom.queue.outbox.model import Attempt, Effect, EffectFailed, Handler
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.queues.model import OUTBOX
+from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import Kind, Observer, TodoTransaction, Transition
 
 KIND = "notification"
 JOIN_S = 5
 """How long a notification waits for more events. By default, ntfy sustains one request in five seconds."""
 EVENTS: dict[Kind, NotifyEvent] = {"dead": "dead", "asked": "question", "blocked": "approval", "done": "done"}
+LABELS = {"dead": "Dead letter", "question": "Question", "plan": "Plan", "approval": "Approval needed", "done": "Done"}
 
 
 class Notifications:
@@ -87,7 +89,11 @@ class Notifications:
 
     async def _observe(self, tx: TodoTransaction, transitions: Sequence[Transition]) -> None:
         """A dead notification causes no other, or they would never end."""
-        await self.add(tx, [_describe(t) for t in transitions if (t.todo.queue, t.todo.kind) != (OUTBOX, KIND)])
+        asking = [t.todo.id for t in transitions if t.kind == "asked"]
+        questions = await TodoStore(tx).questions(asking) if asking else []
+        latest = {question.todo_id: question.kind for question in questions}
+        wanted = [t for t in transitions if (t.todo.queue, t.todo.kind) != (OUTBOX, KIND)]
+        await self.add(tx, [_describe(t, is_plan=latest.get(t.todo.id) == "plan") for t in wanted])
 
     async def _perform(self, attempt: Attempt) -> None:
         digest = Digest.model_validate(attempt.payload)
@@ -111,17 +117,22 @@ class Notifications:
 
 
 def _wants(target: NotifyTarget, item: Item) -> bool:
-    return item.event in target.events and (not target.queues or item.queue is None or item.queue in target.queues)
+    event = "question" if item.event == "plan" else item.event
+    return event in target.events and (not target.queues or item.queue is None or item.queue in target.queues)
 
 
-def _describe(transition: Transition) -> Item:
-    todo, event = transition.todo, EVENTS[transition.kind]
-    label = {"dead": "Dead letter", "question": "Question", "approval": "Approval needed", "done": "Done"}[event]
+def _describe(transition: Transition, *, is_plan: bool) -> Item:
+    todo = transition.todo
+    event: Topic = EVENTS[transition.kind]
+    detail = excerpt(todo.note or "", 300)
+    if is_plan:
+        event = "plan"
+        detail += "\nRead the whole plan here:"
     queue = None if todo.queue == OUTBOX else todo.queue
     return Item(
         event=event,
-        headline=f"{label} in {queue or 'the outbox'}: {excerpt(todo.title, 120)}",
-        detail=excerpt(todo.note or "", 300),
+        headline=f"{LABELS[event]} in {queue or 'the outbox'}: {excerpt(todo.title, 120)}",
+        detail=detail,
         path=f"/todos/{todo.id}",
         queue=queue,
     )

@@ -127,7 +127,9 @@ where todo_id = :id and lease_id = (
 );
 
 -- name: questions
-select todo_id, question, asked_by, asked_at, answer, answered_by, answered_at from questions
+select todo_id, question, asked_by, asked_at, answer, answered_by, answered_at,
+       coalesce((select kind from gates where lease_id = questions.lease_id and kind <> 'planning'), 'question')
+from questions
 where todo_id {in ids}
 order by asked_at;
 

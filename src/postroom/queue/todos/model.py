@@ -48,6 +48,8 @@ class Question:
     answer: str | None
     answered_by: str | None
     answered_at: Time | None
+    kind: Literal["question", "plan", "budget"] = "question"
+    """`plan` and `budget` ask a person to approve the agent's plan, or more spending."""
 
 
 @dataclass(slots=True)
@@ -157,6 +159,8 @@ class Todo:
     @property
     def waits_for(self) -> str:
         """What blocks it, in words; empty if nothing does."""
+        if self.blocked == "answer" and self.questions and self.questions[-1].kind == "plan":
+            return "approval of its plan"
         return {
             None: "",
             "approval": "approval, since its author is not trusted",

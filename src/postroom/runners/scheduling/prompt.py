@@ -129,7 +129,8 @@ def list_answers(questions: Sequence[Question]) -> list[Section]:
         if question.answer:
             asked = f"You asked: {question.question}"
             account = (question.answered_by or "").split(":", 1)[-1]  # stored as SOURCE:ACCOUNT
-            text = f"{asked}\n{account} answered: {question.answer}"
+            shown = f"You proposed this plan: {question.question}" if question.kind == "plan" else asked
+            text = f"{shown}\n{account} answered: {question.answer}"
             identity = f"{question.asked_at} {asked}\n{question.answered_by} answered: {question.answer}"
             sections[text] = Section(text, identity)
     return list(sections.values())

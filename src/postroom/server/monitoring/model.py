@@ -24,6 +24,8 @@ class Step:
     text: str = ""
     url: str | None = None
     """The issue, review, check or pull request on its forge."""
+    is_plan: bool = False
+    """What was asked or answered is a plan."""
 
 
 @dataclass

@@ -71,10 +71,23 @@ class Tracer:
             steps.append(Step(todo.approved_at, "approved", todo.id, todo.approved_by))
         for each in todo.questions:
             if each.answered_at:
-                steps.append(Step(each.answered_at, "answered", todo.id, each.answered_by, each.answer or ""))
+                is_plan = each.kind == "plan"
+                steps.append(
+                    Step(each.answered_at, "answered", todo.id, each.answered_by, each.answer or "", is_plan=is_plan)
+                )
+        plans = {question.question for question in todo.questions if question.kind == "plan"}
         for attempt in todo.attempts:
             steps.append(Step(attempt.claimed_at, "claimed", todo.id, attempt.owner))
-            steps.append(Step(attempt.ended_at, attempt.outcome, todo.id, attempt.owner, attempt.note))
+            steps.append(
+                Step(
+                    attempt.ended_at,
+                    attempt.outcome,
+                    todo.id,
+                    attempt.owner,
+                    attempt.note,
+                    is_plan=attempt.note in plans,
+                )
+            )
         if todo.claimed_at and todo.claimed_at not in {attempt.claimed_at for attempt in todo.attempts}:
             steps.append(Step(todo.claimed_at, "claimed", todo.id, todo.owner))
         worked = [(attempt.claimed_at, attempt.ended_at) for attempt in todo.attempts]

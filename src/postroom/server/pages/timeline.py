@@ -87,6 +87,8 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
                 moment.text = "" if todo.event_id else f"By {todo.created_by.replace('source:', 'the webhooks of ')}"
             case "asked" | "answered":
                 moment.text, moment.log = step.text, ""
+                if step.is_plan:
+                    moment.what = "proposed a plan" if step.what == "asked" else "replied to the plan"
             case "waiting":
                 moment.text = sentence(text)
             case "due" if todo.state != "claimed":
@@ -144,7 +146,7 @@ def draw_strip(moments: list[Moment], todo: Todo, now: int) -> list[Part]:
         if moment.line and moment.at < end:
             x, width = 100 * (moment.at - todo.created_at) / whole, 100 * (min(following.at, end) - moment.at) / whole
             works = moment.icon == "running"
-            endings = {"running": "still running", "event": "given back", "blocked": "asked"}
+            endings = {"running": "still running", "event": "given back", "blocked": following.what}
             ending = endings.get(following.icon, following.icon)
             parts.append(
                 Part(

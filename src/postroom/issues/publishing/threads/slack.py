@@ -57,7 +57,11 @@ class SlackThread:
 
     def _content(self, reply: Reply) -> dict[str, Any]:
         message = reply.message
-        text = "\n".join([escape(message.text), _quote(message.quote + message.log)]).strip()
+        whole = message.quote + message.log
+        quote = _quote(whole)
+        text = f"{escape(message.text)}\n{quote}".strip()
+        if message.todo_id and quote != _block_quote(whole):
+            text += f"\nThis is shortened for Slack. To read all of it, run `postroom todo show {message.todo_id}`."
         return {"channel": self._channel, "text": text, "parse": "none", "metadata": _metadata(reply)}
 
     async def _call(self, method: str, name: str, **content: Any) -> Response:
@@ -83,7 +87,12 @@ def _metadata(reply: Reply) -> dict[str, Any]:
 
 
 def _quote(text: str, limit: int = MAX_QUOTE_BYTES) -> str:
-    """Return a block quote that mentions nobody and, once escaped, still fits."""
-    inert = escape(plain(clip(text, limit))).replace("@", "@\u200b")
-    quoted = "\n".join(f"> {line}" for line in inert.splitlines())
+    """Return a block quote that, once escaped, still fits."""
+    quoted = _block_quote(clip(text, limit))
     return quoted if len(quoted.encode()) <= MAX_QUOTE_BYTES else _quote(text, limit * 3 // 4)
+
+
+def _block_quote(text: str) -> str:
+    """Return a block quote that mentions nobody."""
+    inert = escape(plain(text)).replace("@", "@\u200b")
+    return "\n".join(f"> {line}" for line in inert.splitlines())
