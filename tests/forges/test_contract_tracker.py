@@ -231,6 +231,8 @@ async def test_an_image_that_cannot_be_used_has_a_problem(tracked, tracker):
     links = [tracked.upload(ref, content) for content in (b"PK\3\4", PNG + bytes(attachments.MAX_BYTES), PNG, PNG)]
     links.insert(0, re.sub("[0-9a-f]{12}", "0" * 12, links[0]))
     tracked.edit(ref, body=(body := " ".join(f"![]({link})" for link in links)))
+    assert tracker.links_attachment(f"See {links[-1]}.")
+    assert not tracker.links_attachment("![](https://example.test/cart.png)")
     found = await tracker.images(ref, [body], most=4)
     assert [(each.content, each.problem) for each in found] == [
         (b"", "it does not exist, or the token cannot see it"),

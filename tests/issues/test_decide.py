@@ -167,7 +167,7 @@ def test_is_it_still_wanted(case):
 REMARKS = {
     "before the run": (record(WAITING), said(), Join(WAITING)),
     "during the run": (record(RUNNING), said(), Mail(RUNNING)),
-    "an image during the run": (record(RUNNING), said("![](/attachments/1)"), FollowUp()),
+    "an image during the run": (record(RUNNING), replace(said(), has_attachment=True), FollowUp()),
     "after the run": (record(DONE, pull={}), said(), FollowUp()),
     "after a final failure": (record(work(state="failed", reason="exhausted")), said("Try again"), FollowUp()),
     "beside a waiting repair": (record(work("repair", "pending"), pull={}), said(), FollowUp()),

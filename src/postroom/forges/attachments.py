@@ -32,9 +32,13 @@ class Downloads(ABC):
         self._http = http
         self._url = url
 
-    async def images(self, ref: Ref, texts: Sequence[str], most: int) -> list[Attachment]:
+    def find_links(self, texts: Sequence[str]) -> dict[str, str]:
+        """Return the links in some texts that name an attachment, each with that attachment's key."""
         words = dict.fromkeys(word.rstrip(".,;:!?*") for text in texts for word in _WORD.findall(text))
-        keys = {link: key for link in words if (key := self._identify(link))}
+        return {link: key for link in words if (key := self._identify(link))}
+
+    async def images(self, ref: Ref, texts: Sequence[str], most: int) -> list[Attachment]:
+        keys = self.find_links(texts)
         distinct = list(dict.fromkeys(keys.values()))
         wanted = distinct[: max(most, 0)]
         results = dict.fromkeys(distinct, (b"", f"only the first {most} attachments are downloaded"))

@@ -143,6 +143,9 @@ class Forge(Tracker, CodeHost):
 
     # Images
 
+    def links_attachment(self, text: str) -> bool:
+        return bool(self._attachments.find_links([text]))
+
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
         return await self._attachments.images(ref, texts, most)
 

@@ -109,6 +109,10 @@ class Tracker(ABC):
         return []
 
     @abstractmethod
+    def links_attachment(self, text: str) -> bool:
+        """Whether a text embeds or links anything that `images` would download."""
+
+    @abstractmethod
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
         """Download the tracker's attachments that texts of an issue embed or link. Never raises; takes under 20 s."""
 

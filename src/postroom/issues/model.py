@@ -356,6 +356,8 @@ class Remark:
     is_trusted: bool = True
     is_bot: bool = False
     is_linkback: bool = False
+    has_attachment: bool = False
+    """It links an upload. Only a task comes with files, unlike a message."""
 
 
 class Skip(Enum):

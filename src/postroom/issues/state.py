@@ -228,6 +228,7 @@ async def read_remark(poll: Poll, record: Record, activity: Activity) -> Remark:
         is_trusted=is_trusted,
         is_bot=is_trusted and (has_name(poll.source.bots, activity.actor) or await poll.tracker.is_bot(activity.actor)),
         is_linkback=activity.is_linkback,
+        has_attachment=is_trusted and poll.tracker.links_attachment(activity.full_text),
     )
 
 

@@ -166,6 +166,9 @@ class Jira(StandaloneTracker):
         texts = "\n".join([issue.body, *comments])
         return [file for file in files if not file.link or file.link not in texts]
 
+    def links_attachment(self, text: str) -> bool:
+        return bool(JiraAttachments(self._http, self._path).find_links([text]))
+
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
         return await JiraAttachments(self._http, self._path).images(ref, texts, most)
 

@@ -13,7 +13,7 @@ from postroom.forges.history import comment_activities
 from postroom.forges.http import MAX_PAGES
 from postroom.forges.linear import comments, history, queries, records
 from postroom.forges.linear.api import SCOPES, Api
-from postroom.forges.linear.uploads import download_images
+from postroom.forges.linear.uploads import download_images, links_upload
 from postroom.forges.model import Action, Activity, Attachment, Blocker, Comment, CommentId, Issue, Ref
 from postroom.forges.responses import CHECK_URL, parsing
 from postroom.forges.standalone import ProjectAccess, StandaloneTracker
@@ -108,6 +108,9 @@ class Linear(StandaloneTracker):
         with suppress(Missing, Moved, Denied):
             return await self._read(f"{project or self.project}-{ref.number}", parse, "inverseRelations")
         return []
+
+    def links_attachment(self, text: str) -> bool:
+        return links_upload(self._http, text)
 
     async def images(self, ref: Ref, texts: Sequence[str], *, most: int = 10) -> list[Attachment]:
         return await download_images(self._http.root, self._token, ref, texts, most)

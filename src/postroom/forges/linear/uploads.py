@@ -16,9 +16,17 @@ class _Uploads(Downloads):
         return [f"{self._url}/{key}" for key in keys]
 
 
-async def download_images(api_url: str, token: str, ref: Ref, texts: Sequence[str], most: int) -> list[Attachment]:
+def _uploads_url(api_url: str) -> str:
     """With another address for the API, such as a proxy's, the files are expected below its `/uploads`."""
-    url = "https://uploads.linear.app" if api_url == api.URL else f"{api_url}/uploads"
+    return "https://uploads.linear.app" if api_url == api.URL else f"{api_url}/uploads"
+
+
+def links_upload(api_http: api.Api, text: str) -> bool:
+    return bool(_Uploads(api_http, _uploads_url(api_http.root)).find_links([text]))
+
+
+async def download_images(api_url: str, token: str, ref: Ref, texts: Sequence[str], most: int) -> list[Attachment]:
+    url = _uploads_url(api_url)
     http = Http(api_url=url, repository_path="", token=token, scopes=api.SCOPES, authorization=api.authorization(token))
     async with http.client:
         return await _Uploads(http, url).images(ref, texts, most)

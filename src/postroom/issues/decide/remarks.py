@@ -29,11 +29,6 @@ from postroom.sources.mentions import NAME, is_review_command
 from postroom.sources.settings import Source
 from postroom.sources.trust import has_name
 
-_ATTACHMENT = re.compile(
-    r"!\[|<img\s|attachments?[/:][0-9a-f]{8}-|/user-attachments/files/|/uploads/[0-9a-f]{32}/|//uploads\.linear\.app/",
-    re.IGNORECASE,
-)
-"""An image, or a link to an upload. Only a task comes with files, unlike a message."""
 _COMMAND = re.compile(r"/([a-z][a-z-]*)((?:[ \t]+\S+)*)", re.IGNORECASE)
 _WELL_KNOWN = frozenset(["approve", "assign", "cc", "hold", "lgtm", "ok-to-test", "retest", "unassign", "unhold"])
 """Any other command may as well be a path, which can answer a question."""
@@ -232,7 +227,7 @@ def _deliver_to_live_work(record: Record, remark: Remark) -> Join | Mail | None:
             continue
         if record.reviewed_by(work):  # it could not make the change that a remark may ask for
             continue
-        if work.todo.state == "claimed" and not _ATTACHMENT.search(remark.activity.full_text):
+        if work.todo.state == "claimed" and not remark.has_attachment:
             return Mail(work)
         takes_text = work.is_waiting(FEEDBACK) and work.todo.source == record.source.name
         if work.todo.state != "claimed" and work.todo.kind != REPAIR and not takes_text:
