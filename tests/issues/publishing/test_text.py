@@ -10,7 +10,9 @@ from postroom.core.markup import MAX_BODY
 from postroom.issues import results
 from postroom.issues.publishing import description, evidence, wording
 from postroom.issues.start.admission import name_branch
+from postroom.review.handover import with_reply
 from postroom.runners.workspaces.commits import defuse
+from postroom.verify.evidence.model import Finding
 
 
 @pytest.mark.parametrize(
@@ -124,3 +126,19 @@ def test_a_failure_is_a_sentence_and_a_short_folded_excerpt():
 )
 def test_a_branch_is_named_after_the_topic(item, title, name):
     assert name_branch("p/{number}-{topic}", item, title) == name
+
+
+@pytest.mark.parametrize(
+    ("line", "is_kept"),
+    [
+        ("- `tests/test_cents.py`: Rounding is the caller's job now.", False),
+        ("I left test_cents.py out, since rounding is the caller's job now.", True),
+        ("test_cents.py: " + "The evidence has to cut this reason. " * 100, True),
+        ("test_other.py: No finding is about this.", True),
+    ],
+    ids=["a reply", "a sentence", "a long reply", "another file"],
+)
+def test_a_reply_to_the_reviewer_is_left_to_the_evidence(line, is_kept):
+    words = f"Uses cents.\n{line}"
+    finding = Finding(kind="review_reproduced", test_file="tests/test_cents.py", test_source="assert False")
+    assert description.without_replies(words, [with_reply(finding, words)]) == (words if is_kept else "Uses cents.")

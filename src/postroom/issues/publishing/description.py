@@ -2,12 +2,15 @@
 
 import hashlib
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
+from pathlib import PurePosixPath
 
 from postroom.core.markup import MAX_BODY, prose, quote
 from postroom.forges.model import PullRequest
 from postroom.issues.publishing import evidence
 from postroom.issues.results import clip
+from postroom.verify.evidence.model import Finding
 
 MAX_REMAINING = 2000
 _WROTE = re.compile(r"<!-- postroom wrote (\w+) (\w+) -->")
@@ -65,6 +68,17 @@ class Revision:
     body: str
     unused: str
     """The agent's new description, if a person's edit has kept it out."""
+
+
+def without_replies(words: str, findings: Sequence[Finding]) -> str:
+    """Remove the lines `TEST-FILE: REASON` whose whole reason the evidence shows beside the reviewer's finding."""
+
+    def is_reply(line: str, finding: Finding) -> bool:
+        label = line.removesuffix(finding.reply)
+        return label != line and PurePosixPath(finding.test_file).name in label
+
+    lines = [line for line in words.splitlines() if not any(is_reply(line, finding) for finding in findings)]
+    return "\n".join(lines)
 
 
 def write(words: str, *, title: str, ending: Ending) -> str:

@@ -57,6 +57,7 @@ class PullRequestWriter:
         title = results.text_field(work.todo, "title")
         title = _title(work, title or default_title(work, record))
         words = results.text_field(work.todo, "description") or results.summary_of(work.todo) or work.run.summary
+        words = description.without_replies(words, work.run.evidence)
         block = await self._store_evidence(work, pushed, base=pushed.base)
         pull = await work.forge.create_pull_request(
             head=remote_branch(work.run),
@@ -89,7 +90,7 @@ class PullRequestWriter:
 
     async def _revise(self, work: DoneWork, record: Record, pull: PullRequest) -> tuple[PullRequest, list[NewComment]]:
         """Bring the description up to date. A title alone is that of the commit."""
-        words = results.text_field(work.todo, "description")
+        words = description.without_replies(results.text_field(work.todo, "description"), work.run.evidence)
         has_new_ending = bool(record.pull and record.pull.remaining != work.ending.remaining)
         if not (words or has_new_ending):
             return pull, []
