@@ -9,7 +9,7 @@ from issues.marks import on
 from issues.publishing.project import FIX
 from postroom.forges.attachments import MAX_BYTES
 from postroom.issues.effects import DAEMON
-from postroom.issues.start import starting
+from postroom.issues.start import starting, task_writer
 from processes import until
 from standins.forges.driver import PNG
 
@@ -93,7 +93,7 @@ async def test_a_long_thread_and_bad_attachments_are_bounded_and_the_run_goes_on
 
 async def test_a_comment_that_is_reconciled_while_its_task_is_written_starts_no_second_run(talk, hosted, monkeypatch):
     open_forge = starting.open_forge
-    read_thread = starting.read_thread
+    read_thread = task_writer.read_thread
 
     async def open_after_a_comment(*arguments):
         monkeypatch.setattr(starting, "open_forge", open_forge)
@@ -106,7 +106,7 @@ async def test_a_comment_that_is_reconciled_while_its_task_is_written_starts_no_
         return await read_thread(*arguments)
 
     monkeypatch.setattr(starting, "open_forge", open_after_a_comment)
-    monkeypatch.setattr(starting, "read_thread", read_after_a_poll)
+    monkeypatch.setattr(task_writer, "read_thread", read_after_a_poll)
     await talk.begin()
     await until(hosted.pulls)
     await talk.rest()

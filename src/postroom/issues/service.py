@@ -35,6 +35,8 @@ from postroom.issues.reconciling.pacing import Pacing
 from postroom.issues.reconciling.reconciler import Reconciler
 from postroom.issues.start.admission import Admission
 from postroom.issues.start.starting import Starter
+from postroom.issues.start.task_writer import TaskWriter
+from postroom.issues.start.vetoes import Vetoes
 from postroom.issues.store import Due, IssueStore, request_reconcile
 from postroom.issues.theirs.watching import Watcher
 from postroom.queue.notifications.service import Notifications
@@ -104,9 +106,9 @@ class Issues:
         self._starter = Starter(
             todos=outbox.todos,
             sources=sources,
-            remark_handler=remark_handler,
             admission=self._admission,
-            daemon=outbox.daemon,
+            vetoes=Vetoes(todos=outbox.todos, replies=replies, admission=self._admission, daemon=outbox.daemon),
+            task_writer=TaskWriter(todos=outbox.todos, remark_handler=remark_handler, admission=self._admission),
         )
 
     async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
