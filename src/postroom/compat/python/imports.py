@@ -205,7 +205,7 @@ MOVED_NAMES = {
     # 0.6
     "cli.serve": {"cli.config": "config"},
     "runners.supervision.in_place": {"runners.workspaces.naming": "MAX_NAMED"},
-    "verify.evidence.model": {"verify.evidence.wording": "OMISSIONS SHOWN_CHARACTERS SHOWN_PATHS describe_omissions"},
+    "verify.evidence.model": {"verify.evidence.wording": "OMISSIONS"},
 }
 """For a module that still exists: the new homes of the names that left it. `OLD=NEW` is a renamed one."""
 

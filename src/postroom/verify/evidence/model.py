@@ -1,32 +1,25 @@
-"""One observation about a change. Its words are in `wording.py`."""
+"""One observation about a change. It fills in a template of `wording.py`."""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Literal, NamedTuple, get_args
+from typing import Any, NamedTuple, get_args
+from urllib.parse import unquote
 
-from postroom.verify.evidence import wording
+from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
+from postroom.verify.evidence.wording import (
+    PLURAL,
+    SHOWN_CHARACTERS,
+    SHOWN_PATHS,
+    SINGULAR,
+    WORDS,
+    WORDS_WITH_REPORT,
+    describe_omissions,
+    on_one_line,
+)
+from postroom.verify.evidence.wording import Kind as Kind
+from postroom.verify.evidence.wording import Level as Level
+from postroom.verify.evidence.wording import Omission as Omission
 
-Kind = Literal[
-    "merged", "clean_checkout", "check_passes", "check_fails", "check_excused", "base_passes", "base_fails", "flaky",
-    "new_failures", "old_failures", "ignored_failures", "mended_tests", "gone_tests", "skipped_tests",
-    "fails_without_fix", "unloaded_without_fix", "passes_without_fix",
-    "old_tests_pass", "old_tests_fail", "old_tests_still_fail",
-    "no_test_ran", "not_run", "uncovered", "no_tests", "only_tests", "ignored_files", "clean_checkout_fails",
-    "report_unread", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved",
-    "deleted_tests", "removed_lines", "ci", "check_configuration", "dependencies", "new_files",
-    "different_failures", "dropped_failures", "passes_either_way", "new_tests_pass", "new_tests_skipped",
-    "lines_run", "single_lines_not_run", "lines_not_run", "lines_not_measured", "other_files_not_run",
-    "inline_tests_changed", "suppressions", "new_dependencies", "setup_reused", "not_examined",
-    "review_clean", "review_remarks", "review_unobserved",
-    "review_reproduced", "review_example", "review_opinion", "review_unconfirmed", "review_fixed", "review_lapsed",
-    "lines_partly_measured", "lines_on_import", "submodule_unpushed",
-    "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
-    "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
-    "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
-    "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
-    "old_tests_not_compared",
-]  # fmt: skip
-Level = Literal["good", "failure", "warning", "note"]
 VERDICTS = ("check_passes", "check_fails", "check_excused")
 """Each check has one finding of these kinds."""
 PAGES = (
@@ -36,7 +29,6 @@ PAGES = (
 """Each path that an agent has named for screenshots is in one finding of these kinds."""
 REVIEWS = tuple(kind for kind in get_args(Kind) if kind.startswith("review_"))
 FAILING_REVIEW_TESTS = ("review_reproduced", "review_example")
-Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
 MAX_PATHS = 50
 MAX_NAME = 200
 
@@ -113,7 +105,7 @@ class Finding:
 
     @property
     def level(self) -> Level:
-        return "note" if self.is_minor else wording.level_and_template(self)[0]
+        return "note" if self.is_minor else self._words[0]
 
     @property
     def place(self) -> str:
@@ -123,11 +115,97 @@ class Finding:
 
     def describe(self, literal: Callable[[str], str] = str, prose: Callable[[str], str] = str) -> str:
         """Return a sentence without its full stop. `literal` sets untrusted names apart, and `prose` gets remarks."""
-        return wording.describe(self, literal, prose)
+        shown = (self.tests or self.names or self.paths)[:SHOWN_PATHS]
+        while len(shown) > 1 and sum(map(len, shown)) > SHOWN_CHARACTERS:
+            shown.pop()
+        if self.kind == "ci_checks_not_run":  # no other place has the rest
+            shown = self.names
+        names = ", ".join(map(literal, shown))
+        if self.count > len(shown):
+            names += f" and {self.count - len(shown):,} more"
+        _, template = self._words
+        unnamed_check = "The check" if template.startswith("{") else "the check"
+        fields = {
+            "paths": names,
+            "tests": names,
+            "names": names,
+            "count": f"{self.count:,}",
+            "total": f"{self.total:,}",
+            "reason": literal(self.reason) if self.reason else "",
+            "check": literal(self.check) if self.check else unnamed_check,
+            "base": literal(self.base) if self.base else "the base",
+            "update": literal("postroom init --update"),
+            "commit": self.commit[:7],
+            "number": f"{self.number:,}",
+            "skipped": f" ({self.skipped:,} skipped)" if self.skipped else "",
+            "tests_pass": "test passes" if self.number == 1 else "tests pass",
+            "lines": "line" if (self.total or self.number) == 1 else "lines",
+        }
+        if self.kind in REVIEWS:
+            fields |= self._review_fields(literal, prose)
+        verbs = SINGULAR if self.count == 1 else PLURAL
+        if self.addresses:
+            return self._caption(template, fields, literal)
+        return template.format_map(fields | verbs)
 
     def describe_test(self, literal: Callable[[str], str] = str) -> str:
         """Say what Postroom has seen a reviewer's failing test do."""
-        return wording.describe_test(self, literal)
+        on_base = "passes" if self.kind == "review_reproduced" else "cannot run"
+        return f"{literal(self.test_file)} {on_base} on {literal(self.base)}, and fails on this change"
+
+    def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
+        place = f", at {literal(self.place)}" if self.place else ""
+        if self.is_earlier and not self.reply:
+            place += " (still failing)" if self.test_file else " (before the author's last change)"
+        remark = on_one_line(self.remark)
+        if self.kind == "review_reproduced" and self.reason:
+            remark += f". {self.reason}"
+        if self.reply:
+            remark += f". The author keeps this, and says: {on_one_line(self.reply)}"
+        return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
+
+    def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
+        """Describe a page by the address that was seen, which may not be the one that was asked for."""
+        [page] = self.paths
+        steps = page.split(SEPARATOR)
+        start = steps[1] if steps[0] == ANONYMOUS else steps[0]
+        subject = start
+        if "after" in self.pictures and unquote(self.addresses.get("after", start)) != unquote(start):
+            subject = self.addresses["after"]
+        sentences = [template.format_map(fields | {"paths": literal(subject)})]
+        if steps[-1] == start != subject:
+            sentences.append(f"{literal(start)} redirects there")
+        if self.has_login or len(steps) > 1:
+            login = ["log in"] if self.has_login else []
+            sentences.append(f"Steps: {' → '.join([*login, *map(literal, steps)])}")
+        for side, tree in (("before", f"On {fields['base']}"), ("after", "With this change")):
+            address = self.addresses.get(side, subject)
+            if unquote(address) != unquote(subject):
+                sentences.append(f"{tree}, the browser ended at {literal(address)}")
+        if self.left_out:
+            sentences.append(describe_omissions(self.left_out))
+        return ". ".join(sentences)
+
+    @property
+    def _words(self) -> tuple[Level, str]:
+        if self.kind == "check_fails" and self.reason:
+            return "failure", "{check} did not start: {reason}"
+        if self.kind == "check_fails" and self.names:
+            return "failure", "{check} has findings that {base} does not have: {names}"
+        if self.kind == "check_excused" and self.total:
+            return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
+        if self.kind == "check_excused" and self.count:
+            return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
+        if self.kind == "old_failures" and self.reason:
+            return "note", f"{WORDS[self.kind][1]}. {{reason}}"
+        if self.kind == "gone_tests" and self.number:
+            return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
+        if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6
+            return "warning", f"{WORDS[self.kind][1]}, and shorter stretches"
+        has_report = self.tests or (self.kind == "check_passes" and self.number)
+        if has_report and self.kind in WORDS_WITH_REPORT:
+            return WORDS_WITH_REPORT[self.kind]
+        return WORDS[self.kind]
 
 
 def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Finding]:

@@ -1,16 +1,30 @@
-"""The sentence and the level of each kind of finding."""
+"""The kinds of findings, each with its level and the template of its sentence."""
 
-from __future__ import annotations
+from collections.abc import Sequence
+from typing import Literal
 
-from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
-from urllib.parse import unquote
-
-from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
-
-if TYPE_CHECKING:
-    from postroom.verify.evidence.model import Finding, Kind, Level, Omission
-
+Kind = Literal[
+    "merged", "clean_checkout", "check_passes", "check_fails", "check_excused", "base_passes", "base_fails", "flaky",
+    "new_failures", "old_failures", "ignored_failures", "mended_tests", "gone_tests", "skipped_tests",
+    "fails_without_fix", "unloaded_without_fix", "passes_without_fix",
+    "old_tests_pass", "old_tests_fail", "old_tests_still_fail",
+    "no_test_ran", "not_run", "uncovered", "no_tests", "only_tests", "ignored_files", "clean_checkout_fails",
+    "report_unread", "base_unobserved", "new_tests_unobserved", "old_tests_unobserved",
+    "deleted_tests", "removed_lines", "ci", "check_configuration", "dependencies", "new_files",
+    "different_failures", "dropped_failures", "passes_either_way", "new_tests_pass", "new_tests_skipped",
+    "lines_run", "single_lines_not_run", "lines_not_run", "lines_not_measured", "other_files_not_run",
+    "inline_tests_changed", "suppressions", "new_dependencies", "setup_reused", "not_examined",
+    "review_clean", "review_remarks", "review_unobserved",
+    "review_reproduced", "review_example", "review_opinion", "review_unconfirmed", "review_fixed", "review_lapsed",
+    "lines_partly_measured", "lines_on_import", "submodule_unpushed",
+    "page_changed", "page_same", "page_new", "page_unobserved", "page_base_unobserved", "page_cut",
+    "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
+    "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
+    "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
+    "old_tests_not_compared",
+]  # fmt: skip
+Level = Literal["good", "failure", "warning", "note"]
+Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
 OMISSIONS: dict[Omission, str] = {
     "bottom": "the bottom of a page that is too long",
     "side": "the side of a page that is too wide",
@@ -22,7 +36,7 @@ OMISSIONS: dict[Omission, str] = {
 SHOWN_PATHS = 5
 SHOWN_CHARACTERS = 200
 SHOWN_REMARK = 600
-_WORDS: dict[Kind, tuple[Level, str]] = {
+WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
     "setup_reused": (
@@ -149,7 +163,7 @@ _WORDS: dict[Kind, tuple[Level, str]] = {
     "merge_conflict": ("warning", "The merge into {base} at {commit} has conflicts, and is not checked ({paths})"),
     "merge_unobserved": ("warning", "The merge into {base} at {commit} is not checked: {reason}"),
 }
-_WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
+WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
     "check_passes": ("good", "{check}: {number} {tests_pass}{skipped}"),
     "check_fails": ("failure", "{check} fails in {tests}"),
     "flaky": ("warning", "{tests} {is} flaky: {it} both failed and passed on the same files"),
@@ -161,110 +175,14 @@ _WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
     "old_tests_still_fail": ("warning", "The previous version of {tests} fails here and on {base}"),
 }
 """A test report shows more than an exit code."""
-_SINGULAR = {"fails": "fails", "passes": "passes", "is": "is", "was": "was", "it": "it"}
-_PLURAL = {"fails": "fail", "passes": "pass", "is": "are", "was": "were", "it": "they"}
-
-
-def describe(finding: Finding, literal: Callable[[str], str], prose: Callable[[str], str]) -> str:
-    shown = (finding.tests or finding.names or finding.paths)[:SHOWN_PATHS]
-    while len(shown) > 1 and sum(map(len, shown)) > SHOWN_CHARACTERS:
-        shown.pop()
-    if finding.kind == "ci_checks_not_run":  # no other place has the rest
-        shown = finding.names
-    names = ", ".join(map(literal, shown))
-    if finding.count > len(shown):
-        names += f" and {finding.count - len(shown):,} more"
-    _, template = level_and_template(finding)
-    unnamed_check = "The check" if template.startswith("{") else "the check"
-    fields = {
-        "paths": names,
-        "tests": names,
-        "names": names,
-        "count": f"{finding.count:,}",
-        "total": f"{finding.total:,}",
-        "reason": literal(finding.reason) if finding.reason else "",
-        "check": literal(finding.check) if finding.check else unnamed_check,
-        "base": literal(finding.base) if finding.base else "the base",
-        "update": literal("postroom init --update"),
-        "commit": finding.commit[:7],
-        "number": f"{finding.number:,}",
-        "skipped": f" ({finding.skipped:,} skipped)" if finding.skipped else "",
-        "tests_pass": "test passes" if finding.number == 1 else "tests pass",
-        "lines": "line" if (finding.total or finding.number) == 1 else "lines",
-    }
-    if finding.kind.startswith("review_"):
-        fields |= _review_fields(finding, literal, prose)
-    verbs = _SINGULAR if finding.count == 1 else _PLURAL
-    if finding.addresses:
-        return _caption(finding, template, fields, literal)
-    return template.format_map(fields | verbs)
-
-
-def describe_test(finding: Finding, literal: Callable[[str], str]) -> str:
-    on_base = "passes" if finding.kind == "review_reproduced" else "cannot run"
-    return f"{literal(finding.test_file)} {on_base} on {literal(finding.base)}, and fails on this change"
-
-
-def _review_fields(finding: Finding, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
-    place = f", at {literal(finding.place)}" if finding.place else ""
-    if finding.is_earlier and not finding.reply:
-        place += " (still failing)" if finding.test_file else " (before the author's last change)"
-    remark = _on_one_line(finding.remark)
-    if finding.kind == "review_reproduced" and finding.reason:
-        remark += f". {finding.reason}"
-    if finding.reply:
-        remark += f". The author keeps this, and says: {_on_one_line(finding.reply)}"
-    return {"place": place, "remark": prose(remark), "test_file": literal(finding.test_file)}
-
-
-def _caption(finding: Finding, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
-    """Describe a page by the address that was seen, which may not be the one that was asked for."""
-    [page] = finding.paths
-    steps = page.split(SEPARATOR)
-    start = steps[1] if steps[0] == ANONYMOUS else steps[0]
-    subject = start
-    if "after" in finding.pictures and unquote(finding.addresses.get("after", start)) != unquote(start):
-        subject = finding.addresses["after"]
-    sentences = [template.format_map(fields | {"paths": literal(subject)})]
-    if steps[-1] == start != subject:
-        sentences.append(f"{literal(start)} redirects there")
-    if finding.has_login or len(steps) > 1:
-        login = ["log in"] if finding.has_login else []
-        sentences.append(f"Steps: {' → '.join([*login, *map(literal, steps)])}")
-    for side, tree in (("before", f"On {fields['base']}"), ("after", "With this change")):
-        address = finding.addresses.get(side, subject)
-        if unquote(address) != unquote(subject):
-            sentences.append(f"{tree}, the browser ended at {literal(address)}")
-    if finding.left_out:
-        sentences.append(describe_omissions(finding.left_out))
-    return ". ".join(sentences)
-
-
-def level_and_template(finding: Finding) -> tuple[Level, str]:
-    if finding.kind == "check_fails" and finding.reason:
-        return "failure", "{check} did not start: {reason}"
-    if finding.kind == "check_fails" and finding.names:
-        return "failure", "{check} has findings that {base} does not have: {names}"
-    if finding.kind == "check_excused" and finding.total:
-        return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
-    if finding.kind == "check_excused" and finding.count:
-        return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
-    if finding.kind == "old_failures" and finding.reason:
-        return "note", f"{_WORDS[finding.kind][1]}. {{reason}}"
-    if finding.kind == "gone_tests" and finding.number:
-        return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
-    if finding.kind == "lines_not_run" and len(finding.output.splitlines()) > finding.count:  # stored by release 0.6
-        return "warning", f"{_WORDS[finding.kind][1]}, and shorter stretches"
-    has_report = finding.tests or (finding.kind == "check_passes" and finding.number)
-    if has_report and finding.kind in _WORDS_WITH_REPORT:
-        return _WORDS_WITH_REPORT[finding.kind]
-    return _WORDS[finding.kind]
+SINGULAR = {"fails": "fails", "passes": "passes", "is": "is", "was": "was", "it": "it"}
+PLURAL = {"fails": "fail", "passes": "pass", "is": "are", "was": "were", "it": "they"}
 
 
 def describe_omissions(left_out: Sequence[Omission]) -> str:
     return f"Not shown: {'; '.join(OMISSIONS[omission] for omission in left_out)}"
 
 
-def _on_one_line(remark: str) -> str:
+def on_one_line(remark: str) -> str:
     line = " ".join(remark.split()).removesuffix(".")
     return line if len(line) <= SHOWN_REMARK else f"{line[:SHOWN_REMARK]}…"
