@@ -60,7 +60,7 @@ class ForkServer:
         with theirs:
             command = [sys.executable, "-P", "-m", self._module]
             self._process = subprocess.Popen(
-                command, env=variables, stdin=theirs, stdout=subprocess.DEVNULL, start_new_session=True
+                command, env=variables, stdin=theirs.fileno(), stdout=subprocess.DEVNULL, start_new_session=True
             )
 
     def _stop(self) -> None:
