@@ -11,7 +11,7 @@ PARALLEL := -n auto --dist worksteal
 unexport PYTHONDONTWRITEBYTECODE
 
 help: ## List the usual targets; CONTRIBUTING.md has the specialized ones
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
@@ -24,6 +24,9 @@ test-matrix: test-setup ## Run what `make test` leaves out: PostgreSQL, Gitea, t
 
 test-quick: .venv/ready ## Run a cross-section of the tests (under a minute)
 	$(BIN)/pytest $(PARALLEL) --part quick $(ARGS)
+
+test-benchmarks: test-setup .cache/bench/ready ## Run every benchmark once at its smallest size
+	$(BIN)/pytest -n 3 --dist worksteal -p leftovers bench/test_benchmarks.py $(ARGS)
 
 test-setup: .venv/ready
 	@$(BIN)/python scripts/system_packages.py --optional
@@ -119,11 +122,11 @@ tests/node_runners/node_modules: tests/node_runners/package-lock.json
 	  { echo "npm ci did not succeed: the tests of Vitest, Jest and Mocha cannot run." >&2; \
 	    test -z "$(filter-out 0 false,$(CI))"; }
 
-chromium npm postgresql tmux: .venv/ready
+chromium npm postgresql strace tmux: .venv/ready
 	@$(BIN)/python scripts/system_packages.py $@
 
 include bench/benchmarks.mk
 
 .PHONY: help demo test test-matrix test-quick test-setup test-agents test-image check lint bench storm conformance \
 	issue-model team-model verdict-model publishing-crashes screenshots reference release-fixtures requirements \
-	chromium npm postgresql tmux
+	chromium npm postgresql strace tmux test-benchmarks

@@ -1,15 +1,14 @@
 """Count what a backlog costs: the runs for overlapping pull requests, and the requests while many issues wait."""
 
-import argparse
 import asyncio
 import math
 import tempfile
-import time
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, closing
 from pathlib import Path
 from unittest.mock import patch
 
+import benchmark
 import report
 from asgi_server import serve_app
 from conftest import Post
@@ -28,14 +27,15 @@ from standins.pusher import StandInPusher
 from standins.trackers.jira import JiraStandIn
 from standins.trackers.linear import LinearServer
 
-OVERLAPPING = 6
-OPEN = NEWER_FOR_SOURCE["max_open_pull_requests"]
-POLLS = int(SWEEP_S // METERED_INTERVAL_S) + 1
+OVERLAPPING = benchmark.size(6, smoke=2)
+OPEN = benchmark.size(NEWER_FOR_SOURCE["max_open_pull_requests"], smoke=1)
+POLLS = benchmark.size(int(SWEEP_S // METERED_INTERVAL_S) + 1, smoke=2)
 """From one sweep to the next."""
 PERIOD_S = POLLS * METERED_INTERVAL_S
 TRACKERS = {"Linear": LinearServer, "Jira": JiraStandIn}
 SERVICES = ["GitLab", *TRACKERS]
 LONG_AGO_S = 3600
+CLOCK_READERS = ["issues.service", "issues.notices.wait_notices", "sources.polling.poller", "sources.polling.service"]
 
 
 class Clock:
@@ -113,7 +113,7 @@ async def measure_requests(name: str, waiting: int) -> list[str]:
 
         post = await stack.enter_async_context(daemon(hosted))
         clock = Clock(post, {server, hosted.server})
-        for module in ("issues.service", "issues.wait_notices", "sources.polling.poller", "sources.polling.service"):
+        for module in CLOCK_READERS:
             stack.enter_context(patch(f"postroom.{module}.time", clock))
         await clock.step(LONG_AGO_S)
         write_settings(post.settings.data, hosted, project)
@@ -145,13 +145,14 @@ def lift_limits(name: str, server) -> None:
 
 def write_settings(data: Path, hosted, project) -> None:
     source = NEWER_FOR_SOURCE | {"poll": True, "require_label": True, "poll_interval_s": METERED_INTERVAL_S}
+    source["max_open_pull_requests"] = OPEN
     configure(data, hosted, runner={"publish_to": "forge"}, repositories=[hosted.name], **source)
     (data / "agent").write_text("touch $POSTROOM_RUN; echo Done.")
     if project is not hosted:
         add_tracker(data, project, poll_interval_s=METERED_INTERVAL_S)
 
 
-async def main(*, waiting: int, services: list[str], write: bool) -> None:
+async def main(*, waiting: int, services: list[str]) -> None:
     runs = await count_conflict_runs()
     rows = [["Service", "Requests an hour, quiet", "More for a merge and a start", "Comments changed"]]
     for name in services:
@@ -162,16 +163,14 @@ async def main(*, waiting: int, services: list[str], write: bool) -> None:
         f"In the table, {OPEN} pull requests are open and {waiting} more issues wait, with the settings of `init`. "
         f"The services are stand-ins on a simulated clock. Each figure is from {PERIOD_S} seconds. It leaves out git, "
         "the first reading of the issues, and GitLab's hourly full reading of each merge request. "
-        "[Use of quotas](#use-of-quotas) has the services' limits.\n\n" + report.to_markdown(rows)
+        "[Use of quotas](quotas.md) has the services' limits.\n\n" + report.to_markdown(rows)
     )
-    print(f"{text}\n\nThis took {time.process_time():.0f} s of CPU.")
-    if write:
-        report.write("A backlog", "make bench NAME=backlog ARGS=--write", text)
+    report.publish("backlog", "A backlog", text)
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--waiting", type=int, default=200)
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--waiting", type=int, default=benchmark.size(200, smoke=1))
     parser.add_argument("--services", nargs="*", choices=SERVICES, default=SERVICES)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/internals/performance.md")
-    asyncio.run(main(**vars(parser.parse_args())))
+    options = parser.parse_args()
+    asyncio.run(main(waiting=options.waiting, services=options.services))

@@ -15,6 +15,12 @@ def size(full: T, *, smoke: T) -> T:
     return smoke if IS_SMOKE else full
 
 
+def cases(all_cases: dict[str, T]) -> dict[str, T]:
+    """Return the cases to measure. They must differ only in their data, since a smoke run takes only the first."""
+    first = dict(list(all_cases.items())[:1])
+    return size(all_cases, smoke=first)
+
+
 def create_parser(description: str | None, *, rounds: int | None = None) -> argparse.ArgumentParser:
     """Return a parser with the shared options. It has `--rounds` too if a default for that is given."""
     parser = argparse.ArgumentParser(description=description, allow_abbrev=False)

@@ -10,15 +10,17 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
+import benchmark
 from postroom.cli import plugin
 from processes import client, serve
 
-BATCHES = 10
+BATCHES = benchmark.size(10, smoke=1)
+EDITS = benchmark.size(200, smoke=2)
 PATTERNS = ("src/{}.py", "src/{}/", "src/{}/*.ts", "**/test_{}_*.py")
 """A batch has 25 of each."""
 
 
-def measure_p95_ms(database_url: str | None = None, *, edits: int = 200) -> float:
+def measure_p95_ms(database_url: str | None = None) -> float:
     """Return the p95 on an empty database, SQLite by default. Every second edit is of a reserved file."""
     with TemporaryDirectory(prefix="bench-") as folder:
         data, shop = Path(folder), Path(folder, "shop")
@@ -26,7 +28,7 @@ def measure_p95_ms(database_url: str | None = None, *, edits: int = 200) -> floa
         with serve(data, HOME=folder, POSTROOM_DATABASE=database_url or f"sqlite:///{data}/bench.db"):
             asyncio.run(_reserve(data, shop))
             command = _installed_command(data)
-            times = [_edit_ms(command, shop, number) for number in range(edits)]
+            times = [_edit_ms(command, shop, number) for number in range(EDITS)]
     return statistics.quantiles(times, n=20)[-1]
 
 

@@ -1,18 +1,18 @@
 """Count and time what `postroom verify --review` runs to confirm five findings."""
 
-import argparse
 import json
 import shlex
 import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from postroom.review.reproduction import REPEATS
 from runners.repositories import sh
 from verify_speed import CHECK, time_command
 
-FINDINGS = range(5)
+FINDINGS = range(benchmark.size(5, smoke=1))
 SETUPS = {"is shared": "true", "copies the code": "mkdir site-packages; cp cart.py site-packages"}
 IMPORT = "import sys; sys.path.insert(0, 'site-packages'); import cart"
 ABOUT = f"""\
@@ -44,7 +44,8 @@ def measure(folder: Path, setup: str) -> list[str]:
     reviewer = folder / "reviewer"
     reviewer.write_text(f"#!/bin/sh\n{write_tests}rm {log}; cat > {task}; echo '{answer}'")
     reviewer.chmod(0o700)
-    time_command(f"postroom verify --no-sandbox --review --program {reviewer} | grep -c Reproduced", shop, expected="5")
+    verify = f"postroom verify --no-sandbox --review --program {reviewer}"
+    time_command(f"{verify} | grep -c Reproduced", shop, expected=str(len(FINDINGS)))
     seconds = time.time() - task.stat().st_mtime
     counts = [str(log.read_text().split().count(event)) for event in ("run", "suite", "setup")]
 
@@ -55,17 +56,13 @@ def measure(folder: Path, setup: str) -> list[str]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options = parser.parse_args()
+    benchmark.create_parser(__doc__).parse_args()
     rows = [["the setup", "runs of one file", "whole suites", "setups", "time", "peer", "ratio", "task's characters"]]
-    for name, setup in SETUPS.items():
+    for name, setup in benchmark.cases(SETUPS).items():
         with TemporaryDirectory(prefix="postroom-") as folder:
             rows.append([name, *measure(Path(folder), setup)])
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Confirming a review's findings", "make bench NAME=findings ARGS=--write", text)
+    report.publish("findings", "Confirming a review's findings", text)
 
 
 if __name__ == "__main__":

@@ -1,15 +1,16 @@
 """Measure `postroom init` and `postroom verify` with a right first guess, against one setup and one run by hand."""
 
-import argparse
 import json
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from runners.repositories import sh
 from verify_speed import time_command
 
-FILES = 20
+FILES = benchmark.size(20, smoke=3)
+TEST_S = benchmark.size(1, smoke=0)
 ABOUT = f"""\
 Each project has {FILES} source files, and each file has a test that takes one second. There is no sandbox, and the
 package caches are warm. *By hand* is the setup and one run of the tests in a fresh clone, and the other columns are
@@ -29,7 +30,7 @@ CHANGES = {
 def python_project() -> tuple[dict[str, str], str, str]:
     files = {"requirements.txt": "pytest\ncoverage\n"}
     for number in range(FILES):
-        files[f"part{number}.py"] = "price = 1\n"
+        files[f"part{number}.py"] = f"price = {TEST_S}\n"
         files[f"test_{number}.py"] = f"import time, part{number}\ndef test_price(): time.sleep(part{number}.price)\n"
     return files, "uv venv && uv pip install -p .venv -r requirements.txt", ".venv/bin/python -m pytest"
 
@@ -37,7 +38,7 @@ def python_project() -> tuple[dict[str, str], str, str]:
 def node_project() -> tuple[dict[str, str], str, str]:
     files = {"package.json": json.dumps({"scripts": {"test": "jest -i"}, "devDependencies": {"jest": "30"}})}
     for number in range(FILES):
-        files[f"part{number}.js"] = "exports.price = 1000\n"
+        files[f"part{number}.js"] = f"exports.price = {1000 * TEST_S}\n"
         test = "test('price', done => { setTimeout(done, price) })"
         files[f"part{number}.test.js"] = f"const {{ price }} = require('./part{number}')\n{test}\n"
     return files, "npm install --no-package-lock", "npm test"
@@ -64,18 +65,14 @@ def measure(repository: Path, files: dict[str, str], setup: str, check: str) -> 
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options = parser.parse_args()
+    benchmark.create_parser(__doc__).parse_args()
     rows = [["runner", "setup, seconds", "one run, seconds", "`init`", "first `verify`", "next `verify`"]]
     with TemporaryDirectory(prefix="postroom-") as folder:
-        for name, project in {"pytest": python_project(), "Jest": node_project()}.items():
+        for name, project in benchmark.cases({"pytest": python_project(), "Jest": node_project()}).items():
             figures = measure(Path(folder, name), *project)
             rows.append([name, *(f"{figure:.2f}" for figure in figures)])
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Finding and trying the checks", "make bench NAME=init ARGS=--write", text)
+    report.publish("init", "Finding and trying the checks", text)
 
 
 if __name__ == "__main__":

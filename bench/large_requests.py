@@ -10,10 +10,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import perf_counter
 
+import benchmark
 from postroom.core.address import ADMIN_TOKEN, SOCKET
 from processes import client, serve
 
 MEMORY_CAP = 512_000_000
+SHRINK = benchmark.size(1, smoke=1000)
+"""Each request has this many times fewer values than its name says."""
 ABOUT = """\
 One client creates todos in a loop while another sends each request below. The daemon runs on SQLite with its data
 segment (`RLIMIT_DATA`) capped at 512 MB. Peak RSS is cumulative.
@@ -25,23 +28,27 @@ def cases() -> Iterator[tuple[str, str, object, int]]:
     todo = {"queue": "large", "title": "x"}
 
     def keys(count: int) -> dict[str, int]:
-        return {f"{number:x}": 0 for number in range(count)}
+        return {f"{number:x}": 0 for number in range(count // SHRINK)}
+
+    def many(value: object, count: int) -> list[object]:
+        return [value] * (count // SHRINK)
 
     def tool(**arguments: object) -> object:
         params = {"name": "create_for", "arguments": todo | arguments}
         return {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params}
 
-    yield "16 MB of `[{},…]`", "/v1/todos", [{}] * 5_300_000, 1
-    yield "16 MB of `[{},…]`, 20 at once", "/v1/todos/batch", [{}] * 5_300_000, 20
+    yield "16 MB of `[{},…]`", "/v1/todos", many({}, 5_300_000), 1
+    yield "16 MB of `[{},…]`, 20 at once", "/v1/todos/batch", many({}, 5_300_000), 20
     yield "1.3 million unknown keys", "/v1/todos/batch", keys(1_300_000), 1
     yield "499,000 unknown keys, 8 at once", "/v1/todos/batch", keys(499_000), 8
-    yield "1 MiB payload of `[{},…]`", "/v1/todos", todo | {"payload": [{}] * 349_000}, 1
-    yield "1 MiB payload of `[{},…]`", "/mcp", tool(payload=[{}] * 349_000), 1
+    yield "1 MiB payload of `[{},…]`", "/v1/todos", todo | {"payload": many({}, 349_000)}, 1
+    yield "1 MiB payload of `[{},…]`", "/mcp", tool(payload=many({}, 349_000)), 1
     yield "299,000 unknown keys", "/mcp", tool(**keys(299_000)), 1
-    yield "1,000 todos, 15 MB", "/v1/todos/batch", {"todos": [todo | {"payload": ["x" * 27] * 500}] * 1000}, 1
-    yield "10,000 outcomes", "/v1/todos/outcomes", {"outcomes": [{"id": "td_1", "lease_id": "x"}] * 10_000}, 1
-    yield "result of 999,000 lists", "/v1/todos/td_1/complete", {"lease_id": "x", "result": [[]] * 999_000}, 1
-    yield "15 MB of tool output", "/v1/hooks/claude/PostToolUse", {"session_id": "s", "out": "x\n" * 5_000_000}, 1
+    yield "1,000 todos, 15 MB", "/v1/todos/batch", {"todos": many(todo | {"payload": ["x" * 27] * 500}, 1000)}, 1
+    yield "10,000 outcomes", "/v1/todos/outcomes", {"outcomes": many({"id": "td_1", "lease_id": "x"}, 10_000)}, 1
+    yield "result of 999,000 lists", "/v1/todos/td_1/complete", {"lease_id": "x", "result": many([], 999_000)}, 1
+    output = "x\n" * (5_000_000 // SHRINK)
+    yield "15 MB of tool output", "/v1/hooks/claude/PostToolUse", {"session_id": "s", "out": output}, 1
 
 
 def post(folder: Path, path: str, body: bytes) -> str:
@@ -87,5 +94,4 @@ async def measure() -> str:
                 peak = int(Path(f"/proc/{daemon.pid}/status").read_text().partition("VmHWM:")[2].split()[0]) // 1024
                 statuses = ", ".join(sorted(set(await sending)))
                 rows.append(f"| {title} | `{path}` | {statuses} | {1000 * longest:,.0f} | {busiest} | {peak} |")
-                print(rows[-1], flush=True)
     return "\n".join(rows)

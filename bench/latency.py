@@ -12,13 +12,15 @@ from contextlib import contextmanager
 from pathlib import Path
 from subprocess import DEVNULL, PIPE
 
+import benchmark
 from postroom.cli import hook
 from postroom.client import Client
 from processes import client, serve
 from standins.opencode import FakeOpencode
 from standins.terminal import Terminal
 
-TIMES = 30
+TIMES = benchmark.size(30, smoke=1)
+NOTICES = benchmark.size(10, smoke=1)
 SOURCES = '[[source]]\nname = "github"\nprovider = "github"\nsecrets = ["the secret"]\n[[opencode]]\nurl = "{url}"\n'
 SAMPLE = "/v1/sources/github/sample"
 """Takes the same way as a webhook from GitHub, with a signature too."""
@@ -116,7 +118,7 @@ async def measure_notices(boss: Client, name: str, place: str, count: Callable[[
     """Measure how soon an idle agent learns of a webhook."""
     robin = {"name": "robin", "place": place, "queues": ["inbox"], "replace": True}
     await boss.request("POST", "/v1/agents", robin)
-    for _ in range(TIMES // 3):
+    for _ in range(NOTICES):
         before = count()
         with note(name):
             await boss.request("POST", SAMPLE)
@@ -124,4 +126,4 @@ async def measure_notices(boss: Client, name: str, place: str, count: Callable[[
                 await asyncio.sleep(0.002)
         [todo] = await boss.claim_next(["inbox"])
         await boss.finish([{"id": todo["id"], "lease_id": todo["lease_id"]}])
-        await asyncio.sleep(1.5)  # until the notice has ended
+        await asyncio.sleep(benchmark.size(1.5, smoke=0))  # until the notice has ended

@@ -9,12 +9,15 @@ from pathlib import Path
 import httpx2
 import psycopg
 
+import benchmark
 from postroom.core.address import SOCKET
 from postroom.core.db import Transaction, connect
 from processes import client, serve
 
-TIMES = 100
-NEWEST = "td_01a29e23-8654-73a9-89ef-100001000000"
+TIMES = benchmark.size(100, smoke=1)
+LIVE_TODOS = benchmark.size(100_000, smoke=100)
+FINISHED_TODOS = 10 * LIVE_TODOS
+NEWEST = f"td_01a29e23-8654-73a9-89ef-{100_000_000_000 + FINISHED_TODOS}"
 PAGES = ["/", "/todos", *(f"/todos?state={state}" for state in ("waiting", "running", "failed", "dead", "done"))]
 PAGES += ["/todos?queue=q7", "/todos?agent=agent3", f"/todos/{NEWEST}"]
 MEASURED = {
@@ -24,7 +27,7 @@ MEASURED = {
 }
 PAYLOAD = {"text": "x" * 400}
 FILL = """
-    with recursive numbers(i) as (select {first} + 1 union all select i + 1 from numbers where i < {first} + 100000)
+    with recursive numbers(i) as (select {first} + 1 union all select i + 1 from numbers where i < {first} + {count})
     insert into todos (queue, id, title, kind, payload, priority, max_attempts, lease_id, created_by, created_at,
                        updated_at, claimed_at, attempt, owner, {columns})
     select 'q' || (i % 20), 'td_01a29e23-8654-73a9-89ef-' || (100000000000 + i), 'The todo ' || i, '',
@@ -41,13 +44,14 @@ LIVE_VALUES = """
 async def fill(url: str) -> None:
     """Write two busy weeks."""
     database, now = await connect(url), int(time.time() * 1000)
-    payload, ended = json.dumps(PAYLOAD), f"{now} - 1200 * (1000000 - i)"
+    payload, ended = json.dumps(PAYLOAD), f"{now} - 1200 * ({FINISHED_TODOS} - i)"
     done = {"columns": "state, completed_at", "values": f"'done', {ended}", "at": f"{ended} - 60000"}
-    live = {"columns": LIVE, "values": LIVE_VALUES.format(now=now), "at": f"{now} - 1100000 + i"}
+    live = {"columns": LIVE, "values": LIVE_VALUES.format(now=now), "at": f"{now} - {FINISHED_TODOS + LIVE_TODOS} + i"}
 
     async def work(tx: Transaction) -> None:
-        for first in range(0, 1_100_000, 100_000):  # a statement may take 30 s
-            await tx.execute(FILL.format(first=first, payload=payload, **(done if first < 1_000_000 else live)))
+        for first in range(0, FINISHED_TODOS + LIVE_TODOS, LIVE_TODOS):  # a statement may take 30 s
+            kind = done if first < FINISHED_TODOS else live
+            await tx.execute(FILL.format(first=first, count=LIVE_TODOS, payload=payload, **kind))
         await tx.execute(f"update todos set title = 'A rare one' where id = '{NEWEST}'")
         await tx.execute("insert into queues (name) select distinct queue from todos")
 

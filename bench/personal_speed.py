@@ -1,6 +1,5 @@
 """Measure what the bridge adds to a call of an MCP tool, and what 50 skills add to a run's start."""
 
-import argparse
 import asyncio
 import sys
 import time
@@ -10,13 +9,14 @@ from tempfile import TemporaryDirectory
 
 import tomlkit
 
+import benchmark
 import report
 from processes import client, serve
 from runners.repositories import sh
 from standins.wiki_site import SECRET, WIKI
 
-SKILLS = 50
-CALLS = 200
+SKILLS = benchmark.size(50, smoke=1)
+CALLS = benchmark.size(200, smoke=1)
 RUNNERS = {
     "plain": {"sandbox": True},
     "skills": {"sandbox": True, "personal_files": True},
@@ -83,7 +83,7 @@ async def measure(folder: Path, rounds: int) -> dict[str, float]:
                 runs = []
                 async with asyncio.timeout(120):
                     while not (runs and runs[0]["ended_at"]) or any(data.glob("runs/*.json")):
-                        await asyncio.sleep(1)
+                        await asyncio.sleep(benchmark.size(1, smoke=0.1))
                         runs = await admin.request("GET", f"/v1/runs?todo_id={created['todo']['id']}")
                 assert not runs[0]["warnings"], runs
                 figures[name].append(float(runs[0]["summary"]) - origin)
@@ -91,10 +91,7 @@ async def measure(folder: Path, rounds: int) -> dict[str, float]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=9)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options = parser.parse_args()
+    options = benchmark.create_parser(__doc__, rounds=15).parse_args()
     with TemporaryDirectory(prefix="postroom-") as folder:
         configure(Path(folder))
         figures = asyncio.run(measure(Path(folder), options.rounds))
@@ -107,9 +104,7 @@ def main() -> None:
         peer, ours = (figures[name] for name in names)
         rows.append([title, f"{peer:.1f} ms", f"{ours:.1f} ms", f"{ours - peer:.1f} ms", f"{ours / peer:.2f}"])
     text = f"{ABOUT.format(rounds=options.rounds)}\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Your skills and MCP servers", "make bench NAME=personal ARGS=--write", text)
+    report.publish("personal", "Your skills and MCP servers", text)
 
 
 if __name__ == "__main__":

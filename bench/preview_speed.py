@@ -1,6 +1,5 @@
 """Measure what four pairs of screenshots add to the two starts of an application."""
 
-import argparse
 import asyncio
 import os
 import shlex
@@ -12,15 +11,16 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from urllib.request import urlopen
 
+import benchmark
 import report
 from issues.publishing.project import configure
 from processes import client, free_port, serve
 from requirements import require
-from standins.forges.gitea import serve_gitea
+from testbed import serve_local_gitea
 from verify.preview.studio import complete
 
-PATHS = ["/index.html", "/cart.html", "/orders.html", "/help.html"]
-MODULES = 30
+PATHS = benchmark.size(["/index.html", "/cart.html", "/orders.html", "/help.html"], smoke=["/index.html"])
+MODULES = benchmark.size(30, smoke=1)
 ABOUT = """\
 The clock runs from the end of the agent's turn until the pull request on a local Gitea has its screenshots. The
 application is Python's file server with four pages, each about 2,000 pixels long and with {modules} scripts. For
@@ -82,13 +82,12 @@ async def time_issue(data: Path, hosted, paths: list[str]) -> float:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options, port = parser.parse_args(), free_port()
+    parser = benchmark.create_parser(__doc__, rounds=3)
+    options = parser.parse_args()
+    port = free_port()
     command = [sys.executable, "-m", "http.server", "--bind", "127.0.0.1", str(port)]
     runner = {"sandbox": True, "clean_check": True, "preview": {"command": shlex.join(command), "port": port}}
-    with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
+    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-") as folder:
         hosted, data = server.create_repository(), Path(folder)
         hosted.commit("main", make_files())
         configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
@@ -112,9 +111,8 @@ def main() -> None:
         ["Chromium alone", f"{peer:.1f}"],
     ]
     text = f"{ABOUT.format(modules=MODULES, rounds=options.rounds)}\n{report.to_markdown(rows)}\n\n"
-    print(text := f"{text}Postroom adds {added / peer:.2f} times what Chromium alone takes.")
-    if options.write:
-        report.write("Screenshots", "make bench NAME=preview ARGS=--write", text)
+    text += f"Postroom adds {added / peer:.2f} times what Chromium alone takes."
+    report.publish("preview", "Screenshots", text)
 
 
 if __name__ == "__main__":

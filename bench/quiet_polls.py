@@ -1,6 +1,5 @@
 """Measure what polling GitHub costs with the settings of `init`. Linux only: CPU time comes from /proc."""
 
-import argparse
 import asyncio
 import os
 import tempfile
@@ -9,15 +8,19 @@ from pathlib import Path
 
 import tomlkit
 
+import benchmark
 import report
 from postroom.issues.service import SWEEP_S
 from postroom.onboarding.plan import POLL_INTERVAL_S
 from processes import client, serve
 from standins.forges.github import GitHubServer
 
-LABELS = 5
-LOOKS = 20
-CLOSED = 10_000
+LABELS = benchmark.size(5, smoke=1)
+LOOKS = benchmark.size(20, smoke=1)
+CLOSED = benchmark.size(10_000, smoke=1)
+INTERVAL_S = benchmark.size(POLL_INTERVAL_S, smoke=1)
+SETTLE_S = benchmark.size(2 * POLL_INTERVAL_S, smoke=0)
+QUIET_S = benchmark.size(SWEEP_S, smoke=0.1)
 
 
 def cpu_s(pid: int) -> float:
@@ -50,20 +53,20 @@ async def measure_quiet(folder: Path, server: GitHubServer, *, repositories: int
         for number in range(30):  # a full first page
             each.open_issue(f"Issue {number}", "Steps to reproduce. " * 50)
     server.let_pass(86_400)
-    configure(folder / "quiet", hosted, interval_s=POLL_INTERVAL_S)
+    configure(folder / "quiet", hosted, interval_s=INTERVAL_S)
     with serve(folder / "quiet", TOKEN=server.tokens["bot"]) as polling, serve(folder / "idle") as idle:
         async with client(folder / "quiet", "bench") as api:
             await await_polls(api, repositories)
-            await asyncio.sleep(2 * POLL_INTERVAL_S)
+            await asyncio.sleep(SETTLE_S)
             server.requests.clear()
             before = {"polling": (polling.pid, cpu_s(polling.pid)), "idle": (idle.pid, cpu_s(idle.pid))}
-            await asyncio.sleep(SWEEP_S)
-            share = {name: (cpu_s(pid) - start) / SWEEP_S for name, (pid, start) in before.items()}
+            await asyncio.sleep(QUIET_S)
+            share = {name: (cpu_s(pid) - start) / QUIET_S for name, (pid, start) in before.items()}
             statuses, waits = [status for _, _, status in server.requests], []
             for _ in range(LABELS):  # each label after the first is set just after a poll, which is the worst case
                 hosted[0].label(hosted[0].open_issue())
                 started = time.monotonic()
-                await api.claim_next(wait_s=50)
+                assert await api.claim_next(wait_s=50), "the label has not become a todo"
                 waits.append(time.monotonic() - started)
     return (
         f"| Label to todo, the longest of {LABELS} | {max(waits):.1f} s |\n"
@@ -95,7 +98,7 @@ async def measure_look(folder: Path, server: GitHubServer, *, closed: int) -> tu
             return len(server.requests) / LOOKS, (cpu_s(daemon.pid) - before) / LOOKS
 
 
-async def measure(folder: Path, server: GitHubServer, *, repositories: int, write: bool) -> None:
+async def measure(folder: Path, server: GitHubServer, *, repositories: int) -> None:
     async with asyncio.timeout(1200):
         (few, few_s), (many, many_s) = [await measure_look(folder, server, closed=count) for count in (0, CLOSED)]
         quiet = await measure_quiet(folder, server, repositories=repositories)
@@ -105,14 +108,12 @@ async def measure(folder: Path, server: GitHubServer, *, repositories: int, writ
         f"{many:.0f} and {few:.0f} requests; {1000 * many_s:.0f} and {1000 * few_s:.0f} ms of CPU |\n\n"
         "The database is SQLite, and the forge is a stand-in for GitHub on loopback, without TLS."
     )
-    print(text)
-    if write:
-        report.write("Polling", "make bench NAME=polling ARGS=--write", text)
+    report.publish("polling", "Polling", text)
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--repositories", type=int, default=10)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/internals/performance.md")
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--repositories", type=int, default=benchmark.size(10, smoke=1))
+    options = parser.parse_args()
     with tempfile.TemporaryDirectory() as name, GitHubServer.serve() as github:
-        asyncio.run(measure(Path(name), github, **vars(parser.parse_args())))
+        asyncio.run(measure(Path(name), github, repositories=options.repositories))

@@ -1,6 +1,5 @@
 """Count the requests to each metered service while ten pull requests wait for a review, with the settings of `init`."""
 
-import argparse
 import tempfile
 import time
 from bisect import bisect_left
@@ -8,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 
+import benchmark
 import report
 from issues.publishing.project import add_tracker, configure
 from postroom.onboarding.plan import METERED_INTERVAL_S, NEWER_FOR_SOURCE
@@ -17,8 +17,10 @@ from standins.forges.gitlab import GitLabServer
 from standins.trackers.jira import JiraStandIn
 from standins.trackers.linear import QUOTAS, LinearServer
 
-PULLS, LABELS = 10, 3
-SETTLE_S = 600
+PULLS = benchmark.size(10, smoke=1)
+LABELS = benchmark.size(3, smoke=1)
+INTERVAL_S = benchmark.size(METERED_INTERVAL_S, smoke=1)
+SETTLE_S = benchmark.size(600, smoke=0)
 """Until the first sweep after the work is over."""
 TRACKERS = {"Linear": LinearServer, "Jira": JiraStandIn}
 LIMITS = {
@@ -46,10 +48,10 @@ def measure(name: str, minutes: float) -> str:
         hosted = stack.enter_context((GitHubServer if name in TRACKERS else GitLabServer).serve()).create_repository()
         project = stack.enter_context(TRACKERS[name].serve()).create_project() if name in TRACKERS else hosted
         source = NEWER_FOR_SOURCE | {"repositories": [hosted.name], "poll": True, "require_label": True}
-        source |= {"poll_interval_s": METERED_INTERVAL_S} if project is hosted else {}
+        source |= {"poll_interval_s": INTERVAL_S} if project is hosted else {}
         configure(data, hosted, runner={"publish_to": "forge"}, **source)
         if project is not hosted:
-            add_tracker(data, project, poll_interval_s=METERED_INTERVAL_S)
+            add_tracker(data, project, poll_interval_s=INTERVAL_S)
         server, times, hosted.server.speed = project.server, [], 1
         server.intercept = lambda request: times.append(time.monotonic())
         for number in range(PULLS):
@@ -68,12 +70,12 @@ def measure(name: str, minutes: float) -> str:
         for _ in range(LABELS):  # each label after the first is set just after a poll, which is the worst case
             project.label(issue := project.open_issue())
             waits.append(wait_for(lambda: project.comments(issue), 300))
-    busiest = max(bisect_left(counted, at + 60) - number for number, at in enumerate(counted))
+    busiest = max((bisect_left(counted, at + 60) - number for number, at in enumerate(counted)), default=0)
     hour = f"{len(counted) * 60 / minutes:,.0f}" + f" ({used:,.0f} points)" * bool(used)
     return f"| {name} | {LIMITS[name]} | {hour} | {busiest} | {max(waits):.0f} s |"
 
 
-def main(*, minutes: float, write: bool) -> None:
+def main(*, minutes: float) -> None:
     with ThreadPoolExecutor() as threads:
         rows = "\n".join(threads.map(lambda name: measure(name, minutes), LIMITS))
     text = (
@@ -82,13 +84,10 @@ def main(*, minutes: float, write: bool) -> None:
         "| Service | Its free quota | Requests an hour | In the busiest minute | Label to status comment, at worst |\n"
         f"| --- | --- | ---: | ---: | ---: |\n{rows}"
     )
-    print(text)
-    if write:
-        report.write("Use of quotas", "make bench NAME=quotas ARGS=--write", text)
+    report.publish("quotas", "Use of quotas", text)
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--minutes", type=float, default=60)
-    parser.add_argument("--write", action="store_true", help="write the result into docs/internals/performance.md")
-    main(**vars(parser.parse_args()))
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--minutes", type=float, default=benchmark.size(60, smoke=0.002))
+    main(minutes=parser.parse_args().minutes)

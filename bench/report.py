@@ -1,18 +1,27 @@
-"""Results that commands write into the documents."""
+"""Print a benchmark's results, and with `--write` store them in the repository.
+
+Without `--write` the new text is still put together, so that a missing place for it is noticed by any run.
+"""
 
 import os
 import platform
 import re
+import shlex
+import sys
 from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
 
 import apsw
 
+import benchmark
 import postgres
 
-DOCS = Path(__file__).parent.parent / "docs"
-PAGE = DOCS / "internals/performance.md"
+ROOT = Path(__file__).parent.parent
+PAGE = ROOT / "docs/internals/performance.md"
+CHART = ROOT / "docs/images/performance.svg"
+README = ROOT / "README.md"
+RESULTS = ROOT / "bench/results"
 
 
 def to_markdown(rows: Sequence[Sequence[str]]) -> str:
@@ -21,23 +30,70 @@ def to_markdown(rows: Sequence[Sequence[str]]) -> str:
     return "\n".join([head, "| --- |" + " ---: |" * (len(rows[0]) - 1), *others])
 
 
-def describe_machine() -> str:
-    """Return what the figures depend on."""
+def publish(name: str, heading: str, text: str, *, command: str = "") -> None:
+    """Replace or add a section of bench/results/NAME.md. The default command is that of the benchmark `name`."""
+    print(f"\n{heading}\n\n{text}", flush=True)
+    file = RESULTS / f"{name}.md"
+    document = file.read_text() if file.exists() else f"# Results: {name}\n"
+    if f"\n## {heading}\n" not in document:
+        document += f"\n## {heading}\n"
+    origin = _describe_origin(command or f"make bench NAME={name}")
+    save(file, _replace_section(document, f"## {heading}", f"{_unwrap(text)}\n\n{origin}"))
+
+
+def publish_on_page(name: str, heading: str, results: str, *, method: str) -> None:
+    """Replace a section of the performance page, and the paragraph that says how it was measured."""
+    print(f"\n{heading}\n\n{results}\n\n{method}", flush=True)
+    page = _replace_section(PAGE.read_text(), f"### {heading}", results)
+    lead = f"**{heading}.** "
+    paragraph = f"{lead}{' '.join(method.split())} {_describe_origin(f'make bench NAME={name}')}"
+    save(PAGE, _replace_line(page, lead, paragraph))
+
+
+def publish_headline(title: str, figure: str) -> None:
+    """Replace a row of the README's table of figures."""
+    lead = f"| {title} | "
+    save(README, _replace_line(README.read_text(), lead, f"{lead}{figure} |"))
+
+
+def save(file: Path, text: str) -> None:
+    if benchmark.SHOULD_WRITE:
+        file.write_text(text)
+
+
+def _describe_origin(command: str) -> str:
+    """Return the command, the date and the machine of this run."""
     model = re.search("model name\t: (.+)", Path("/proc/cpuinfo").read_text())
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
+    try:
+        server = f", PostgreSQL {postgres.run('postgres', '--version').split()[2]}"
+    except FileNotFoundError:  # not every benchmark needs it
+        server = ""
     return (
-        f"{os.cpu_count()} cores ({model[1] if model else platform.machine()}), {memory:.0f} GiB, "
-        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}, "
-        f"PostgreSQL {postgres.run('postgres', '--version').split()[2]}"
+        f"`{command} ARGS={shlex.quote(' '.join(sys.argv[1:]))}`, {date.today()}, "
+        f"on {os.cpu_count()} cores ({model[1] if model else platform.machine()}), {memory:.0f} GiB, "
+        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}{server}."
     )
 
 
-def write(section: str, command: str, text: str) -> None:
-    """Replace the section of this name on the page of figures, or add it at the end."""
-    page, machine = PAGE.read_text(), describe_machine()
-    before, _, after = page.partition(f"\n## {section}\n")
-    _, next_heading, rest = after.partition("\n## ")
-    made = f"`{command}`, {date.today()}"
-    if f"Machine: {machine}." not in page:
-        made += f", on {machine}"
-    PAGE.write_text(f"{before.rstrip()}\n\n## {section}\n\n{text.strip()}\n\n{made}\n{next_heading}{rest}")
+def _unwrap(text: str) -> str:
+    """Put each paragraph on one line. Tables stay as they are."""
+    blocks = text.strip().split("\n\n")
+    return "\n\n".join(block if block.startswith("|") else " ".join(block.split()) for block in blocks)
+
+
+def _replace_section(document: str, heading: str, text: str) -> str:
+    """Replace everything between a heading and the next one."""
+    before, found, after = document.partition(f"\n{heading}\n")
+    if not found:
+        raise LookupError(f"there is no heading {heading!r} for the results")
+    _, next_heading, rest = after.partition("\n#")
+    return f"{before}{found}\n{text.strip()}\n{next_heading}{rest}"
+
+
+def _replace_line(document: str, start: str, line: str) -> str:
+    before, found, after = document.partition(f"\n{start}")
+    if not found:
+        raise LookupError(f"there is no line that starts with {start!r} for the results")
+    _, _, rest = after.partition("\n")
+    return f"{before}\n{line}\n{rest}"

@@ -6,11 +6,12 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from sandbox.support import open_shell, python
 
-ROUNDS = 7
-WATCHED_S = 5
+ROUNDS = benchmark.size(7, smoke=1)
+WATCHED_S = benchmark.size(5, smoke=0.1)
 ALLOCATE = """
 blocks = []
 for megabytes in range(10, 1000, 10):
@@ -57,7 +58,7 @@ def measure(folder: Path, *, sandbox: bool) -> dict[str, str]:
         ),
         "Processes reached, with a limit of 50": measure_reach(folder, SPAWN, sandbox=sandbox, process_limit=50),
     }
-    for name, script in WATCHED.items():
+    for name, script in benchmark.cases(WATCHED).items():
         unlimited = measure_cpu(folder, script, sandbox=sandbox)
         limited = measure_cpu(folder, script, sandbox=sandbox, memory_limit_gb=1, process_limit=512)
         figures[f"CPU for {name}"] = f"{unlimited} → {limited}"
@@ -65,15 +66,14 @@ def measure(folder: Path, *, sandbox: bool) -> dict[str, str]:
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
+    benchmark.create_parser(__doc__).parse_args()
     with TemporaryDirectory(prefix="postroom-") as folder:
         unconfined = measure(Path(folder), sandbox=False)
         sandboxed = measure(Path(folder), sandbox=True)
     rows = [["", "without", "with the sandbox"], *([name, unconfined[name], sandboxed[name]] for name in unconfined)]
     table = report.to_markdown(rows)
-    print(table)
     about = ABOUT.format(rounds=ROUNDS, load=os.getloadavg()[0])
-    report.write("Limits on memory and processes", "make bench NAME=limits", f"{about}\n{table}")
+    report.publish("limits", "Limits on memory and processes", f"{about}\n{table}")
 
 
 if __name__ == "__main__":

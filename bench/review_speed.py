@@ -13,13 +13,15 @@ from tempfile import TemporaryDirectory
 
 import httpx2
 
+import benchmark
 import report
 from postroom.git.repository import Repository
 from postroom.runners.workspaces.leaks import Search
 from processes import client, serve
 
-ISSUES = 100_000
-ROUNDS = 200
+ISSUES = benchmark.size(100_000, smoke=30)
+ROUNDS = benchmark.size(200, smoke=2)
+FILES = benchmark.size(1000, smoke=1)
 FILL = """
 with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < {count})
 insert into ledger_issues (subject, source, repository, name, title, updated_at)
@@ -39,7 +41,7 @@ from ledger_issues;
 def time_search(folder: Path) -> tuple[float, float]:
     """Return the seconds of `git show` and of the search, for 1,000 new files with 10 MB of random text."""
     chance = random.Random(1)
-    for number in range(1000):
+    for number in range(FILES):
         (folder / f"{number}.txt").write_bytes(base64.encodebytes(chance.randbytes(7500)))
     commit = "git -c user.name=dev -c user.email=dev@shop commit -q --allow-empty -m Change"
     subprocess.run(["sh", "-ec", f"git init -q; {commit}; git add .; {commit}"], cwd=folder, check=True, timeout=60)
@@ -72,7 +74,7 @@ async def time_page(data: Path, count: int) -> float:
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
+    benchmark.create_parser(__doc__).parse_args()
     with TemporaryDirectory(prefix="postroom-") as name:
         (shop := Path(name, "shop")).mkdir()
         git_s, search_s = time_search(shop)
@@ -84,8 +86,7 @@ def main() -> None:
         f"with 25 it takes {few:.0f} ms. These are the p95 of {ROUNDS} requests.",
     }
     for section, text in texts.items():
-        print(text)
-        report.write(section, "make bench NAME=review", text)
+        report.publish("review", section, text)
 
 
 if __name__ == "__main__":

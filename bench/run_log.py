@@ -7,13 +7,14 @@ from tempfile import TemporaryDirectory
 
 import httpx2
 
+import benchmark
 import report
 from postroom.core.address import SOCKET
 from processes import client, serve
 from standins.night_shift import configure, start_run
 from testbed import memory_mb
 
-LOG_BYTES = 64 * 2**20
+LOG_BYTES = benchmark.size(64 * 2**20, smoke=2 * 2**20)
 ABOUT = """\
 One client reads a 64 MiB log through `/transcript`, downloads it, and opens the run's page ten times. Each row uses a
 new daemon on SQLite.
@@ -47,7 +48,7 @@ async def measure(line: str) -> str:
 
 
 async def main() -> None:
-    """Write the results into docs/internals/performance.md."""
+    benchmark.create_parser(__doc__).parse_args()
     code = '    if total < limit: return "ok"\n'
     cases = {
         "1 MB events with an emoji": tool_result(code * 27_000 + "🎉"),  # Python then uses 4 bytes per character
@@ -57,10 +58,9 @@ async def main() -> None:
         "no line breaks": "x",
     }
     rows = ["| log | peak RSS growth (MB) |", "| --- | --: |"]
-    for name, line in cases.items():
+    for name, line in benchmark.cases(cases).items():
         rows.append(f"| {name} | {await measure(line)} |")
-        print(rows[-1], flush=True)
-    report.write("Large run logs", "make bench NAME=logs", "\n".join([ABOUT, *rows]))
+    report.publish("logs", "Large run logs", "\n".join([ABOUT, *rows]))
 
 
 if __name__ == "__main__":

@@ -1,16 +1,15 @@
 """Count the programs that one sandboxed run with setup, a clean check and evidence executes."""
 
-import argparse
 import asyncio
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from processes import client, serve, until
 
@@ -95,13 +94,10 @@ def measure(folder: Path, python: str) -> dict[str, list[tuple[str, str]]]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = benchmark.create_parser(__doc__)
     parser.add_argument("--python", default=sys.executable, help="measure the Postroom of another environment")
     parser.add_argument("--list", action="store_true", help="also print each command line")
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
     options = parser.parse_args()
-    if not shutil.which("strace"):
-        sys.exit("This benchmark needs strace. Install it, as with: sudo apt install strace")
     with TemporaryDirectory(prefix="postroom-") as folder:
         calls = measure(Path(folder), options.python)
     if options.list:
@@ -115,9 +111,7 @@ def main() -> None:
     rows += [[name, str(cold[name]), str(warm[name])] for name, _ in (cold + warm).most_common()]
     rows.append(["all", str(cold.total()), str(warm.total())])
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Programs that a run executes", "make bench NAME=programs ARGS=--write", text)
+    report.publish("programs", "Programs that a run executes", text)
 
 
 if __name__ == "__main__":

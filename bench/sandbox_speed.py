@@ -1,6 +1,5 @@
 """Measure what the sandbox adds to a step and to `npm ci`, beside the same runner without it."""
 
-import argparse
 import asyncio
 import shutil
 import subprocess
@@ -11,13 +10,15 @@ from urllib.parse import urlsplit
 
 import tomlkit
 
+import benchmark
 import report
 from postroom.client import Client
 from processes import client, serve
 
 PACKAGE = Path(__file__).parent.parent / "tests/payloads"
 NOW = "date +%s.%N"
-CHECKS = {"step": NOW, "npm": f"npm ci --silent --ignore-scripts --no-audit --cache .npm && {NOW}"}
+NPM_CI = benchmark.size("npm ci", smoke="npm ci --dry-run")
+CHECKS = {"step": NOW, "npm": f"{NPM_CI} --silent --ignore-scripts --no-audit --cache .npm && {NOW}"}
 ABOUT = """\
 Two runners of one daemon differ only in `sandbox`. The clock runs from the end of the agent to the end of the check,
 which is either an empty step or `npm ci` for `tests/payloads` with an empty cache, so that every package passes the
@@ -63,10 +64,7 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5)
-    rounds = parser.parse_args().rounds
+    rounds = benchmark.create_parser(__doc__, rounds=5).parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         step, boxed_step, npm, boxed_npm = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     rows = [
@@ -74,9 +72,9 @@ def main() -> None:
         ["A step", f"{step:.2f} s", f"{boxed_step:.2f} s", f"{boxed_step - step:.2f} s"],
         ["`npm ci`", f"{npm:.2f} s", f"{boxed_npm:.2f} s", f"{boxed_npm / npm - 1:.0%}"],
     ]
-    print(table := report.to_markdown(rows))
+    table = report.to_markdown(rows)
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("The sandbox", "make bench NAME=sandbox", text)
+    report.publish("sandbox", "The sandbox", text)
 
 
 if __name__ == "__main__":

@@ -9,25 +9,25 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-import click
 import psycopg
 import uvloop
 
+import benchmark
 import report
 from load import Connection, measure_rate
 from page_latency import tidy
-from postgres import serve_postgres
 from postroom.core.db import connect
 from postroom.queue.queues.service import Queues
 from postroom.queue.todos.retention import Retention
 from processes import serve
 from report import to_markdown
-from testbed import execute
+from testbed import execute, serve_local_postgres
 
 CALLERS = 18
 """How many requests are under way at a time, with all daemons together."""
-SECONDS = 4
-ROUNDS = 5
+SECONDS = benchmark.size(4, smoke=0.1)
+ROUNDS = benchmark.size(5, smoke=1)
+DAEMONS = benchmark.size([1, 2, 3], smoke=[2])
 ABOUT = (
     f"{CALLERS} HTTP clients send one todo per request, for {SECONDS} seconds per figure. Clients, daemons and "
     "PostgreSQL share the machine."
@@ -67,6 +67,8 @@ async def measure_work(daemons: Sequence[Path]) -> Work:
         claims_ms.append(1000 * (time.perf_counter() - started))
         await connection.post(f"/v1/todos/{todo['id']}/complete", lease_id=todo["lease_id"])
 
+    spare = [{"queue": "q1", "title": "So that no claim finds the queue empty"}] * 500
+    await connections[0].post("/v1/todos/batch", todos=spare)
     rates = [await measure_rate(work, CALLERS, SECONDS) for work in (create, claim_and_complete)]
     for connection in connections:
         connection.writer.close()
@@ -108,16 +110,14 @@ def fill(url: str, first: int, last: int) -> str:
     return str(size)
 
 
-@click.command()
-@click.option("--most", default=10_000_000, show_default=True, help="Largest number of finished todos.")
-def main(most: int) -> None:
-    """Write the scaling page: with 10,000 finished todos, ten times as many, and so on, and one to three daemons.
-
-    It takes 10 minutes on a machine with two cores that does nothing else, and 10 GB of disk.
-    """
+def main() -> None:
+    """Measure with 10,000 finished todos, ten times as many, and so on. The default size needs 10 GB of disk."""
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--most", type=int, default=benchmark.size(10_000_000, smoke=10_000), help="finished todos")
+    most = parser.parse_args().most
     work = [["finished todos", "daemons", "creates/s", "claims and completions/s", "claim latency, p95"]]
     table = [["finished todos", "on disk", "daemon startup, with its MCP tools", "deleting 1,000 expired todos"]]
-    with TemporaryDirectory(prefix="scaling-") as folder, serve_postgres() as url:
+    with TemporaryDirectory(prefix="scaling-") as folder, serve_local_postgres() as url:
         count = 0
         asyncio.run(measure_clean_up(url))  # this also creates the tables
         data = [Path(folder, str(number)) for number in range(3)]
@@ -126,7 +126,7 @@ def main(most: int) -> None:
         while count < most:
             first, count = count + 1, max(10_000, 10 * count)
             size, started_s = fill(url, first, count), []
-            for number in (1, 2, 3):
+            for number in DAEMONS:
                 with ExitStack() as daemons:
                     for each in data[:number]:
                         started = time.perf_counter()
@@ -134,16 +134,15 @@ def main(most: int) -> None:
                         started_s.append(time.perf_counter() - started)
                     work.append([f"{count:,}", str(number), *uvloop.run(measure_work(data[:number])).cells()])
             table.append([f"{count:,}", size, f"{median(started_s):.1f} s", asyncio.run(measure_clean_up(url))])
-            print("\t".join(table[-1]), *("\t".join(row) for row in work[-3:]), sep="\n", flush=True)
+            print("\t".join(table[-1]), *("\t".join(row) for row in work[-len(DAEMONS) :]), sep="\n", flush=True)
         ratios = compare_with_new_database(url, Path(folder))
     comparison = (
         "The rows are measured minutes apart, so they also reflect the machine's varying speed. "
         f"In {ROUNDS} alternating rounds, the claim rate with {count:,} finished todos is {median(ratios):.2f} times "
         f"that on a new database ({min(ratios):.2f} to {max(ratios):.2f})."
     )
-    print(comparison)
     tables = f"{ABOUT}\n\n{to_markdown(work)}\n\n{comparison}\n\n{to_markdown(table)}"
-    report.write("Retention and several daemons", "make bench NAME=scaling", tables)
+    report.publish("scaling", "Retention and several daemons", tables)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,5 @@
 """Measure how soon an empty database answers a check, beside a well-tuned start of the same server by hand."""
 
-import argparse
 import asyncio
 import os
 import subprocess
@@ -10,6 +9,7 @@ from tempfile import TemporaryDirectory
 
 import tomlkit
 
+import benchmark
 import report
 from postroom.sandbox import bubblewrap, machine_tools, services
 from processes import client, serve
@@ -28,6 +28,7 @@ BY_HAND = {
     f"mariadbd {INNODB} --socket=/tmp/socket --pid-file=/tmp/pid",
 }
 TITLES = {"postgresql": "PostgreSQL", "redis": "Redis", "mysql": "MariaDB"}
+WARM_UP_ROUNDS = benchmark.size(1, smoke=0)
 ABOUT = """\
 This is the time that a service adds to a check, until it has answered the first query. The runs go through a real
 daemon. *By hand* means initializing the server in memory without syncing, as `initdb --no-sync` does, and starting it.
@@ -62,23 +63,20 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
         async with client(data, "") as admin:
             return [
                 [*[await time_check(admin, data, each) for each in ("none", *QUERIES)], *map(time_by_hand, QUERIES)]
-                for _ in range(rounds + 1)
-            ][1:]
+                for _ in range(WARM_UP_ROUNDS + rounds)
+            ][WARM_UP_ROUNDS:]
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5)
-    rounds = parser.parse_args().rounds
+    rounds = benchmark.create_parser(__doc__, rounds=5).parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         none, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     rows = [["", "Postroom", "by hand", "ratio"]]
     for name, own, peer in zip(QUERIES, times[: len(QUERIES)], times[len(QUERIES) :], strict=True):
         rows.append([TITLES[name], f"{own - none:.2f} s", f"{peer:.2f} s", f"{(own - none) / peer:.2f}"])
-    print(table := report.to_markdown(rows))
+    table = report.to_markdown(rows)
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("Services", "make bench NAME=services", text)
+    report.publish("services", "Services", text)
 
 
 if __name__ == "__main__":

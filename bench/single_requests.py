@@ -1,21 +1,20 @@
-"""Single claims and webhooks, sent by the same load generator to this checkout and to release 0.2."""
+"""Single claims and webhooks, sent to a daemon on PostgreSQL."""
 
 import hmac
 import itertools
 import json
-import sys
 from collections.abc import Collection
 from pathlib import Path
 
+import benchmark
 from load import Connection, repeat
-from results import Results
-from testbed import CACHE, RunningDaemon, Testbed, count, cpu_s
+from rates import Results
+from testbed import RunningDaemon, Testbed, count, cpu_s
 
 CALLERS = 16
-WARM_UP_S = 0.3
+WARM_UP_S = benchmark.size(0.3, smoke=0.01)
 BACKLOG_PER_S = 6000
 """More than a daemon can hand out singly, so that no claim finds the queue empty."""
-PYTHONS = {"daemon": sys.executable, "release-0.2": str(CACHE / "release-0.2/bin/python")}
 SECRET = "the secret"
 SETTINGS = f'[[source]]\nname = "github"\nprovider = "github"\nsecrets = ["{SECRET}"]\n'
 EXAMPLES = Path(__file__).parents[1] / "tests/payloads/node_modules/@octokit/webhooks-examples/api.github.com"
@@ -62,14 +61,13 @@ def load_issue() -> bytes:
     return json.dumps(body, separators=(",", ":")).encode()
 
 
-async def measure(bed: Testbed, results: Results, works: Collection[str], systems: Collection[str]) -> None:
-    """Let the two versions take turns, each time with a new daemon and database."""
+async def measure(bed: Testbed, results: Results, works: Collection[str]) -> None:
+    """Each round has a new daemon and database."""
     for _ in range(bed.rounds):
-        for name in [name for name in PYTHONS if name in systems]:
-            with bed.database("postgresql") as url, bed.daemon(url, settings=SETTINGS, python=PYTHONS[name]) as daemon:
-                for work in works:
-                    rate, cpu_ms = await measure_work(bed, daemon, url, work)
-                    results.add(work, name, rate, cpu_ms=cpu_ms)
+        with bed.database("postgresql") as url, bed.daemon(url, settings=SETTINGS) as daemon:
+            for work in works:
+                rate, cpu_ms = await measure_work(bed, daemon, url, work)
+                results.add(work, "daemon", rate, cpu_ms=cpu_ms)
 
 
 async def measure_work(bed: Testbed, daemon: RunningDaemon, url: str, work: str) -> tuple[float, float]:

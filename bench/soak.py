@@ -8,9 +8,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-import click
 import psycopg
 
+import benchmark
 import report
 from storm.__main__ import ENGINES
 from storm.clients import BACKLOG
@@ -90,12 +90,8 @@ async def soak(folder: Path, engine: str, seconds: float) -> list[Sample]:
     return samples
 
 
-@click.command()
-@click.option("--engine", type=click.Choice(list(ENGINES)), default="sqlite", show_default=True)
-@click.option("--seconds", default=1200, show_default=True)
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
-def main(engine: str, seconds: int, write: bool) -> None:
-    """Run the storm's workload without faults and with one-minute retention, and check that resource use is flat."""
+def report_soak(engine: str, seconds: float) -> bool:
+    """Run the storm's workload without faults and with one-minute retention. Return whether resource use is flat."""
     with TemporaryDirectory(prefix="soak-") as folder:
         samples = asyncio.run(soak(Path(folder), engine, seconds))
     _, requests, *sizes = zip(*samples, strict=True)
@@ -106,10 +102,19 @@ def main(engine: str, seconds: int, write: bool) -> None:
     text = "\n".join(
         [head, "| --: " * len(Sample._fields) + "|", row, "", f"Sizes are peaks. Growth: {grown or 'none'}."]
     )
-    print(text)
-    if write:
-        report.write(f"A soak on {ENGINES[engine]}", f"make bench NAME=soak ARGS='--engine {engine} --write'", text)
-    sys.exit(bool(grown))
+    report.publish("soak", f"A soak on {ENGINES[engine]}", text)
+    return not grown
+
+
+def main() -> None:
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--engine", choices=ENGINES, help="default: one after the other")
+    parser.add_argument("--seconds", type=float, default=benchmark.size(1200, smoke=0.1), help="for each engine")
+    options = parser.parse_args()
+    engines = [options.engine] if options.engine else benchmark.cases(ENGINES)
+    are_flat = [report_soak(engine, options.seconds) for engine in engines]
+    if not all(are_flat) and not options.smoke:  # everything grows in the first seconds
+        sys.exit("resource use has grown")
 
 
 if __name__ == "__main__":

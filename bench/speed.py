@@ -1,28 +1,35 @@
-"""Throughput beside other work queues and earlier releases, and latency: `make bench`."""
+"""Throughput beside other work queues, and latency: `make bench`."""
 
 import asyncio
 import logging
-import sys
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 
-import click
 import uvloop
 
+import benchmark
 import latency
 import page_latency
 import report
 import single_requests
-import start
 import throughput
-from postgres import serve_postgres
+from rates import Results
 from report import to_markdown
-from results import Results
 from systems import SYSTEMS
-from testbed import Testbed
+from testbed import Testbed, serve_local_postgres
 
-TITLES = throughput.WORKS | throughput.FULL_TABLE | single_requests.WORKS | start.WORKS
-NAMES = list(SYSTEMS | single_requests.PYTHONS | start.PYTHONS)
+TITLES = throughput.WORKS | throughput.FULL_TABLE | single_requests.WORKS
+THROUGHPUT_METHOD = """\
+Each system but the floor is used through its public interface, with the fastest settings of a calibration. An operation
+counts once it is on disk. The systems take turns, each on a new database, with one worker process and at most 16
+running jobs. A drain has {jobs:,} no-op jobs, or a tenth as many of 10 ms; the slowest peers get fewer. A figure is the
+median of {rounds} rounds, ± half the range.
+"""
+LATENCY_METHOD = f"""\
+Each figure comes from {latency.TIMES} calls, {latency.NOTICES} webhooks or {page_latency.TIMES} requests for a page.
+A command's time includes the start of its process. opencode is a stand-in, and tmux is real.
+"""
 
 
 def measure_latency(bed: Testbed) -> str:
@@ -45,72 +52,60 @@ async def measure_throughput(bed: Testbed, works: set[str], systems: set[str]) -
     results = Results()
     if selected := [work for work in throughput.WORKS if work in works]:
         await throughput.measure(bed, results, selected, systems)
-    if selected := [work for work in single_requests.WORKS if work in works]:
-        await single_requests.measure(bed, results, selected, systems)
-    if "start" in works:
-        start.measure(bed, results, systems)
+    if "daemon" in systems and (selected := [work for work in single_requests.WORKS if work in works]):
+        await single_requests.measure(bed, results, selected)
     if "full-table" in works and "embedded" in systems:
         await throughput.measure_full_table(bed, results)
     return results
 
 
-def describe(bed: Testbed, results: Results, *, with_chart: bool) -> str:
-    """Return the throughput section."""
-    parts = [
+def publish_throughput(bed: Testbed, results: Results) -> None:
+    """Put the comparison on the performance page, and the figures without a peer beside the benchmark."""
+    comparison = [
         results.describe_rates("jobs/s", throughput.WORKS),
-        "![Throughput by system](../images/performance.svg)" if with_chart else "",
+        "![Throughput by system](../images/performance.svg)",
+        results.describe_ratios(throughput.WORKS),
+    ]
+    method = THROUGHPUT_METHOD.format(jobs=bed.jobs, rounds=bed.rounds)
+    report.publish_on_page("queue", "Throughput", "\n\n".join(comparison), method=method)
+    report.save(report.CHART, results.draw(TITLES))
+    rate = median(results.rates["drain", "daemon-sqlite"])
+    report.publish_headline("No-op todos through a Python worker", f"{round(rate, -2):,.0f} todos/s")
+    others = [
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),
-        results.describe_rates("starts/min", start.WORKS),
-        results.describe_ratios(TITLES),
-        f"The daemon's peak RSS under these loads is {max(bed.peaks_mb):.0f} MB." if bed.peaks_mb else "",
+        results.describe_ratios(throughput.FULL_TABLE),
+        f"The daemon's peak RSS under all loads of this benchmark is {max(bed.peaks_mb):.0f} MB.",
     ]
-    return "\n\n".join(filter(None, parts))
+    report.publish("queue", "Single requests, and a full table", "\n\n".join(others))
 
 
-@click.command(context_settings={"show_default": True})
-@click.argument("sections", nargs=-1, type=click.Choice(["latency", "throughput", *TITLES]))
-@click.option("-s", "--system", "systems", multiple=True, type=click.Choice(NAMES), help="Measure only these systems.")
-@click.option("--rounds", default=3, type=click.IntRange(1), help="Number of interleaved rounds.")
-@click.option("--jobs", default=20_000, type=click.IntRange(200), help="No-op jobs in each drain.")
-@click.option("--seconds", default=2.0, type=click.FloatRange(0.1), help="Duration of request loads; creates get half.")
-@click.option("--queues", is_flag=True, help="The same as the section `throughput`.")
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md, with a chart.")
-def main(
-    sections: tuple[str, ...],
-    systems: tuple[str, ...],
-    rounds: int,
-    jobs: int,
-    seconds: float,
-    queues: bool,
-    write: bool,
-) -> None:
-    """Measure the given sections, or all. `throughput` stands for every section but `latency`.
-
-    For one comparison: drain -s embedded -s pgqueuer
-    """
-    works = {*sections, *(["throughput"] if queues else [])} or {"latency", "throughput"}
-    if write and (systems or works & TITLES.keys()):
-        raise click.UsageError("--write needs all of `throughput` or `latency`, since a table comes from one run")
-    if "throughput" in works:
-        works |= TITLES.keys()
-
-    def show(section: str, text: str) -> None:
-        print(f"\n{section}\n\n{text}", flush=True)
-        if write:
-            report.write(section, f"make bench ARGS='{' '.join(sys.argv[1:])}'", text)
+def main() -> None:
+    parser = benchmark.create_parser(__doc__, rounds=3)
+    parser.epilog = "`throughput` stands for every part but `latency`. One comparison: drain -s embedded -s pgqueuer"
+    benchmark.add_parts(parser, ["latency", "throughput", *TITLES])
+    parser.add_argument("-s", "--system", dest="systems", action="append", choices=SYSTEMS, help="measure only these")
+    parser.add_argument("--jobs", type=int, default=benchmark.size(20_000, smoke=200), help="no-op jobs in each drain")
+    parser.add_argument("--seconds", type=float, default=benchmark.size(2, smoke=0.05), help="of each request load")
+    options = parser.parse_args()
+    if options.jobs < 200 or options.seconds <= 0:
+        parser.error("--jobs must be at least 200, and --seconds above 0")
+    works = set(TITLES) if "throughput" in options.parts else TITLES.keys() & options.parts
+    is_whole = works == TITLES.keys() and not options.systems
+    if options.write and works and not is_whole:
+        parser.error("--write needs all of `throughput` or `latency`, since a table comes from one run")
 
     logging.disable(logging.WARNING)
-    with serve_postgres() as server:
-        bed = Testbed(server=server, rounds=rounds, jobs=jobs, seconds=seconds)
-        if works & TITLES.keys():
-            results = uvloop.run(measure_throughput(bed, works, set(systems or NAMES)))
-            print(f"\n{results.describe_settings(TITLES)}")
-            show("Throughput", describe(bed, results, with_chart=write))
-            if write:
-                results.draw(TITLES, report.DOCS / "images/performance.svg")
-        if "latency" in works:
-            show("Latency", measure_latency(bed))
+    with serve_local_postgres() as server:
+        bed = Testbed(server=server, rounds=options.rounds, jobs=options.jobs, seconds=options.seconds)
+        results = uvloop.run(measure_throughput(bed, works, set(options.systems or SYSTEMS)))
+        print(f"\n{results.describe_settings(TITLES)}")
+        if is_whole:
+            publish_throughput(bed, results)
+        else:
+            print(results.describe_rates("per second", TITLES), results.describe_ratios(TITLES), sep="\n\n")
+        if "latency" in options.parts:
+            report.publish_on_page("queue", "Latency", measure_latency(bed), method=LATENCY_METHOD)
 
 
 if __name__ == "__main__":

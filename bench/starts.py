@@ -17,14 +17,11 @@ import report
 from issues.publishing.project import configure
 from issues.publishing.proxy import serve_proxy
 from patience import PATIENCE_S
-from postgres import serve_postgres
 from postroom.core.address import ADMIN_TOKEN, SOCKET
 from processes import serve, wait_until
 from releases import released_python
-from requirements import require
 from runners.repositories import sh
-from standins.forges.gitea import serve_gitea
-from testbed import Testbed, count
+from testbed import Testbed, count, serve_local_gitea, serve_local_postgres
 
 CURRENT = "this version"
 RELEASES = benchmark.size(["0.6.0", "0.5.0"], smoke=["0.5.0"])
@@ -37,6 +34,10 @@ RUN = "New todo to running agent program"
 RUN_ON_POSTGRESQL = "The same on PostgreSQL"
 LABEL = "Label to pull request"
 LABEL_WITHOUT_GITEA = "The same without Gitea's time for the push and the pull request"
+HEADLINES = {
+    LABEL: "From noticing a label to the pull request, excluding agent and checks (local Gitea)",
+    RUN: "New todo to running agent program",
+}
 RUNNER = """
 [[runner]]
 name = "fixer"
@@ -147,10 +148,10 @@ def provide_servers(part: str) -> Iterator[Preparation]:
     elif part == "run":
         yield partial(prepare_run, bed=None)
     elif part == "run-postgresql":
-        with serve_postgres() as server:
+        with serve_local_postgres() as server:
             yield partial(prepare_run, bed=Testbed(server=server, rounds=0, jobs=0, seconds=0))
     else:
-        with serve_gitea(require("gitea")) as gitea:
+        with serve_local_gitea() as gitea:
             yield partial(prepare_label, gitea=gitea)
 
 
@@ -197,7 +198,12 @@ def main() -> None:
     times = {}
     for part in options.parts:
         times |= measure_part(part, pythons, options.rounds)
-    print(describe(times))
+    if options.parts != all_parts:
+        print(describe(times))
+        return
+    report.publish_on_page("starts", "Starts", describe(times), method=METHOD.format(rounds=options.rounds))
+    for title, headline in HEADLINES.items():
+        report.publish_headline(headline, f"{median(times[title][CURRENT]):.2f} s")
 
 
 if __name__ == "__main__":

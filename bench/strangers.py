@@ -19,8 +19,7 @@ from subprocess import Popen
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
-import click
-
+import benchmark
 import large_requests
 import report
 import stored_data
@@ -241,37 +240,42 @@ async def run(plan: Plan) -> list[dict[str, float]]:
     return figures
 
 
-@click.command()
-@click.option("--seconds", default=60, show_default=True, help="Duration of the load.")
-@click.option("--drops", default=10_000, show_default=True, help="How many MCP connections are opened and dropped.")
-@click.option("--slow", default=1000, show_default=True, help="How many clients send or read byte by byte.")
-@click.option("--only-large", is_flag=True, help="Measure only the large requests.")
-@click.option("--only-stored", is_flag=True, help="Measure only the reads of large stored data.")
-@click.option("--write", is_flag=True, help="Write the tables into docs/internals/performance.md.")
-def main(seconds: int, drops: int, slow: int, only_large: bool, only_stored: bool, write: bool) -> None:
-    """Print an ordinary client's latency and the daemon's resource use, and fail if resources leak."""
-    if only_stored:
-        table = asyncio.run(stored_data.measure())
-        if write:
-            command = "make bench NAME=strangers ARGS='--only-stored --write'"
-            report.write("Large stored data", command, f"{stored_data.ABOUT}\n{table}")
-        sys.exit("a case has failed" if "failed" in table else 0)
-    command = "make bench NAME=strangers ARGS=--write"
-    table = asyncio.run(large_requests.measure())
-    if write:
-        report.write("Large requests", command, f"{large_requests.ABOUT}\n{table}")
-    if only_large:
-        return
+def report_visits(seconds: int, drops: int, slow: int) -> list[str]:
+    """Publish an ordinary client's latency and the daemon's resource use, and return what has leaked."""
     with TemporaryDirectory(prefix="postroom-") as folder:
         figures = asyncio.run(run(Plan(seconds, drops, slow, Path(folder), free_port(), free_port())))
         log = (Path(folder) / "log").read_text()
     rows = [f"| {name} | {' | '.join(f'{each[name]:,.0f}' for each in figures)} |" for name in figures[0]]
     table = "\n".join(["| | before | during |" + " after |" * VISITS, "| --- |" + " --: |" * len(figures), *rows])
-    print(table, log[-5000:], sep="\n")
-    if write:
-        report.write("Malformed requests and slow clients", command, f"{ABOUT.format(drops, slow)}\n{table}")
-    if left := find_leaks(figures):
-        sys.exit(f"too much is left: {', '.join(left)}")
+    print(log[-5000:])
+    report.publish("strangers", "Malformed requests and slow clients", f"{ABOUT.format(drops, slow)}\n{table}")
+    return find_leaks(figures)
+
+
+def main() -> None:
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--seconds", type=int, default=benchmark.size(60, smoke=1), help="duration of the load")
+    parser.add_argument("--drops", type=int, default=benchmark.size(10_000, smoke=10), help="dropped MCP connections")
+    parser.add_argument("--slow", type=int, default=benchmark.size(1000, smoke=4), help="clients that go byte by byte")
+    only = parser.add_mutually_exclusive_group()
+    only.add_argument("--only-large", action="store_true", help="measure only the large requests")
+    only.add_argument("--only-stored", action="store_true", help="measure only the reads of large stored data")
+    options = parser.parse_args()
+    problems = []
+    if not options.only_stored:
+        table = asyncio.run(large_requests.measure())
+        report.publish("strangers", "Large requests", f"{large_requests.ABOUT}\n{table}")
+    if not options.only_large:
+        table = asyncio.run(stored_data.measure())
+        report.publish("strangers", "Large stored data", f"{stored_data.ABOUT}\n{table}")
+        if stored_data.FAILED in table:
+            problems.append("a request for stored data has failed")
+    if not (options.only_large or options.only_stored):
+        leaks = report_visits(options.seconds, options.drops, options.slow)
+        if leaks and not options.smoke:  # so short a load does not reach the daemon's steady state
+            problems.append(f"too much is left: {', '.join(leaks)}")
+    if problems:
+        sys.exit("; ".join(problems))
 
 
 if __name__ == "__main__":

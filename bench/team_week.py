@@ -1,26 +1,24 @@
 """Take twenty issues to their merge with two daemons, on the real Gitea and PostgreSQL, and count the paid runs."""
 
-import sys
 import time
 from contextlib import ExitStack
 from pathlib import Path
 
 import psycopg
 
+import benchmark
 import report
 from issues.publishing.project import configure
 from leftovers import temporary_folder
-from postgres import serve_postgres
 from postroom.onboarding.plan import NEWER_FOR_SOURCE
 from postroom.onboarding.runner_plan import NEWER_FOR_RUNNER
 from processes import serve
-from requirements import require
 from standins.forges.driver import git
-from standins.forges.gitea import serve_gitea
+from testbed import serve_local_gitea, serve_local_postgres
 
-ISSUES = 20
-OVERLAPPING = 6
-REVIEWED = 4
+ISSUES = benchmark.size(20, smoke=2)
+OVERLAPPING = benchmark.size(6, smoke=1)
+REVIEWED = benchmark.size(4, smoke=1)
 DEADLINE_S = 1800
 AGENT = r"""
 task=$(cat)
@@ -38,8 +36,10 @@ RUNS = "select kind, machine, count(*) from runs join todos on todos.id = todo_i
 def set_up_machine(data: Path, hosted) -> None:
     data.mkdir()
     runner = NEWER_FOR_RUNNER | {"name": data.name, "base": "origin/main", "check": "! grep '^<<<' CHANGES.md"}
-    polling = {"repositories": [hosted.name], "poll": True, "require_label": True}
-    configure(data, hosted, runner=runner, **polling, **NEWER_FOR_SOURCE)
+    source = NEWER_FOR_SOURCE | {"repositories": [hosted.name], "poll": True, "require_label": True}
+    if benchmark.IS_SMOKE:
+        source["poll_interval_s"] = 1
+    configure(data, hosted, runner=runner, **source)
     (data / "agent").write_text(AGENT)
 
 
@@ -61,7 +61,7 @@ def maintain(hosted, clone: Path, features: list[str]) -> None:
     deadline = time.monotonic() + DEADLINE_S
     while sum(pull.state == "merged" for pull in hosted.pulls()) < ISSUES:
         assert time.monotonic() < deadline, "the pull requests were not all merged"
-        time.sleep(3)
+        time.sleep(benchmark.size(3, smoke=0.3))
         pulls = {pull.title.split()[-1]: pull for pull in hosted.pulls()}
         if not pulls.keys() >= set(features[:OVERLAPPING]):
             continue
@@ -78,10 +78,11 @@ def maintain(hosted, clone: Path, features: list[str]) -> None:
 
 
 def main() -> None:
+    benchmark.create_parser(__doc__).parse_args()
     features = [f"feature-{number:02}" for number in range(ISSUES)]
     with ExitStack() as stack:
-        hosted = stack.enter_context(serve_gitea(require("gitea"))).create_repository()
-        database = stack.enter_context(serve_postgres())
+        hosted = stack.enter_context(serve_local_gitea()).create_repository()
+        database = stack.enter_context(serve_local_postgres())
         folder = Path(stack.enter_context(temporary_folder(ignore_cleanup_errors=True)))
         hosted.commit("main", {"CHANGES.md": "Changes\n"})
         for name in ("first", "second"):
@@ -103,9 +104,7 @@ def main() -> None:
         f"requests append to the same file and are open together, and {REVIEWED} others get a review that asks for a "
         f"change. All are merged after {sum(runs.values())} runs.\n\n{report.to_markdown(rows)}\n"
     )
-    print(text)
-    if "--write" in sys.argv:
-        report.write("Twenty issues on two daemons", "make bench NAME=team ARGS=--write", text)
+    report.publish("team", "Twenty issues on two daemons", text)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ import itertools
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -13,10 +13,14 @@ from typing import Literal
 import psutil
 import psycopg
 
+import benchmark
+from postgres import serve_postgres
 from processes import serve
+from requirements import require
+from standins.forges.gitea import GiteaServer, serve_gitea
 
 CACHE = Path(__file__).parent.parent / ".cache" / "bench"
-"""Where `make bench` installs the other work queues and earlier releases."""
+"""Where `make bench` installs the other work queues."""
 
 Engine = Literal["postgresql", "sqlite"]
 
@@ -36,7 +40,7 @@ class Testbed:
     jobs: int
     seconds: float
     peaks_mb: list[float] = field(default_factory=list)
-    """The peak RSS of each daemon of this checkout."""
+    """The peak RSS of each daemon."""
     numbers: Iterator[int] = field(default_factory=itertools.count)
 
     @contextmanager
@@ -52,23 +56,31 @@ class Testbed:
         execute(self.server, f"drop database {name} with (force)")
 
     @contextmanager
-    def daemon(
-        self, url: str, *, settings: str = "", python: str = sys.executable, **environment: str
-    ) -> Iterator[RunningDaemon]:
+    def daemon(self, url: str, *, settings: str = "") -> Iterator[RunningDaemon]:
         """Run a daemon on a database."""
         with TemporaryDirectory(prefix="bench-") as folder:
             data = Path(folder)
             (data / "postroom.toml").touch(0o600)
             (data / "postroom.toml").write_text(settings)
-            with serve(data, python=python, POSTROOM_DATABASE=url, HOME=folder, **environment) as process:
+            with serve(data, POSTROOM_DATABASE=url, HOME=folder) as process:
                 yield RunningDaemon(data=data, pid=process.pid)
-                if python == sys.executable and process.poll() is None:
+                if process.poll() is None:
                     self.peaks_mb.append(memory_mb(process.pid, "VmHWM"))
 
     @property
     def server_pid(self) -> int:
         """The process id of the PostgreSQL server."""
         return int(Path(self.server.partition("host=")[2], "postmaster.pid").read_text().split()[0])
+
+
+def serve_local_gitea() -> AbstractContextManager[GiteaServer]:
+    """Run a new Gitea. A measurement keeps its usual git hooks, which are slow."""
+    return serve_gitea(require("gitea"), quick_hooks=benchmark.IS_SMOKE)
+
+
+def serve_local_postgres() -> AbstractContextManager[str]:
+    """Run a new PostgreSQL server. A measurement keeps its default settings, which sync every commit."""
+    return serve_postgres(benchmark.size("", smoke="-c fsync=off"))
 
 
 def execute(url: str, sql: str) -> None:

@@ -5,10 +5,11 @@ import gc
 from collections.abc import Collection
 from dataclasses import replace
 
+import benchmark
 import page_latency
 from load import TIMEOUT_S
 from peers import CONCURRENCY, Setting, System
-from results import Results
+from rates import Results
 from systems import SYSTEMS
 from testbed import Testbed, count
 
@@ -41,6 +42,8 @@ async def calibrate(bed: Testbed, results: Results, work: str, name: str) -> Set
     kind, engine = SYSTEMS[name]
     if work not in kind.settings:
         return {}
+    if benchmark.IS_SMOKE and work != "drain-10ms":  # one workload shows that the calibration works
+        return kind.settings[work][0]
     trials = results.trials[work, name]
     for setting in kind.settings[work]:
         with bed.database(engine) as url:

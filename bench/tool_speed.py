@@ -1,16 +1,16 @@
 """Measure what tools from conda-forge add to a command in the sandbox, once they are downloaded."""
 
-import argparse
 import time
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from postroom.sandbox.needs import NO_NEEDS, Needs
 from sandbox.support import open_shell
 
-TOOLS = {"python": "3.14.0", "node": "22", "pnpm": "10", "postgresql": "16", "pgvector": "*", "libmagic": "*"}
+TOOLS = {"libmagic": "*", "python": "3.14.0", "node": "22", "pnpm": "10", "postgresql": "16", "pgvector": "*"}
 GOAL_S = 0.1
 ABOUT = """\
 An empty command runs in the sandbox, without tools and with six from conda-forge: Python, Node, pnpm, PostgreSQL,
@@ -31,11 +31,8 @@ def time_commands(folder: Path, needs: Needs) -> list[float]:
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=21)
-    rounds = parser.parse_args().rounds
-    needs = Needs(tools=TOOLS)
+    rounds = benchmark.create_parser(__doc__, rounds=21).parse_args().rounds
+    needs = Needs(tools=benchmark.cases(TOOLS))
     with TemporaryDirectory(prefix="postroom-") as scratch:
         folder = Path(scratch)
         time_commands(folder, needs)
@@ -46,8 +43,7 @@ def main() -> None:
         tools_s = median(with_tools[position] for _, with_tools in samples)
         rows.append([title, f"{plain_s:.3f} s", f"{tools_s:.3f} s", f"{tools_s - plain_s:.3f} s"])
     table = report.to_markdown(rows)
-    print(table)
-    report.write("Tools", "make bench NAME=tools", f"{ABOUT.format(goal_s=GOAL_S, rounds=rounds)}\n{table}")
+    report.publish("tools", "Tools", f"{ABOUT.format(goal_s=GOAL_S, rounds=rounds)}\n{table}")
 
 
 if __name__ == "__main__":

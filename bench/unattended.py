@@ -2,7 +2,6 @@
 
 import asyncio
 import subprocess
-import sys
 import time
 from collections import defaultdict
 from contextlib import AsyncExitStack
@@ -11,33 +10,25 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from typing import Any
 
-import click
 import psycopg
 import uvloop
 
+import benchmark
 import report
 from load import Connection
 from page_latency import tidy
-from postgres import serve_postgres
 from postroom.client import Client
 from processes import client, serve
 from report import to_markdown
+from testbed import serve_local_postgres
 
 CLAIMERS = 4
-TURN_S = 1
+TURN_S = benchmark.size(1, smoke=0.1)
 """A daemon's turn is one tick long, so that it includes the periodic work."""
-BACKLOG = 3000
+BACKLOG = benchmark.size(3000, smoke=20)
 """Claimable todos at the start of a turn."""
-STARTS = 9
+STARTS = benchmark.size(9, smoke=1)
 RUNNER = """
-[[runner]]
-name = "fixer"
-queues = ["fixes"]
-program = "sh"
-arguments = ["{data}/program"]
-repository = "{data}/shop"
-runs_an_hour = 1000
-
 [[runner]]
 name = "limited"
 queues = ["limits"]
@@ -121,30 +112,6 @@ async def measure_claims(folder: Path, server: str | None, *, blocked: int, roun
     return ratios | {"plain": median(rates["plain"])}
 
 
-async def wait_for_run(admin: Client, todo_id: str) -> None:
-    """Wait until a todo's run has succeeded."""
-    async with asyncio.timeout(60):
-        while not (runs := await admin.request("GET", f"/v1/runs?todo_id={todo_id}")) or not runs[0]["ended_at"]:
-            await asyncio.sleep(0.05)
-    assert runs[0]["outcome"] == "done", runs
-
-
-async def time_start(admin: Client, data: Path) -> float:
-    """Return the milliseconds from a create request to the running program."""
-    marker = data / "started"
-    (data / "program").write_text(f": > {marker}")
-    await asyncio.sleep(0.3)  # until the runner is idle
-    started = time.perf_counter()
-    todo = await admin.create("fixes", "Fix it")
-    async with asyncio.timeout(60):
-        while not marker.exists():
-            await asyncio.sleep(0.002)
-    elapsed_ms = 1000 * (time.perf_counter() - started)
-    await wait_for_run(admin, todo["id"])
-    marker.unlink()
-    return elapsed_ms
-
-
 async def time_handover(admin: Client, data: Path) -> float:
     """Return the milliseconds from a program's limit error to the start of the next program."""
     marker = data / "started"
@@ -160,7 +127,7 @@ async def time_handover(admin: Client, data: Path) -> float:
 
 
 async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
-    """Return the times in ms for a run's start, and for a change of program."""
+    """Return the time in ms for a change of program."""
     url = create_database(data, server)
     git = ["git", "-C", str(data), "-c", "user.name=bench", "-c", "user.email=bench@localhost"]
     for command in ("init --quiet shop", "-C shop commit --quiet --allow-empty --message=first"):
@@ -170,17 +137,13 @@ async def measure_runs(data: Path, server: str | None) -> dict[str, float]:
     (data / "codex").chmod(0o700)
     with serve(data, POSTROOM_DATABASE=url):
         async with client(data, "bench") as admin:
-            return {
-                "start": median([await time_start(admin, data) for _ in range(STARTS)]),
-                "handover": median([await time_handover(admin, data) for _ in range(STARTS)]),
-            }
+            return {"handover": median([await time_handover(admin, data) for _ in range(STARTS)])}
 
 
 def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
     """Return the results by engine as a table, with the method."""
     rows = [["measurement", *found]]
     for key, name, digits in (
-        ("start", "new todo to running program (ms)", 0),
         ("handover", "usage limit to running fallback (ms)", 0),
         ("plain", "plain claim and complete (todos/s)", 0),
         ("blocked", f"ratio beside {blocked:,} blocked todos", 2),
@@ -189,28 +152,24 @@ def describe(found: dict[str, dict[str, float]], blocked: int) -> str:
         values = [each[key] for each in found.values()]
         rows.append([name, *(f"{value:,.{digits}f}" for value in values)])
     return (
-        f"{to_markdown(rows)}\n\nAll requests go through the daemon. The start time is the median of {STARTS} runs in "
-        "an empty repository, without fetch or setup. A fallback's start includes saving the first program's work. "
+        f"{to_markdown(rows)}\n\nAll requests go through the daemon. A fallback's start is the median of {STARTS} "
+        "runs in an empty repository, and includes saving the first program's work. "
         f"{CLAIMERS} clients claim single todos; the blocked todos wait for answers in the same "
         "queue. PostgreSQL is vacuumed once after the set-up. Ratios are medians of interleaved rounds."
     )
 
 
-@click.command()
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
-@click.option("--blocked", default=100_000, show_default=True, help="Blocked todos; a tenth as many share a subject.")
-@click.option("--rounds", default=7, show_default=True, help="Number of interleaved rounds.")
-def main(write: bool, blocked: int, rounds: int) -> None:
-    """Measure runner start time, and claims beside blocked todos."""
+def main() -> None:
+    parser = benchmark.create_parser(__doc__, rounds=7)
+    parser.add_argument("--blocked", type=int, default=benchmark.size(100_000, smoke=10), help="blocked todos")
+    options = parser.parse_args()
     found = {}
-    with TemporaryDirectory(prefix="bench-") as folder, serve_postgres() as postgres:
+    with TemporaryDirectory(prefix="bench-") as folder, serve_local_postgres() as postgres:
         for engine, server in (("SQLite", None), ("PostgreSQL", postgres)):
             found[engine] = uvloop.run(measure_runs(Path(folder, engine, "runs"), server))
-            found[engine] |= uvloop.run(measure_claims(Path(folder, engine), server, blocked=blocked, rounds=rounds))
-    print(text := describe(found, blocked))
-    if write:
-        command = f"make bench NAME=runners ARGS='{' '.join(sys.argv[1:])}'"
-        report.write("Runners and blocked todos", command, text)
+            claims = measure_claims(Path(folder, engine), server, blocked=options.blocked, rounds=options.rounds)
+            found[engine] |= uvloop.run(claims)
+    report.publish("runners", "Fallbacks and blocked todos", describe(found, options.blocked))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,5 @@
 """Measure the time from the agent's last word to the pull request, as a multiple of one check."""
 
-import argparse
 import asyncio
 import subprocess
 import time
@@ -9,16 +8,17 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
+import benchmark
 import report
 from issues.publishing.project import configure
 from processes import client, serve
-from requirements import require
 from runners.oracle.project import IGNORED, INSTALL, SITE
-from standins.forges.gitea import serve_gitea
 from standins.forges.web import Reply
 from standins.forges.web import serve as serve_web
+from testbed import serve_local_gitea
 
-FILES = 20
+FILES = benchmark.size(20, smoke=2)
+CASES = ["Cold", "Warm", "A line is not run", "A follow-up to the docs"]
 CHECK = ".venv/bin/pytest --junitxml={report}"
 AGENT = """\
 sleep {work_s}
@@ -106,37 +106,37 @@ def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measur
         runner["coverage"] = "postroom-coverage-py {coverage} {tests}"
         data.mkdir()
         configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
+        first_turn_s = check_s + 10 if sandbox and not benchmark.IS_SMOKE else 0
         with serve(data):
             issues = [
                 asyncio.run(time_issue(data, hosted, setups, work_s=work_s, limit_s=120 + 10 * check_s))
-                for work_s in ((check_s + 10) * sandbox, 0, 0)
+                for work_s in (first_turn_s, 0, 0)
             ]
             return [*issues, asyncio.run(time_follow_up(data, hosted, setups, limit_s=120 + 10 * check_s))]
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--check-s", type=float, default=60, help="the duration of the check")
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
+    parser = benchmark.create_parser(__doc__)
+    parser.add_argument("--check-s", type=float, default=benchmark.size(30, smoke=0), help="the duration of the check")
     options = parser.parse_args()
-    with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
-        plain, boxed = server.create_repository(), server.create_repository()
-        for hosted in (plain, boxed):
+    places = benchmark.cases({"sandbox": True, "no sandbox": False})
+    measured = {}
+    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-") as folder:
+        repositories = {place: server.create_repository() for place in places}
+        for hosted in repositories.values():
             hosted.commit("main", make_files(options.check_s))
-        check_s = time_check(plain.clone(Path(folder, "clone")))
-        cold, warm, gap, docs = measure(Path(folder, "plain"), plain, sandbox=False, check_s=check_s)
-        boxed_cold, boxed_warm, boxed_gap, boxed_docs = measure(
-            Path(folder, "boxed"), boxed, sandbox=True, check_s=check_s
-        )
+        check_s = time_check(repositories["sandbox"].clone(Path(folder, "clone")))
+        for place, sandbox in places.items():
+            data = Path(folder, "boxed" if sandbox else "plain")
+            measured[place] = measure(data, repositories[place], sandbox=sandbox, check_s=check_s)
     rows = [["", "seconds", "checks", "setups in the check workspaces"]]
-    cases = {"Warm": warm, "Warm, in the sandbox": boxed_warm, "Cold": cold, "Cold, in the sandbox": boxed_cold}
-    cases |= {"A line is not run": gap, "A line is not run, in the sandbox": boxed_gap}
-    cases |= {"A follow-up to the docs": docs, "A follow-up to the docs, in the sandbox": boxed_docs}
-    for name, (seconds, setups) in cases.items():
-        rows.append([name, f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
-    print(text := f"{ABOUT.format(files=FILES, check_s=check_s)}\n{report.to_markdown(rows)}")
-    if options.write:
-        report.write("From the agent's turn to the pull request", "make bench NAME=verdict ARGS=--write", text)
+    for position, case in enumerate(CASES):
+        for place in places:
+            seconds, setups = measured[place][position]
+            rows.append([f"{case}, {place}", f"{seconds:.1f}", f"{seconds / check_s:.2f}", str(setups)])
+    heading = "From the agent's turn to the pull request"
+    method = ABOUT.format(files=FILES, check_s=check_s)
+    report.publish_on_page("verdict", heading, report.to_markdown(rows), method=method)
 
 
 if __name__ == "__main__":

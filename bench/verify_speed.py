@@ -1,6 +1,5 @@
 """Measure `postroom verify` on diffs of three sizes, and again on the unchanged tree."""
 
-import argparse
 import os
 import statistics
 import subprocess
@@ -9,12 +8,13 @@ import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from runners.repositories import sh
 
-SIZES = (50, 5000, 50_000)
+SIZES = benchmark.size((50, 5000, 50_000), smoke=(50,))
 FILE_LINES = 500
-ROUNDS = 5
+ROUNDS = benchmark.size(5, smoke=1)
 CHECK = f"{sys.executable} -m pytest --disable-plugin-autoload"
 SETTINGS = f'check = "{CHECK}"\n'
 TEST = """\
@@ -74,19 +74,14 @@ def measure(repository: Path, lines: int) -> list[float]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options = parser.parse_args()
+    benchmark.create_parser(__doc__).parse_args()
     comparisons = ["pytest alone", "ratio to pytest", "peer", "ratio to the peer"]
     rows = [["changed lines", "first call", *comparisons, "unchanged", "unchanged, with a settings file"]]
     with TemporaryDirectory(prefix="postroom-") as folder:
         for lines in SIZES:
             figures = measure(Path(folder, str(lines)), lines)
             rows.append([f"{lines:,}", *(f"{figure:.2f}" for figure in figures)])
-    text = f"{ABOUT}\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Checking a branch", "make bench NAME=verify ARGS=--write", text)
+    report.publish_on_page("verify", "Checking a branch", report.to_markdown(rows), method=ABOUT)
 
 
 if __name__ == "__main__":

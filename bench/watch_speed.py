@@ -1,6 +1,5 @@
 """Measure what the hooks, and their coverage, add to a run of the tests."""
 
-import argparse
 import json
 import os
 import statistics
@@ -11,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.coverage.formats import CoverageReader
@@ -19,8 +19,8 @@ from postroom.verify.model import Instrument
 from postroom.verify.testing.paths import Paths
 from verify.watching.project import VARIABLES, Project
 
-FILES = 10
-TESTS = 50
+FILES = benchmark.size(10, smoke=1)
+TESTS = benchmark.size(50, smoke=1)
 UV = Path(sys.executable).with_name("uv")
 NODE_RUNNERS = {
     "Vitest": (
@@ -33,6 +33,8 @@ NODE_RUNNERS = {
     "node --test": ("", "node --test", "node --test --experimental-test-coverage"),
 }
 """The packages, the command, and the peer's command."""
+PYTHONS = benchmark.size(["3.11", "3.13"], smoke=[sys.executable])
+MEASURED_NODE_RUNNERS = benchmark.size(list(NODE_RUNNERS), smoke=["node --test"])
 ABOUT = f"""\
 Each project has {FILES} modules, each with {TESTS} tests that call a small function in a loop. *Plain* is the command
 in a shell. The other columns are ratios to that, and include preparing the hooks and reading their records. Coverage
@@ -109,13 +111,11 @@ def describe_ratios(times: list[float], plain: list[float]) -> str:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--python", nargs="+", default=["3.11", "3.13"], help="versions or paths, as uv takes them")
-    parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
+    parser = benchmark.create_parser(__doc__, rounds=7)
+    parser.add_argument("--python", nargs="+", default=PYTHONS, help="versions or paths, as uv takes them")
     options = parser.parse_args()
     writers = {f"pytest, Python {python}": (write_python_project, python) for python in options.python}
-    writers |= {name: (write_node_project, *arguments) for name, arguments in NODE_RUNNERS.items()}
+    writers |= {name: (write_node_project, *NODE_RUNNERS[name]) for name in MEASURED_NODE_RUNNERS}
     rows = [["runner", "plain, seconds", "watched", "with coverage", "peer's coverage"]]
     for name, (write, *arguments) in writers.items():
         with TemporaryDirectory(prefix="postroom-") as folder:
@@ -124,9 +124,7 @@ def main() -> None:
         rows.append([name, *figures])
     method = f"Each figure is the median of {options.rounds} alternating rounds, with its range."
     text = f"{ABOUT}{method}\n\n{report.to_markdown(rows)}"
-    print(text)
-    if options.write:
-        report.write("Watching the tests", "make bench NAME=watch ARGS=--write", text)
+    report.publish("watch", "Watching the tests", text)
 
 
 if __name__ == "__main__":

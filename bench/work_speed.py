@@ -1,6 +1,5 @@
 """Measure how soon an agent starts: after `postroom do`, and after the merge of a part."""
 
-import argparse
 import os
 import subprocess
 import sys
@@ -9,14 +8,15 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
+import benchmark
 import report
 from issues.publishing.project import configure
 from processes import serve
-from requirements import require
 from standins.forges.driver import git
-from standins.forges.gitea import serve_gitea
+from testbed import serve_local_gitea
 
 POLL_S = 1
+SETTLE_S = benchmark.size(2, smoke=0)
 AGENT = """\
 date +%s.%N > {data}/next; mv {data}/next {data}/started
 echo $POSTROOM_RUN >> cart
@@ -53,13 +53,13 @@ def measure(data: Path, hosted, number: int) -> tuple[float, float, float]:
 
     def merge() -> float:
         [pull] = wait(lambda: [each for each in hosted.pulls() if each.state == "open"])
-        time.sleep(2)
+        time.sleep(SETTLE_S)
         hosted.merge(pull.ref)
         return time.time()
 
     first, second = time_start(data, do, left="The rest"), time_start(data, merge, left="")
     merge()
-    time.sleep(4)
+    time.sleep(2 * SETTLE_S)
     began_at = time.time()
     git(data / "shop", "fetch", "--quiet")
     git(data / "shop", "worktree", "add", "--quiet", "--detach", data / f"peer-{number}", "origin/main")
@@ -67,11 +67,8 @@ def measure(data: Path, hosted, number: int) -> tuple[float, float, float]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--write", action="store_true", help="write the results into docs/internals/performance.md")
-    options = parser.parse_args()
-    with serve_gitea(require("gitea")) as server, TemporaryDirectory(prefix="postroom-") as folder:
+    options = benchmark.create_parser(__doc__, rounds=5).parse_args()
+    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-") as folder:
         hosted, data = server.create_repository(), Path(folder)
         runner = {"publish_to": "forge", "base": "origin/main", "reuse_workspace": True}
         configure(data, hosted, runner=runner, poll=True, poll_interval_s=POLL_S, repositories=[hosted.name])
@@ -83,9 +80,8 @@ def main() -> None:
         ["`postroom do`", f"{task:.2f}", f"{task / peer:.1f}"],
         ["The merge of a part", f"{part:.2f}", f"{part / peer:.1f}"],
     ]
-    print(text := f"{ABOUT.format(poll_s=POLL_S, rounds=options.rounds)}\n{report.to_markdown(rows)}")
-    if options.write:
-        report.write("From a task or a merge to the agent", "make bench NAME=work ARGS=--write", text)
+    text = f"{ABOUT.format(poll_s=POLL_S, rounds=options.rounds)}\n{report.to_markdown(rows)}"
+    report.publish("work", "From a task or a merge to the agent", text)
 
 
 if __name__ == "__main__":

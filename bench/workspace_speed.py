@@ -1,6 +1,5 @@
 """Measure Postroom's share of a run in a repository of 40,000 files, beside plain git."""
 
-import argparse
 import asyncio
 import os
 import subprocess
@@ -11,11 +10,12 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+import benchmark
 import report
 from postroom.client import Client
 from processes import client, serve
 
-FILES = 40_000
+FILES = benchmark.size(40_000, smoke=10)
 ABOUT = f"""\
 The repository has {FILES:,} generated files of 1 kB in 800 folders. *Git* is `git worktree add`, an edit, `git add -A`
 and `git commit`. A run goes through a real daemon and supervisor. Its agent edits one file, and its setup and check
@@ -50,17 +50,23 @@ def make_repository(folder: Path) -> None:
     subprocess.run(["git", "fast-import", "--quiet"], input="\n".join(stream), text=True, cwd=folder, check=True)
 
 
+def flush_disk() -> None:
+    """Keep earlier writes out of a measurement. That takes long beside other jobs, so a smoke run skips it."""
+    if not benchmark.IS_SMOKE:
+        os.sync()
+
+
 def time_git(repository: Path, name: str) -> float:
     script = f"""git worktree add -q -b {name} ../{name}; cd ../{name}; echo x >> src/0/0.txt
         git add -A; git -c user.name=dev -c user.email=dev@shop commit -qm Edit"""
-    os.sync()
+    flush_disk()
     started_at = time.time()
     subprocess.run(["sh", "-ec", script], cwd=repository, check=True)
     return time.time() - started_at
 
 
 async def time_run(admin: Client, folder: Path, *, queue: str, subject: str) -> Times:
-    os.sync()
+    flush_disk()
     started_at = time.time()
     body = {"queue": queue, "title": "Edit", "subject": subject}
     id = (await admin.request("POST", "/v1/todos", body))["todo"]["id"]
@@ -95,18 +101,15 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 
 def main() -> None:
-    """Write the results into docs/internals/performance.md."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=3)
-    rounds = parser.parse_args().rounds
+    rounds = benchmark.create_parser(__doc__, rounds=3).parse_args().rounds
     with TemporaryDirectory(prefix="postroom-") as folder:
         git, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     names = ("A follow-up reaches its agent", "A whole first run", "The same without `reuse_workspace`")
     rows = [["", "seconds", "ratio to git"], ["Git", f"{git:.2f}", "1"]]
     rows += [[name, f"{seconds:.2f}", f"{seconds / git:.2f}"] for name, seconds in zip(names, times, strict=True)]
-    print(table := report.to_markdown(rows))
+    table = report.to_markdown(rows)
     text = f"{ABOUT.format(rounds=rounds)}\n{table}"
-    report.write("Workspaces", "make bench NAME=workspaces", text)
+    report.publish("workspaces", "Workspaces", text)
 
 
 if __name__ == "__main__":

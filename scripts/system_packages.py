@@ -70,6 +70,7 @@ PACKAGES = [
     Package(name="pre-commit", program="pre-commit"),
     Package(name="procps", program="ps"),
     Package(name="redis-server", program="redis-server", daemon="redis-server"),
+    Package(name="strace", program="strace"),
     Package(name="tmux", program="tmux"),
 ]
 

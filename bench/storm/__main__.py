@@ -96,16 +96,14 @@ def plant_all(seconds: int) -> str:
 @click.option("--seeds", default=1, show_default=True, help="Number of consecutive seeds to run.")
 @click.option("--seconds", default=120, show_default=True)
 @click.option("--plant", is_flag=True, help="Plant known bugs in the daemon to verify that the checker finds them.")
-@click.option("--write", is_flag=True, help="Write the results into docs/internals/performance.md.")
-def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool, write: bool) -> None:
+@click.option("--write", is_flag=True, expose_value=False, help="Write the results into bench/results/storm.md.")
+def main(engine: str, seed: int, seeds: int, seconds: int, plant: bool) -> None:
     """Inject random faults under load, and check the recorded history against the guarantees."""
     if plant:
         section, text = "Planted faults", plant_all(seconds)
     else:
         section, text = f"Storms on {ENGINES[engine]}", blow_all(engine, range(seed, seed + seeds), seconds)
-    print(text)
-    if write:
-        report.write(section, f"make storm ARGS='{' '.join(sys.argv[1:])}'", text)
+    report.publish("storm", section, text, command="make storm")
 
 
 if __name__ == "__main__":

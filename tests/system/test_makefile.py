@@ -18,8 +18,7 @@ RECIPE = r"(?:PYTHONPATH=(\S+) )?\$\(BIN\)/python (?:-W ignore )?(\S+\.py)"
 def group_scripts():
     """Return the Makefile's scripts by their import path. Those with the same path can share an interpreter."""
     groups = defaultdict(list)
-    recipes = (ROOT / "Makefile").read_text() + (ROOT / "bench/benchmarks.mk").read_text()
-    for path, script in re.findall(RECIPE, recipes):
+    for path, script in re.findall(RECIPE, (ROOT / "Makefile").read_text()):
         folders = dict.fromkeys([str(Path(script).parent), *filter(None, path.split(":"))])
         groups[os.pathsep.join(folders)].append(Path(script).stem)
     return groups
@@ -45,7 +44,8 @@ def make(*arguments):
     [
         ("queue", "bench", "speed"),
         ("verify", "bench-verify", "verify_speed"),
-        ("publishing", "publishing-latency", "publishing_latency"),
+        ("starts", "publishing-latency", "starts"),
+        ("starts", "bench-publishing", "starts"),
         ("scaling", "scaling", "scaling"),
     ],
 )

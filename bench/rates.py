@@ -1,9 +1,9 @@
 """The throughput figures of one benchmark run, as tables and a chart."""
 
+import io
 import sys
 from collections import defaultdict
 from collections.abc import Mapping
-from pathlib import Path
 from statistics import median
 from typing import Any, NamedTuple
 
@@ -32,12 +32,7 @@ COMPARISONS = [
     Comparison("create-1", "daemon", "pgqueuer", "floor"),
     Comparison("create-batch", "embedded", "pgqueuer", "floor"),
     Comparison("create-1", "sync-sqlite", "huey", "floor-sqlite"),
-    Comparison("start", "daemon", "release-0.3"),
-    Comparison("start", "daemon", "release-0.5"),
     Comparison("full-table", "full, first round", "empty"),
-    Comparison("http", "daemon", "release-0.2"),
-    Comparison("mcp", "daemon", "release-0.2"),
-    Comparison("webhooks", "daemon", "release-0.2"),
 ]
 
 
@@ -67,10 +62,10 @@ class Results:
         return to_markdown([[unit, *(titles[work] for work in works)], *rows]) if rows else ""
 
     def describe_ratios(self, titles: Mapping[str, str]) -> str:
-        """Return every comparison that was measured."""
+        """Return the comparisons that were measured for these workloads."""
         rows = []
         for work, system, baseline, floor in COMPARISONS:
-            if ratio := self._ratio(work, system, baseline):
+            if work in titles and (ratio := self._ratio(work, system, baseline)):
                 at_floor = f"{limit:.2f}" if (limit := self._ratio(work, floor, baseline)) else ""
                 rows.append([titles[work], f"{system} / {baseline}", f"{ratio:.2f}", at_floor])
         return to_markdown([["workload", "compared", "ratio", "floor"], *rows]) if rows else ""
@@ -83,8 +78,8 @@ class Results:
             rows.append([f"{system}: {titles[work]}", " / ".join(trials[0][1]), best, "; ".join(others)])
         return to_markdown([["calibration (jobs/s)", "settings", "chosen", "also tried"], *rows]) if rows else ""
 
-    def draw(self, titles: Mapping[str, str], file: Path) -> None:
-        """Draw the medians of four workloads."""
+    def draw(self, titles: Mapping[str, str]) -> str:
+        """Return an SVG chart with the medians of four workloads."""
         from matplotlib import rcParams
         from matplotlib.figure import Figure
 
@@ -97,7 +92,9 @@ class Results:
             axes.bar_label(axes.barh(list(rates), list(rates.values()), color=colours), fmt=" {:,.0f}")
             axes.set(title=f"{titles[work]}: jobs/s", xticks=[], frame_on=False)
             axes.margins(x=0.2)
-        figure.savefig(file, transparent=True, metadata={"Date": None})
+        chart = io.StringIO()
+        figure.savefig(chart, format="svg", transparent=True, metadata={"Date": None})
+        return chart.getvalue()
 
     def _ratio(self, work: str, system: str, baseline: str) -> float | None:
         ours, theirs = self.rates.get((work, system)), self.rates.get((work, baseline))
