@@ -5,7 +5,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from postroom.core.hosts import Host
-from postroom.core.settings import Runner
 from postroom.errors import Invalid
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.remarks import TERMINAL_CAVEAT, Remark, untried
@@ -14,6 +13,7 @@ from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.diagnosis import PLACES
 
 if TYPE_CHECKING:
+    from postroom.core.settings import Runner
     from postroom.onboarding.runner_plan import RunnerPlan
 
 TERMS = (
@@ -58,7 +58,7 @@ def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[s
     return hosts
 
 
-def examine(runner: Runner) -> Iterator[Remark]:
+def examine(runner: "Runner") -> Iterator[Remark]:
     """Say which of a runner's `registry_logins` have a login. No registry is asked."""
     for host in runner.registry_logins:
         logins = RegistryAccess(outside=variables_outside(runner), hosts=[host]).granted
