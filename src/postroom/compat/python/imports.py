@@ -181,7 +181,7 @@ MOVED_NAMES = {
     "cli.message": {"cli.main": "run_pigeon"},
     "issues.publishing.delivery": {"issues.publishing.delivery": "Delivery=PostedReply"},
     "issues.publishing.service": {"issues.starting": "RETRY_START_S"},
-    "runners.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
+    "runners.scheduling.planning": {"runners.prompt": "MAX_PREDECESSORS MAX_QUOTE PROMPT RECENT"},
     # 0.3 and 0.4
     "sources.settings": {
         "sources.mentions": "MentionReader NAME SILENT",
