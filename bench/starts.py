@@ -50,8 +50,9 @@ runs_an_hour = 1000
 METHOD = """\
 The versions take turns for {rounds} rounds, after one that is not counted. All use today's dependencies, and SQLite
 unless stated. A ratio is the median of the rounds' ratios, and below 1 this version is faster. A run starts in an
-empty repository, without fetch or setup. For a label, the clock runs from the start of the poll that finds it until a
-local Gitea has opened the pull request. The agent and the check end immediately.
+empty repository, without fetch or setup. A daemon's first run, which is not counted, also waits for the supervisor's
+code to load. For a label, the clock runs from the start of the poll that finds it until a local Gitea has opened the
+pull request. The agent and the check end immediately.
 """
 
 Seconds = dict[str, float]
