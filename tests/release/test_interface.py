@@ -4,6 +4,7 @@ import pickle
 import subprocess
 import sys
 from importlib import import_module
+from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from interface import breaking_changes, list_interface
 from patience import PATIENCE_S
 from postroom.cli.todo import todo
 from postroom.client import Client
+from releases import COMMITS, ROOT
 
 LISTINGS = sorted(Path(__file__).parent.glob("*/interface.txt"))
 
@@ -56,6 +58,19 @@ def test_every_released_module_still_imports():
         if package:
             exec(f"from {package} import {last}", found := {})
             assert found[last] is import_module(name), name
+
+
+@pytest.mark.parametrize("commit", COMMITS.values())
+def test_every_module_of_a_released_commit_is_found(commit):
+    """The recorded lists lack the modules that were added between their recording and the release."""
+    command = ["git", "ls-tree", "-r", "--name-only", f"{commit}:src"]
+    listing = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE_S)
+    if listing.returncode:
+        pytest.skip("this checkout lacks the history: git fetch --unshallow")
+    files = [file for file in listing.stdout.split() if file.endswith(".py") and not file.endswith("__main__.py")]
+    names = {file.removesuffix(".py").removesuffix("/__init__").replace("/", ".") for file in files}
+    assert names & set(MODULES)
+    assert [name for name in sorted(names - set(MODULES)) if not find_spec(name)] == []
 
 
 @pytest.mark.parametrize("part", ["messages", "plans", "queues", "reservations", "schedules", "todos"])

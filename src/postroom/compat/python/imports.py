@@ -42,7 +42,7 @@ REGROUPED = {
     ("issues.", "issues.decide"): "parts",
     ("runners.", "runners.configuration"): "environment gaps permissions variants",
     ("runners.", "runners.scheduling"): "lost_mail planning prompt scheduler",
-    ("runners.", "runners.rechecks"): "base_pauses proof_process recheck_process rechecking reproving",
+    ("runners.", "runners.rechecks"): "base_pauses proof_process recheck_model recheck_process rechecking reproving",
     ("runners.", "runners.active"): "reports run_secrets steering takes verifying",
     ("runners.", "runners.status"): "logs obstacles views visibility",
 }
@@ -204,6 +204,7 @@ MOVED_NAMES = {
     },
     # 0.6
     "cli.serve": {"cli.config": "config"},
+    "issues.start.starting": {"issues.start.task_writer": "MAX_IMAGES", "issues.start.vetoes": "RETRY_WAITING_S"},
     "runners.supervision.in_place": {"runners.workspaces.naming": "MAX_NAMED"},
     "verify.evidence.model": {"verify.evidence.wording": "OMISSIONS"},
 }
