@@ -77,6 +77,8 @@ async def test_a_plan_is_called_a_plan(talk, hosted):
     told = [moment.what for moment in describe(trace.steps, todo, todo.updated_at) if "plan" in moment.what]
     assert told == ["proposed a plan", "replied to the plan", "proposed a plan"]
     assert todo.waits_for == "approval of its plan"
+    [issue] = (await talk.state.board.find(DAEMON)).issues
+    assert issue.waits_for == "the reply `approve 2`"
     prompt = max(talk.data.glob("prompt-*")).read_text()
     assert "You proposed this plan: Use cents." in prompt
     assert "This comment answers your plan." in prompt

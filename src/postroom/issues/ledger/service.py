@@ -124,7 +124,12 @@ class Board:
 def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: list[Round]) -> IssueView:
     blocked = next((todo for todo in work if todo.blocked in ("approval", "answer")), None)
     todo = blocked or standing.todo
-    waits_for = blocked.waits_for if blocked else _waits_for(standing, work)
+    if standing.approval:
+        waits_for = f"the reply `{standing.approval}`"
+    elif blocked:
+        waits_for = blocked.waits_for
+    else:
+        waits_for = _waits_for(standing, work)
     pull = standing.pull
     costs = [round.cost_usd for round in rounds if round.cost_usd is not None]
     return IssueView(

@@ -48,6 +48,8 @@ class Standing:
     wait_cause: WaitCause | None = None
     wait_detail: str = ""
     """More about the cause, which only admins may read."""
+    approval: str = ""
+    """The reply that approves its plan or more spending, if it waits for that."""
     is_held: bool = False
     summary: str = ""
 

@@ -54,7 +54,7 @@ class Waits:
         if not todo:
             return standing
         if todo.blocked == "answer" and (gate := await Gates(self.todos.db).find_open(todo)):
-            return replace(standing, state=f"waiting for approval of {gate.topic}")
+            return replace(standing, state=f"waiting for approval of {gate.topic}", approval=gate.approval)
         if entry and standing.wait_cause is WaitCause.OPEN_PULL_REQUESTS:
             if await self._is_at_limit(entry):
                 return standing

@@ -47,8 +47,13 @@ class Gate:
         return "more spending" if self.kind == "budget" else f"plan {self.number}"
 
     @property
+    def approval(self) -> str:
+        """The reply that passes it."""
+        return "approve" if self.number == 1 else f"approve {self.number}"
+
+    @property
     def instructions(self) -> str:
-        reply = "approve" if self.number == 1 else f"approve {self.number}"
+        reply = self.approval
         if self.kind == "budget":
             lead = "That reply was not an approval, so the work stays stopped. " if self.is_repeated else ""
             return f"{lead}To allow the same budget once more, reply with just `{reply}`."
