@@ -158,6 +158,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         todos["steered"] = await store_steering(admin, data, run)
         await admin.request("POST", "/v1/tokens", {"name": "viewer", "role": "reader"})
         invitation = await admin.request("POST", "/v1/invitations", {"name": "guest", "role": "reader"})
+        [plan] = [todo.id for todo in (await admin.list_todos()).todos if todo.blocked == "answer"]
         paths = [
             "/v1/invitations",
             *await store_planned_work(admin, todos),
@@ -171,6 +172,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
             "token": token["token"],
             "lease_id": (await anna.get(todos["claimed"]))["lease_id"],
             "run": run,
+            "plan": plan,
             "steering": STEERING,
             "invitation": httpx2.URL(invitation["url"]).raw_path.decode(),
             "screenshots": [
@@ -188,12 +190,22 @@ async def write_interface(data: Path, file: Path) -> None:
     file.write_text("\n".join(entries) + "\n")
 
 
+def run_postroom(data: Path, *arguments: str | Path, **environment: str) -> None:
+    variables = os.environ | environment | {"POSTROOM_DATA": str(data)}
+    subprocess.run(
+        [sys.executable, "-m", "postroom", *arguments], env=variables, stdout=subprocess.DEVNULL, check=True, timeout=60
+    )
+
+
 def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     """Run a daemon, store the samples, and return its data folder."""
     (data := home / engine).mkdir(0o700)
     (data / "machine-id").write_text("example\n")
     issues = record_issues(data, TEXT, **environment)
     (data / "postroom.toml").write_text(SETTINGS)
+    backup = home / f"{engine}.db"
+    run_postroom(data, "backup", backup, **environment)
+    run_postroom(data, "restore", "--replace", backup, **environment)  # the database remembers that
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
             asyncio.run(write_interface(data, output / "interface.txt"))
@@ -253,8 +265,7 @@ def main() -> None:
             shutil.rmtree(data / cache)
         with tarfile.open(output / "data.tar.gz", "w:gz") as archive:
             archive.add(data, ".", filter=lambda member: member.replace(uid=0, gid=0, uname="", gname="", deep=False))
-        backup = [sys.executable, "-m", "postroom", "backup", output / "backup.db"]
-        subprocess.run(backup, env=os.environ | {"POSTROOM_DATA": str(data)}, check=True, timeout=60)
+        run_postroom(data, "backup", output / "backup.db")
 
         record("postgresql", home, output, POSTROOM_DATABASE=url)
         (output / "postgresql.sql").write_text(dump_database(url))

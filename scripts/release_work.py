@@ -21,17 +21,32 @@ from standins.trackers.jira import JiraStandIn
 
 LIMIT_S = 900
 FILES = {
-    "color": "red",
+    "color.js": 'module.exports = "red"\n',
     "serve.js": """require("http").createServer((_, response) => {
   response.setHeader("content-type", "text/html")
-  response.end(`<body style="background: ${require("fs").readFileSync("color")}">Shop`)
+  response.end(`<body style="background: ${require("./color.js")}">Shop`)
 }).listen(8000, "127.0.0.1")
 """,
-    "check.sh": """grep -q blue color || failure='<failure message="not blue"/>'
+    "check.sh": """grep -q blue color.js || failure='<failure message="not blue"/>'
 echo "<testsuite><testcase classname='shop' name='color'>$failure</testcase></testsuite>" > "$1"
 test -z "$failure"
 """,
 }
+REGRESSION_TEST = """const fs = require("fs")
+const isRed = require("./color.js") === "red"
+const failure = isRed ? "" : '<failure message="not red"/>'
+const test = `<testcase file="red.test.js" classname="red" name="stays red">${failure}</testcase>`
+fs.writeFileSync(process.argv[2], `<testsuite>${test}</testsuite>`)
+process.exit(isRed ? 0 : 1)
+"""
+
+
+def review_script(text: str) -> str:
+    """Return the shell code of a reviewer with two remarks: one that a test reproduces, and an opinion."""
+    remark = {"path": "color.js", "line": 1, "text": text}
+    answer = json.dumps({"summary": text, "remarks": [remark | {"test": "red.test.js"}, remark]})
+    write_test = f"printf %s {shlex.quote(REGRESSION_TEST)} > red.test.js"
+    return f"cat >/dev/null; {write_test}; printf %s {shlex.quote(answer)}"
 
 
 def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, text: str) -> None:
@@ -45,18 +60,20 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
 
     result = json.dumps({"summary": text, "description": text, "remaining": text})
     complete = [sys.executable, "-m", "postroom", "todo", "complete", "--screenshot=/", f"--result={result}"]
-    design = f"echo blue | tee color shop.css; {shlex.join(complete)} $(grep -o 'td_[0-9a-f-]*' | head -1)"
+    paint = "sed -i s/red/blue/ color.js; echo blue | tee shop.css"
+    design = f"{paint}; {shlex.join(complete)} $(grep -o 'td_[0-9a-f-]*' | head -1)"
     node = subprocess.check_output(["node", "-p", "parseInt(process.versions.node)"], text=True, timeout=60).strip()
     runner = {"program": "sh", "repository": str(clone), "base": "origin/main", "publish_to": "forge"}
     designer = {"name": "designer", "queues": ["designs"], "arguments": ["-c", design], "unchecked": ["*.css"]}
     designer |= dict.fromkeys(("sandbox", "clean_check", "check_merge", "evidence", "reuse_workspace"), True)
-    designer["checks"] = [
-        {"name": "tests", "setup": "true", "command": "sh check.sh {report}", "tools": {"node": node}}
-    ]
+    check = {"name": "tests", "setup": "true", "command": "sh check.sh {report}", "only": "node {files} {report}"}
+    designer["checks"] = [check | {"tools": {"node": node}}]
+    designer |= {"reviewer": "sh", "reviewer_arguments": ["-c", review_script(text)], "review_budget_usd": 5}
     designer["preview"] = {"command": "node serve.js", "port": 8000}
     helper = {"name": "helper", "queues": ["issues"], "arguments": ["-c", "cat >/dev/null; echo help | tee help.txt"]}
     tables = {"source": [source | forge, source | tracker], "runner": [runner | designer, runner | helper]}
-    (data / "postroom.toml").write_text(tomlkit.dumps(tables))
+    limits = {"daily_budget_usd": 50, "issue_budget_usd": 10}
+    (data / "postroom.toml").write_text(tomlkit.dumps(limits | tables))
 
 
 async def wait_for(find: Callable[[], Awaitable[Any]]) -> Any:
@@ -70,7 +87,7 @@ async def store_issues(admin: Client, hosted: Hosted, project: Tracked, text: st
     """Store each kind of work, and return the ids of its todos by label.
 
     The kinds are a tracker's issue in parts, an urgent but blocked issue, a push to a person's pull request, a review,
-    and a task without an issue.
+    a plan that waits for approval, and a task without an issue.
     """
 
     async def has_polled() -> bool:
@@ -79,17 +96,20 @@ async def store_issues(admin: Client, hosted: Hosted, project: Tracked, text: st
     async def is_at_rest() -> bool:
         runs = await admin.request("GET", "/v1/runs")
         issues = (await admin.request("GET", "/v1/issues"))["issues"]
-        if failed := [each["note"] for each in runs if each["outcome"] not in (None, "done")]:
+        if failed := [each["note"] for each in runs if each["outcome"] not in (None, "done", "asked")]:
             sys.exit(f"a run has failed: {failed[0]}")
-        have_ended = [each["outcome"] for each in runs] == ["done"] * 4
+        have_ended = sorted(run["outcome"] or "" for run in runs) == ["asked"] + ["done"] * 4
         has_pictures = any(finding["pictures"] for run in runs for finding in run["evidence"])
-        return have_ended and has_pictures and [each["is_publishing"] for each in issues] == [False] * 5
+        return have_ended and has_pictures and [each["is_publishing"] for each in issues] == [False] * 6
 
     await wait_for(has_polled)
     project.label(project.open_issue(text))
     hosted.block(blocked := hosted.open_issue(text), hosted.open_issue("Blocker"))
     hosted.label(blocked, "urgent")
     hosted.label(blocked)
+    planned = hosted.open_issue(text)
+    hosted.label(planned, "postroom-plan")
+    hosted.label(planned)
     hosted.commit("feature", {"feature": "theirs\n"})
     hosted.comment(hosted.open_pull("feature", text), f"@bot {text}")
     hosted.commit("proposal", {"proposal": "theirs\n"})

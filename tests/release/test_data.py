@@ -96,6 +96,8 @@ async def test_released_data_opens_whole(post, anna, bob, expected, origin):
         if "invitation" in expected:
             await check_colleagues_continue(post, admin, expected)
         await check_todos_continue(post, admin, anna, expected)
+        if "plan" in expected:
+            await check_plan_can_be_approved(admin, expected)
     await check_mail_continues(anna, bob, expected)
 
 
@@ -131,6 +133,13 @@ async def check_todos_continue(post, admin, anna, expected):
         assert claimed == {todos[label] for label in ("pending", "released", "exhausted", "following")}
         with pytest.raises(PostroomError):
             await builder.get(todos["paused"])  # the token is still limited to its queue
+
+
+async def check_plan_can_be_approved(admin, expected):
+    path = f"/v1/todos/{expected['plan']}"
+    assert (await admin.request("GET", path))["blocked"] == "answer"
+    await admin.request("POST", f"{path}/answer", {"answer": "approve"})
+    assert (await admin.request("GET", path))["blocked"] is None
 
 
 async def check_mail_continues(anna, bob, expected):
