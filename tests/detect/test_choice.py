@@ -1,5 +1,7 @@
 """Which of a part's proposals is tried next."""
 
+import pytest
+
 from postroom.core.checks import Check
 from postroom.detect.choice import Choice
 from postroom.detect.model import PartResult
@@ -16,3 +18,14 @@ def test_a_failed_prepare_is_not_repeated_for_another_command():
     choice = Choice(Options(part=part, tests=proposals), has_agent=False)
     choice.record(first, PartResult(name="", verdict="red", step="prepare"))
     assert choice.check == without_prepare
+
+
+@pytest.mark.parametrize(("guessing_s", "is_open"), [(60, True), (-1, False)])
+def test_only_slow_setups_are_left_to_the_agent(monkeypatch, guessing_s, is_open):
+    monkeypatch.setattr("postroom.detect.choice.MAX_GUESSING_S", guessing_s)
+    checks = [Check(setup=f"pip install {name}", command="pytest") for name in (".[dev]", ".", "tox")]
+    part = ProjectPart(name="", directory="", language="python", sources=[], patterns=[])
+    choice = Choice(Options(part=part, tests=list(map(Proposal, checks))), has_agent=True)
+    for _ in range(2):
+        choice.record_failed_setup(PartResult(name="", verdict="no_setup", step="setup"))
+    assert choice.is_open == is_open

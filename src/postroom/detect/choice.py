@@ -15,7 +15,7 @@ from postroom.verify.recipe import setup_of
 
 MAX_CANDIDATES = 8
 MAX_SETUPS = 2
-"""For one part, if the agent can go on from there."""
+"""For one part, once MAX_GUESSING_S has passed and the agent can go on from there."""
 MAX_FAILED_DOWNLOADS = 2
 """A second installer may do without the host. If it cannot download either, the network is to blame."""
 MAX_GUESSING_S = 120
@@ -87,8 +87,8 @@ class Choice:
         """Return whether a proposal differs from the last attempt in what has failed."""
         last, result, has_run_tests = self.attempts[-1]
         setups = {repr(setup_of(attempt.check)) for attempt in self.attempts}
-        is_late = result.step == "check" and time.monotonic() > self._deadline
-        if self._has_agent and (is_late or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
+        is_late = self._has_agent and time.monotonic() > self._deadline
+        if is_late and (result.step == "check" or len(setups | {repr(setup_of(check))}) > MAX_SETUPS):
             return False
         if sum(bool(find_failed_download(attempt.result)) for attempt in self.attempts) >= MAX_FAILED_DOWNLOADS:
             return False
