@@ -25,6 +25,7 @@ async def test_the_story_has_all_todos_and_the_pull_request(post, anna):
     await pulls.set_state(pull, "merged")
     story = (await anna.request("GET", f"/v1/trace/{first['id']}"))["story"]
     assert [step["what"] for step in story] == ["created", "done", "opened", "created", "done", "merged"]
+    assert story[2]["id"] == story[0]["id"]
     assert [step["url"] for step in story if step["url"]] == [ISSUE, PULL, PULL]
     for shown in (
         (await run_command(post, "trace", first["id"]))[1],

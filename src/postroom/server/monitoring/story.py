@@ -54,9 +54,11 @@ class Story:
                 steps += await self._milestones(await self.todos.get(caller, id))
         for pull in pulls:
             text, url = f"pull request {pull.number}", _link(pull.url)
-            for what, at in (("opened", pull.created_at), (pull.state, pull.closed_at)):
-                if at:
-                    steps.append(Step(at=at, what=what, id=pull.todo_id, who=None, text=text, url=url))
+            done_before = [step for step in steps if step.what == "done" and step.at <= pull.created_at]
+            opener = max(done_before, key=lambda step: step.at).id if done_before else pull.todo_id
+            steps.append(Step(at=pull.created_at, what="opened", id=opener, who=None, text=text, url=url))
+            if pull.closed_at:
+                steps.append(Step(at=pull.closed_at, what=pull.state, id=pull.todo_id, who=None, text=text, url=url))
         return sorted(steps, key=lambda step: step.at)
 
     async def _milestones(self, todo: Todo) -> list[Step]:
