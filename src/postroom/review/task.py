@@ -22,8 +22,9 @@ GOAL = (
 WITH_TESTS = (
     "A finding needs a test that passes on the base and fails on the change. Write each into a new, short file of its "
     "own, beside the project's tests and named like them. It must call the code as a user would, without reading "
-    "source files. Postroom takes only that file, runs it on both sides, and drops the remark unless that confirms "
-    "it. A remark without a test, or with a failing test that needs the new code, counts as an opinion."
+    "source files, and may import the project's test helpers. Postroom takes only that file, runs it on both sides, "
+    "and drops the remark if the results differ from that. If you can write no such test, for example because the base "
+    "lacks the new function, leave out `test` or give one that fails on the change. That remark is shown as an opinion."
 )
 WITHOUT_TESTS = "No test of yours can be run here, so leave out `test`. Your remarks count as opinions."
 TRY = "To try your tests on both sides, run: {command} FILE..."

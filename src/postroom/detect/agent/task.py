@@ -41,8 +41,8 @@ services = [                # they start empty on 127.0.0.1, for each command
 _PREVIEW = """
 If this is a web application, also add a preview, from which pull requests get screenshots: with sample data, and \
 with a login if it has one. It gets the setups, variables, tools and services of all checks; where they differ, \
-the first one's. It reaches only the hosts that the checks have reached, so do not count on a registry: \
-install what it needs in a check's `setup`. The checks matter more.
+the first one's. The preview can connect only to the hosts that the checks use, \
+so install what it needs in a check's `setup`. The checks matter more.
 
 ```toml
 {example}

@@ -116,8 +116,8 @@ def _for_follow_up(record: Record, work: Work, base: str) -> list[str]:
         f"Postroom pushes your work to your open pull request into {base}. Finish in one of these ways:",
         f"- A change: call `complete`. The result {use}: write it in Markdown, and say what you changed this time and "
         f"why. Also give a `title` for your commit {_TITLE}.",
-        "  If the pull request's description is no longer true, give the whole new one as `description`. In that case, "
-        "`title` replaces the pull request's title, so give your whole commit message as `commit_message`.",
+        "  If the pull request's description is no longer true, give three texts instead of that `title`: the whole "
+        "new `description`, the pull request's `title`, and your whole `commit_message`.",
         parts,
         reply,
         _QUESTION,

@@ -21,6 +21,12 @@ from postroom.sandbox.model import Log
 from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding, with_review
 
 _FOR_AUTHOR = (*FAILING_REVIEW_TESTS, "review_opinion", "review_remarks")
+_AUTHORS_TASK = """
+## The task that the author was given
+
+It speaks to the author, and names the author's tools. The diff has all the work on the branch. After a follow-up, the \
+description covers only the latest part, and the earlier results are at the end.
+"""
 _EARLIER = "## Findings of Postroom's reviews, with their tests\n\nWork on them only if the task asks for that."
 
 
@@ -118,7 +124,7 @@ class WorkReview:
         base = reproducer.checked.change.base.commit
         material = task.describe_change(git, git("merge-base", base, commit), commit, description)
         after_rules = job.task.prompt.partition(TASK_FOLLOWS)[2]
-        material += "\n## The task that the author was given\n" + after_rules.partition("\n")[2] + job.task.history
+        material += _AUTHORS_TASK + after_rules.partition("\n")[2] + job.task.history
 
         shell = run.verifier.shell
         if job.config.sandbox:  # it may run anything there, which must not reach the author's files
